@@ -30,6 +30,7 @@ VERIFY_SECONDS = 15.0  # for its cluster to confirm that
 PROVED_SECONDS = 3600.0  # that a confirmed token lets an agent stay, as long as the token itself lasts
 MOST_WAITING = 1000  # agents that have not been let in yet; enough for all to come back at once
 MOST_WAITING_EACH = 4  # of them for one cluster
+MOST_EACH = 4  # agents of one cluster that were let in; a rollout has two
 MOST_CHECKS = 64  # at a time
 MOST_STREAMS = 1000  # of one agent
 LONGEST_REASON = 120  # a WebSocket's last message has room for 123 bytes
@@ -162,6 +163,7 @@ class Agents:
         await tunnel.send(HELLO)
         logger.info("agent.connected", extra={"cluster": visit.cluster})
         await self._on_change(visit.cluster, hello.digest)
+        await self._close(self.tunnels[visit.cluster][:-MOST_EACH], "Newer agents of this cluster have connected.")
 
     async def _while_proved(self, visit: Visit, tunnel: Tunnel) -> None:
         """Return when the tunnel is closed; raise Broken once the token was refused, or not confirmed for an hour.
@@ -219,7 +221,10 @@ class Agents:
 
     async def drop(self, cluster: str, reason: str) -> None:
         """Close the connections of a cluster's agents and tell them why."""
-        sockets = [self._sockets[tunnel] for tunnel in self.tunnels.get(cluster, ())]
+        await self._close(self.tunnels.get(cluster, []), reason)
+
+    async def _close(self, tunnels: list[Tunnel], reason: str) -> None:
+        sockets = [self._sockets[tunnel] for tunnel in tunnels]
         await asyncio.gather(*(socket.close(code=1001, message=reason.encode()) for socket in sockets))
 
 

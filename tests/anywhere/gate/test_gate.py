@@ -178,6 +178,19 @@ async def test_the_newest_agent_gets_new_streams_and_the_older_one_finishes_its_
     assert await version(world, gate) == "v1.36.3"
 
 
+async def test_one_token_holds_only_a_few_connections(world, monkeypatch):
+    monkeypatch.setattr(agents, "MOST_EACH", 2)
+    gate = await world.gate()
+    await until(world.agent(gate).exists)
+    (oldest,) = gate.agents.tunnels["one"]
+    await until(world.agent(gate).exists)
+    assert oldest in gate.agents.tunnels["one"]
+    await until(world.agent(gate).exists)
+    await until(lambda: oldest not in gate.agents.tunnels["one"])
+    world.running[0].cancel()  # it would dial again
+    assert await version(world, gate) == "v1.36.3"
+
+
 async def test_an_agent_comes_back_to_a_gate_that_was_killed(world):
     first = await world.gate()
     port = first.web.port
