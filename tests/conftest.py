@@ -19,7 +19,7 @@ settings.register_profile("tests", deadline=None, suppress_health_check=[HealthC
 settings.load_profile("tests")
 PBKDF2PasswordHasher.iterations = 1  # the real number takes half a second for every password
 # Helm is run thousands of times, for a moment each: collecting its garbage in threads is a quarter of its work.
-os.environ.setdefault("GOGC", "400")
+os.environ.setdefault("GOGC", "800")
 os.environ.setdefault("GOMAXPROCS", "1")
 read_static_files = WhiteNoise.update_files_dictionary
 static_files: dict[tuple[str, str], dict[str, Any]] = {}

@@ -24,6 +24,7 @@ from services.rules.logs.order import HeldLines, LastLines, by_order, share
 
 MOST = 50  # containers that are read for one reader
 RATE = 10 * 1024 * 1024  # bytes a second that are read for one reader: cutting and cleaning takes the time of others
+BURST_SECONDS = 0.25  # of RATE that may be read at once after a pause
 BATCH_SECONDS = 0.1
 PATIENCE = 10.0  # seconds that logs wait for a reader who takes nothing: a node keeps only the newest lines
 KEEP_SECONDS = 8.0  # between signs of life
@@ -232,9 +233,9 @@ class Reader:
             raise NotFound("Its node has removed this log.")
 
     async def _keep_pace(self, size: int) -> None:
-        """Wait until a part may be taken. The time that its lines take counts: what is slow already is not slowed."""
+        """Wait until a part may be taken. A short pause is made up for, as logs come in bursts and timers are late."""
         now = asyncio.get_running_loop().time()
-        wait, self._next_at = self._next_at - now, max(self._next_at, now) + size / RATE
+        wait, self._next_at = self._next_at - now, max(self._next_at, now - BURST_SECONDS) + size / RATE
         await asyncio.sleep(max(0.0, wait))
 
     def _from(self, log: Log) -> dict[str, str]:

@@ -101,7 +101,7 @@ def _save(
         release_revision=release.revision,
     )  # fmt: skip
     service.secrets = choice.secrets
-    service.binding = binding.read(service, gateways, storage.manifest_of(record))
+    service.binding = binding.read(service, gateways, storage.manifest_of(record), release.revision)
     with transaction.atomic(), run.fenced():
         free_names.lock_namespace(cluster, release.namespace)
         if taken := free_names.name_conflict(cluster, release.namespace, [release.name]):

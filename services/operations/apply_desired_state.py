@@ -94,7 +94,7 @@ def _apply(run: Run, service: Service) -> None:
             for one in guided_scaling.rounds_after_settle(run):
                 guided_scaling.run_commands_after(run, gateways, service.namespace, one)
             with run.step("binding"):
-                found = binding.read(service, gateways, manifest)
+                found = binding.read(service, gateways, manifest, release.revision)
                 if _save_applied_state(run, service, release, found).number > 1:
                     binding_copies.delete_unused(gateways, service)
         except (OperationFailed, Cancelled, Stopped) as stop:

@@ -18,19 +18,19 @@ from services.rules import connection
 from services.rules.protocols import usual_login
 
 
-def read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+def read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, Any]], revision: int) -> dict[str, Any]:
     """Return {secret, keys, endpoints, facts}: what the Connect page shows without a password.
 
     Where the publisher corrected the login, the facts are those of that, and `login` has it.
     """
-    found = _read(service, gateways, manifest)
+    found = _read(service, gateways, manifest, revision)
     if login := (service.version.definition.get("connect") or {}).get("login"):
         _, facts = _checked_login(service, gateways, login)
         found |= {"login": login, "facts": {**found["facts"], **facts}}
     return found
 
 
-def _read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+def _read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, Any]], revision: int) -> dict[str, Any]:
     definition = service.version.definition
     lively = {"Service", "Ingress", "HTTPRoute"}
     live = []
@@ -39,7 +39,7 @@ def _read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, 
             live.append(gateways.kubernetes.find(Ref.of(obj, service.namespace)) or obj)
     node = _node_address(gateways) if connection.uses_node_ports(live) else ""
     if definition.get("derived") and not definition.get("binding"):
-        return _found_by_rules(service, gateways, live, node)
+        return _found_by_rules(service, gateways, live, node, revision)
     endpoints = connection.endpoints(definition, live, service.name, service.namespace, node)
     secret = connection.binding_secret(definition, service.name)
     keys: list[str] = []
@@ -56,10 +56,10 @@ def _read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, 
 
 
 def _found_by_rules(
-    service: Service, gateways: Gateways, live: Sequence[Mapping[str, Any]], node: str
+    service: Service, gateways: Gateways, live: Sequence[Mapping[str, Any]], node: str, revision: int
 ) -> dict[str, Any]:
     """Return the same for a chart that says nothing of it, with `access`: what was found, and where the login lies."""
-    told = gateways.helm.explanation(service.name, service.namespace)
+    told = gateways.helm.explanation(service.name, service.namespace, revision)
     access = find_access(told.own, told.of_subcharts, told.notes)
     points = connection.endpoints(service.version.definition, live, service.name, service.namespace, node)
     login, facts = _checked_login(service, gateways, access.login)

@@ -38,7 +38,7 @@ def finish(run: Run) -> None:
             if seen.missing or health.verdict != HEALTHY:
                 raise Cancelled(left_behind=f"It does not work any more. {health.reason}".strip())
         with run.step("binding"):
-            found = binding.read(service, gateways, manifest)
+            found = binding.read(service, gateways, manifest, newest.revision)
             with desired_release.locked(service), run.fenced():
                 row = Service.objects.get(pk=service.pk)
                 if str(row.operation_id) != run.input["after"]:

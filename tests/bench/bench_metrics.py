@@ -151,16 +151,15 @@ def _write_history(space: str) -> None:
 
 
 def _page(portal: Any, service: str) -> Result:
-    """Return the time from a click on the tab to the last plot."""
+    """Return the time from opening the page of 24 hours, with the start of the browser app, to the last plot."""
     with chromium() as browser, seat(browser, portal.address) as taken:
         sign_in(taken.open("/"))
         times = []
         for _ in range(5):
-            page = taken.open(f"/o/home/services/{service}")
-            taken.settle()
+            taken.open("/o/home/catalogue")
             time.sleep(16)  # for so long an answer is kept
             began = time.perf_counter()
-            page.get_by_role("navigation", name="Service").get_by_role("link", name="Metrics").click()
+            page = taken.open(f"/o/home/services/{service}/metrics?range=24h")
             page.locator(".uplot canvas").nth(len(PANELS) - 1).wait_for()
             times.append(time.perf_counter() - began)
     took = percentile(times[1:], 0.5)

@@ -52,6 +52,9 @@ def measure() -> Iterator[Result]:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "anywhere.web.settings")
     django.setup()
     yield from _idle_agents()
+    if not os.environ.get("KUBECONFIG"):
+        print("  Through the tunnel: left out, it needs the cluster of $KUBECONFIG", flush=True)
+        return
     with ExitStack() as stack:
         space = f"bench-{secrets.token_hex(4)}"
         kubectl("create", "namespace", space)
@@ -112,7 +115,7 @@ def _helm(folder: Path, space: str, config: Any, via: str) -> Result:
 
     def upgrade(**way: str) -> None:
         command = [os.environ["ANYWHERE_HELM"], "upgrade", "--install", "small", str(folder / "small"), "--wait"]
-        environment = {**os.environ, "KUBECONFIG": str(folder / "config"), **way}
+        environment = {**os.environ, "KUBECONFIG": str(folder / "config"), "NO_PROXY": "", "no_proxy": "", **way}
         subprocess.run([*command, "-n", space], env=environment, check=True, capture_output=True, timeout=120)
 
     ours, peer = _in_turns(lambda: upgrade(HTTPS_PROXY=via), upgrade)
@@ -210,7 +213,7 @@ def _idle_agents() -> Iterator[Result]:
         share = (_processor_seconds(gate.pid) - before) / IDLE_SECONDS * 100
         memory = _memory(gate.pid)
     note = f"all joined after {joined:.1f} s"
-    yield Result(f"Gate with {AGENTS} idle agents, memory", memory, None, "MiB", "≤ 200 MiB", memory <= 200, note)
+    yield Result(f"Gate with {AGENTS} idle agents, memory", memory, None, "MB", "≤ 200 MB", memory <= 200, note)
     yield Result(f"Gate with {AGENTS} idle agents, processor", share, None, "% of a core", "≤ 1 %", share <= 1)
 
 
@@ -221,7 +224,7 @@ def _processor_seconds(pid: int) -> float:
 
 def _memory(pid: int) -> float:
     status = Path(f"/proc/{pid}/status").read_text().split("VmRSS:")[1]
-    return int(status.split()[0]) / 1024
+    return int(status.split()[0]) * 1024 / 1e6
 
 
 @contextmanager

@@ -87,7 +87,8 @@ class HelmClient:
             "TMPDIR": str(directory),
             "LANG": "C.UTF-8",
             # A Helm lives for a moment: to collect its garbage as often as a server does is a third of its work.
-            "GOGC": "400",
+            "GOGC": "800",
+            "GOMAXPROCS": "1",  # it mostly waits for the cluster, and idle threads spin
             "GOMEMLIMIT": "768MiB",
             "KUBECONFIG": str(config),
             "KUBECACHEDIR": str(self._cache()),
