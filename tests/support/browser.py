@@ -15,7 +15,7 @@ from anywhere.launcher.places import ROOT
 from tests.support.portal import EMAIL, PASSWORD
 
 PATIENCE = 60_000  # milliseconds; a busy machine takes its time
-NAMES = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
+NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 FLAGS = (
     "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
     "--disable-component-update", "--disable-sync",
