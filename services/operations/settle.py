@@ -55,7 +55,7 @@ def settle(
             log_tail = [redact.text(line, run.secrets, 400) for line in _log_tail(gateways, why, namespace)]
             raise failures.unhealthy(why, log_tail, run.operation.kind)
         if time.monotonic() > end:
-            if not seen.missing and waits_for_work(seen.objects, now):
+            if not seen.missing and waits_for_work(seen.objects, seen.pods, seen.claims, seen.events, now):
                 return seen
             missing = [f"{ref.kind} {ref.name}" for ref in seen.missing[:3]]
             raise failures.not_ready_in_time(health.reason, missing, TIMEOUT_SECONDS // 60, run.operation.kind)

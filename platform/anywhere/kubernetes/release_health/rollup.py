@@ -49,16 +49,12 @@ def service_health(
     `objects` are the live managed objects, `missing` what the release names and the cluster does not have
     ({kind, name}), `progressing_since` when the service began to be on its way.
     """
-    objects = jobs.without_past_runs([obj for obj in objects if not is_made_by_deployment(obj)])
-    listed = {name_of(obj) for obj in objects if kind_of(obj) == "PersistentVolumeClaim"}
-    objects += [obj for obj in claims if name_of(obj) not in listed and _changes_size(obj)]
+    objects, healths = _judge(objects, pods, claims, events, now)
     runners = [obj for obj in objects if kind_of(obj) in RUNNERS]
     gone = [f"{entry['kind']} {entry['name']}" for entry in missing]
     if not objects and gone:
         return Health(FAILED, "objects.missing", f"Nothing of the release is left in the cluster: {join_names(gone)}.")
     found = main_cause(objects, pods, events, claims, now)
-    healths = {id(obj): _for_service(obj, assess(obj, now)) for obj in objects}
-    _suspend_unused_claims(objects, pods, events, now, healths)
     lost = [
         f"{entry['kind']} {entry['name']}" for entry in missing if entry["kind"] in (*RUNNERS, "PersistentVolumeClaim")
     ]
@@ -71,16 +67,34 @@ def service_health(
             rolled, found, _is_serving(objects, pods), elapsed(now, progressing_since), progressing_since
         )
     late = now is not None and progressing_since is not None and elapsed(now, progressing_since) > BUDGET_SECONDS
-    if rolled.verdict == PROGRESSING and late and not waits_for_work(objects, now):
+    if rolled.verdict == PROGRESSING and late and not _only_jobs_work(objects, healths):
         minutes = int(elapsed(now, progressing_since) // 60)
         verdict = DEGRADED if _is_serving(objects, pods) else FAILED
         return Health(verdict, "workload.no_progress", f"No progress for {minutes} minutes. {rolled.reason}")
     return rolled
 
 
-def waits_for_work(objects: Sequence[Raw], now: datetime | None = None) -> bool:
+def waits_for_work(
+    objects: Sequence[Raw], pods: Sequence[Raw], claims: Sequence[Raw], events: Sequence[Raw], now: datetime | None
+) -> bool:
     """Return whether all that is not done yet are jobs whose pods work: how long that takes, only they know."""
-    verdicts = [(obj, _for_service(obj, assess(obj, now)).verdict) for obj in objects]
+    return _only_jobs_work(*_judge(objects, pods, claims, events, now))
+
+
+def _judge(
+    objects: Sequence[Raw], pods: Sequence[Raw], claims: Sequence[Raw], events: Sequence[Raw], now: datetime | None
+) -> tuple[list[Raw], dict[int, Health]]:
+    """Return the objects that count for the service, and the health of each by its id()."""
+    counted = jobs.without_past_runs([obj for obj in objects if not is_made_by_deployment(obj)])
+    listed = {name_of(obj) for obj in counted if kind_of(obj) == "PersistentVolumeClaim"}
+    counted += [obj for obj in claims if name_of(obj) not in listed and _changes_size(obj)]
+    healths = {id(obj): _for_service(obj, assess(obj, now)) for obj in counted}
+    _suspend_unused_claims(counted, pods, events, now, healths)
+    return counted, healths
+
+
+def _only_jobs_work(objects: Sequence[Raw], healths: Mapping[int, Health]) -> bool:
+    verdicts = [(obj, healths[id(obj)].verdict) for obj in objects]
     awaited = [(obj, verdict) for obj, verdict in verdicts if verdict not in (HEALTHY, SUSPENDED)]
     return bool(awaited) and all(
         kind_of(obj) == "Job" and verdict == PROGRESSING and number_at(obj, "status", "ready") > 0
