@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from datetime import UTC, timedelta
 
-from anywhere.alerts import observations, portal
+from anywhere.alerts import observations, portal, tasks
 from anywhere.alerts.models import Alert, Channel, Notice
+from anywhere.alerts.operations import outbox
 from anywhere.clusters.models import Credential
 from anywhere.operations import beacons
+from anywhere.operations.models import Operation
 from services.models import Service
-from tests.support import factories
+from tests.support import factories, receivers
 
 
 def test_a_failure_is_told_once_and_its_end_once(world):
@@ -167,6 +169,39 @@ def test_who_was_woken_hears_of_the_end_at_once(world):
     assert not Notice.objects.filter(due_at__gt=world.now).exists()
 
 
+def test_who_was_woken_hears_of_the_end_at_once_after_a_reminder_of_a_warning(world):
+    hour = world.now.astimezone(UTC)
+    night = {"from": f"{hour - timedelta(hours=1):%H:%M}", "to": f"{hour + timedelta(hours=5):%H:%M}"}
+    Channel.objects.update(quiet_hours={**night, "time_zone": "UTC"})
+    cache = factories.service(world.organization, "cache")
+    world.see(cache, "failed")
+    world.wait(minutes=1)
+    assert outbox.claim(Channel.objects.get().pk, world.now)
+    world.see(cache, "degraded")
+    Alert.objects.update(remind_at=world.now + timedelta(minutes=8))
+    world.wait(minutes=10)
+    held = Notice.objects.filter(due_at__gt=world.now + timedelta(hours=1))
+    assert held.count() == 1
+    world.see(cache, "healthy")
+    world.wait(minutes=1)
+    assert [event for event, _ in world.told()] == ["opened", "reminder", "resolved"]
+    assert held.count() == 0
+
+
+def test_an_operation_that_waits_for_five_minutes_is_an_alert_until_it_leaves_the_queue(world):
+    factories.organization("admins", owner=factories.user(is_staff=True))
+    beacons.record("worker", "worker")
+    factories.operation(world.organization, state="queued")
+    alerts = Alert.objects.values_list("organization__slug", "code", "state")
+    world.wait(minutes=4)
+    assert list(alerts.all()) == []
+    world.wait(minutes=3)
+    assert list(alerts.all()) == [("admins", "portal.queue_waits", "open")]
+    Operation.objects.update(state="succeeded")
+    world.wait(minutes=1)
+    assert list(alerts.all()) == [("admins", "portal.queue_waits", "resolved")]
+
+
 def test_a_credential_that_was_replaced_by_one_without_an_end(world):
     cluster = factories.cluster(world.organization, "production")
     credential = Credential(cluster=cluster, purpose="portal", kind="token", expires_at=world.now + timedelta(days=3))
@@ -202,6 +237,17 @@ def test_the_heartbeat_stops_when_alerts_are_not_evaluated(world):
         beacons.record(kind, kind)
     assert portal.is_well(world.now)
     assert not portal.is_well(world.now + timedelta(minutes=3))
+
+
+def test_the_heartbeat_address_is_called_only_while_the_portal_is_well(world, settings):
+    with receivers.hook() as monitor:
+        settings.ALLOW_LOOPBACK_CLUSTERS, settings.HEARTBEAT_URL = True, f"{monitor.url}/ping"
+        tasks.send_heartbeat()
+        assert monitor.requests == []
+        for kind in portal.PROCESSES:
+            beacons.record(kind, kind)
+        tasks.send_heartbeat()
+        assert [(one.method, one.path) for one in monitor.requests] == [("GET", "/ping")]
 
 
 def test_a_node_that_the_portal_may_not_see_any_more_has_no_alert(world):

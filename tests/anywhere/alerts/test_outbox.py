@@ -15,7 +15,7 @@ from django.db import connection, transaction
 from django.utils import timezone
 
 from anywhere.accounts.models import Membership, Role, User
-from anywhere.alerts.models import Alert, Channel, Notice
+from anywhere.alerts.models import Alert, Channel, Notice, NoticeEntry
 from anywhere.alerts.operations import outbox
 from anywhere.alerts.rules.quiet_hours import quiet_until
 from anywhere.alerts.senders.webhook import new_secret
@@ -69,6 +69,25 @@ def test_a_receiver_that_is_away_gets_everything_later_in_order(channel, hook):
     assert b"second" in hook.requests[2].body and b"third" in hook.requests[2].body
     channel.refresh_from_db()
     assert (channel.failing_since, channel.last_error) == (None, "")
+
+
+@pytest.mark.parametrize(
+    ("clusters", "packages", "told"),
+    [
+        (["east"], [], {"valkey on east", "kafka on east"}),
+        ([], ["valkey"], {"valkey on east", "valkey on west"}),
+        (["west"], ["kafka"], {"kafka on west"}),
+    ],
+)
+def test_a_channel_is_told_of_its_clusters_and_packages_only(world, clusters, packages, told):
+    places = {name: factories.cluster(world.organization, name) for name in ("east", "west")}
+    Channel.objects.update(clusters=[str(places[name].pk) for name in clusters], packages=packages)
+    for package in (factories.package("valkey"), factories.package("kafka")):
+        for cluster in places.values():
+            world.see(factories.service(world.organization, cluster=cluster, package=package), "failed")
+    world.wait(minutes=1)
+    found = NoticeEntry.objects.values_list("alert__package", "alert__cluster_name")
+    assert Alert.objects.count() == 4 and {" on ".join(one) for one in found} == told
 
 
 def test_at_most_five_messages_a_minute(channel, hook):
@@ -165,6 +184,17 @@ def test_the_morning_does_not_bring_back_what_ended_in_the_night(channel):
     change(alert, "resolved", NIGHT_TIME + timedelta(hours=2), state="resolved")
     events = [one["entries"][0]["event"] for one in send(channel, NIGHT_TIME + timedelta(hours=2))]
     assert events == ["resolved"] and send(channel, MORNING) == []
+
+
+def test_the_end_of_a_warning_waits_though_the_alert_was_critical_another_time(channel):
+    channel.quiet_hours = NIGHT
+    channel.save()
+    [alert] = tell(channel, "cache has failed", now=EVENING)
+    send(channel, EVENING)
+    change(alert, "opened", EVENING, severity="warning", occurrence=2)
+    send(channel, EVENING)
+    change(alert, "resolved", NIGHT_TIME, state="resolved")
+    assert send(channel, NIGHT_TIME) == [] and len(send(channel, MORNING)) == 1
 
 
 def test_an_incident_ends_that_began_again_before_its_end_was_told(channel):

@@ -13,6 +13,7 @@ import time
 from collections.abc import Callable, Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
@@ -215,6 +216,17 @@ def test_logs_are_plain_text_in_a_pipe(serve):
     server = serve(logs_of_shop(log_lines("a", "a [bold]b[/bold]", "ü <i>") + END))
     shown, said = start(server, "logs", "shop").communicate(timeout=30)
     assert (shown, said) == ("web-0/main a [bold]b[/bold]\nweb-0/main ü <i>\n", "")
+
+
+def test_the_options_of_logs_reach_the_server(serve):
+    containers = {"containers": [{"pod": "web-0", "container": "main", "message": "", "has_previous": False}]}
+    server = serve(logs_of_shop(f"event: containers\ndata: {json.dumps(containers)}\n\n{END}"))
+    options = ("--since", "10m", "--pod", "web-0", "--pod", "web-1", "--container", "main", "--previous")
+    shown, said = start(server, "logs", "shop", *options).communicate(timeout=30)
+    assert parse_qs(urlsplit(server.seen[-1][0]).query) == {
+        "follow": ["false"], "since": ["10m"], "pod": ["web-0", "web-1"], "container": ["main"], "previous": ["true"],
+    }  # fmt: skip
+    assert shown == "" and "restarted" in said
 
 
 def test_logs_end_quietly_when_the_reader_of_the_pipe_has_enough(serve):

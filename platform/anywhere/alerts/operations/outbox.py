@@ -79,6 +79,8 @@ def _who_knows(alerts: Collection[Alert]) -> dict[UUID, set[UUID]]:
 def _write_for(channel: Channel, told: Told, now: datetime) -> None:
     until = quiet_until(channel.quiet_hours, now)
     later = [one for one in told if until and not _is_urgent(*one)]
+    woken = _told_as_critical(channel, [alert.pk for alert, event in later if event == Event.RESOLVED])
+    later = [(alert, event) for alert, event in later if str(alert.pk) not in woken]
     at_once = [one for one in told if one not in later] if later else told
     if later and until:
         _add(channel, later, until, is_later=True)
@@ -90,6 +92,19 @@ def _is_urgent(alert: Alert, event: str) -> bool:
     """Return whether quiet hours do not hold this back: who was woken also hears at once that it is over."""
     told = alert.told_severity if event == Event.RESOLVED else ""
     return Severity.CRITICAL in (alert.severity, told)
+
+
+def _told_as_critical(channel: Channel, alerts: Collection[UUID]) -> set[str]:
+    """Return the alerts that a message to the channel has called critical since they opened, whatever followed."""
+    rows = NoticeEntry.objects.filter(notice__channel=channel, alert__in=alerts, occurrence=F("alert__occurrence"))
+    told = {(notice, str(alert)) for notice, alert in rows.values_list("notice", "alert")}
+    sent = Notice.objects.filter(pk__in={notice for notice, _ in told}).values_list("pk", "message")
+    return {
+        one["alert"]
+        for notice, message in sent
+        for one in (message or {}).get("entries", ())
+        if one["severity"] == Severity.CRITICAL and (notice, one["alert"]) in told
+    }
 
 
 def _add(channel: Channel, told: Told, due_at: datetime, *, is_later: bool) -> None:
