@@ -19,16 +19,18 @@ from catalog.monitoring import panels_of
 from services.live.answers import kept
 from services.live.prometheus import Answered, Source
 from services.live.usage import Usage, read_usage, volumes
+from services.live.volume_use import Fill, measure
 from services.models import Service
 from services.rules.metrics.grid import Grid, Values
 from services.rules.metrics.members import Members, members_of
-from services.rules.metrics.panels import Panel, common_panels, package_panels, series_label
+from services.rules.metrics.panels import SIZE_OF, Panel, common_panels, package_panels, series_label
 from services.selectors.marks import marks
 from services.selectors.monitoring import Endpoint, endpoint_of, neighbours
 
 TOTAL_SECONDS = 12.0  # for everything together
 MAX_CONNECTIONS = 6
 CACHE_SECONDS = 15
+VOLUME_CACHE_SECONDS = 60
 
 NOT_INSTALLED = "This cluster has no monitoring, so there is no history. Install it on the cluster's page."
 NOT_SEEN = "The service has no pods yet. The first values come about a minute after they start."
@@ -67,10 +69,12 @@ def _read(service: Service, grid: Grid, wanted: Collection[str]) -> dict[str, An
         with open_cluster(access, cancelled=lambda: time.monotonic() > ends) as gateways:
             source = Source(gateways.kubernetes, endpoint, service, others, ends) if endpoint else None
             usage, answers = _ask(gateways.kubernetes, source, service.namespace, members, panels, grid)
+            has_series = any(one.series for answered in answers for one in answered)
+            measured = {} if has_series else _measured(gateways.kubernetes, service, usage, members)
     except (GatewayError, ClusterNotReady) as error:
-        return _result("unreachable", error.detail, endpoint, [], _now(seen, usage, {}))
+        return _result("unreachable", error.detail, endpoint, [], _now(seen, usage, {}, {}))
     shown = [_shown(panel, answered, usage, grid) for panel, answered in zip(panels, answers, strict=True)]
-    now = _now(seen, usage, {panel["id"]: panel for panel in shown})
+    now = _now(seen, usage, {panel["id"]: panel for panel in shown}, measured)
     state, detail = _state(service, endpoint, members, grid.step, [one for answered in answers for one in answered])
     shown = [panel for panel in shown if not wanted or panel["id"] in wanted]
     return _result(state, detail, endpoint, [] if state == "unreachable" else shown, now)
@@ -96,6 +100,16 @@ def _ask(
             )
         answers = iter(found)
         return usage.result(), [list(islice(answers, len(panel.queries))) for panel in panels]
+
+
+def _measured(kubernetes: KubernetesGateway, service: Service, usage: Usage, members: Members) -> dict[str, Fill]:
+    """Return how full the volumes are as their containers see it; those of a practice cluster run nothing."""
+    pods, claims = usage.pods, members.claims
+    if not pods or not claims or service.cluster.is_practice:
+        return {}
+    key = f"volumes:{service.pk}:{claims}"
+    found = kept(key, VOLUME_CACHE_SECONDS, lambda: {"state": "ready", "fills": measure(kubernetes, pods, claims)})
+    return dict(found["fills"])
 
 
 def _state(
@@ -147,7 +161,9 @@ def _short(error: GatewayError | None) -> str:
     return TOO_SLOW if isinstance(error, Stopped) else (error.detail if error else "")
 
 
-def _now(seen: Mapping[str, Any], usage: Usage, panels: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
+def _now(
+    seen: Mapping[str, Any], usage: Usage, panels: Mapping[str, Mapping[str, Any]], measured: Mapping[str, Fill]
+) -> dict[str, Any]:
     """Return what is used now; where the cluster has no metrics of its own, the last values of the plots."""
     last = {name: _last_values(panel) for name, panel in panels.items() if name in ("cpu", "memory", "disk")}
     found: dict[str, Any] = {}
@@ -155,15 +171,17 @@ def _now(seen: Mapping[str, Any], usage: Usage, panels: Mapping[str, Mapping[str
         found[resource] = usage.amounts(resource)
         if found[resource]["used"] is None and last.get(resource):
             found[resource]["used"] = sum(last[resource].values())
-    return {**found, "restarts": usage.restarts(), "volumes": volumes(seen.get("claims") or [], last.get("disk", {}))}
+    sizes = _last_values(panels["disk"], of_limits=True) if "disk" in panels else {}
+    plotted = {claim: (used, sizes.get(SIZE_OF + claim, 0.0)) for claim, used in last.get("disk", {}).items()}
+    return {**found, "restarts": usage.restarts(), "volumes": volumes(seen.get("claims") or [], plotted or measured)}
 
 
-def _last_values(panel: Mapping[str, Any]) -> dict[str, float]:
+def _last_values(panel: Mapping[str, Any], *, of_limits: bool = False) -> dict[str, float]:
     """Return the newest value of each series that still goes on."""
     found = {}
     for one in panel["series"]:
         recent: Values = [value for value in one["values"][-3:] if value is not None]
-        if recent and not one["limit"]:
+        if recent and one["limit"] == of_limits:
             found[one["label"]] = float(recent[-1] or 0)
     return found
 

@@ -11,6 +11,7 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Object, Objects
 from anywhere.kubernetes.objects import mapping_at, mappings_at, name_of, number_at, text_at
 from anywhere.lib import pod_resources
 from anywhere.lib.quantities import number
+from services.live.volume_use import Fill
 from services.rules.metrics.members import Members
 
 RESOURCES = ("cpu", "memory")
@@ -63,12 +64,15 @@ def read_usage(kubernetes: KubernetesGateway, namespace: str, members: Members) 
     return Usage(pods, {name: _sum(own, name) for name in RESOURCES} if own else None)
 
 
-def volumes(claims: Sequence[Mapping[str, Any]], used: Mapping[str, float]) -> list[dict[str, Any]]:
+def volumes(claims: Sequence[Mapping[str, Any]], fills: Mapping[str, Fill]) -> list[dict[str, Any]]:
     """Return [{name, used, capacity}] of the volume claims that were seen."""
-    return [
-        {"name": claim["name"], "used": used.get(claim["name"]), "capacity": number(claim.get("size") or None) or None}
-        for claim in claims
-    ]
+    found = []
+    for claim in claims:
+        used, size = fills.get(claim["name"], (None, 0.0))
+        # Of a volume that is a folder on a larger disk, the use of that whole disk is told.
+        capacity = max(size, number(claim.get("size") or None))
+        found.append({"name": claim["name"], "used": used, "capacity": capacity or None})
+    return found
 
 
 def _or_none(ask: Callable[[], Objects]) -> Objects | None:

@@ -11,6 +11,7 @@ from services.rules.metrics.members import Members, any_of
 
 SCRAPE_SECONDS = 30
 UNITS = ("count", "bytes", "percent", "perSecond", "seconds", "cores", "bytesPerSecond")
+SIZE_OF = "Size of "  # and the name of a claim: what its series in the panel `disk` is called
 KINDS = ("line", "area", "stat", "bar")
 
 
@@ -67,7 +68,7 @@ def common_panels(namespace: str, members: Members, step: int) -> list[Panel]:
         name = "{{persistentvolumeclaim}}"
         used = f"max by (persistentvolumeclaim) (kubelet_volume_stats_used_bytes{{{volumes}}})"
         size = f"max by (persistentvolumeclaim) (kubelet_volume_stats_capacity_bytes{{{volumes}}})"
-        queries = (Query(name, used), Query(f"Size of {name}", size, is_limit=True))
+        queries = (Query(name, used), Query(SIZE_OF + name, size, is_limit=True))
         found.append(Panel("disk", "Disk", "line", "bytes", "Used on each volume.", queries))
     return found
 

@@ -29,7 +29,7 @@ from tests.support import factories
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.django_db]
 OUTSIDE = {"service": {"type": "NodePort"}, "networkPolicy": {"clients": "anywhere"}, "metrics": {"enabled": True}}
 
-EMPTY = {"disk", "replicas-behind"}  # volumes of some drivers tell nothing, and one server has no replica
+EMPTY = {"replicas-behind"}  # one server has no replica
 
 
 @pytest.fixture(scope="module")
@@ -93,8 +93,10 @@ def test_panels_of_a_service_in_use_have_values(cache: Release, settings, tmp_pa
     eventually(shown, "the panels have values", 300)
     now = panels.pop("now")
     assert not [panel["problem"] for panel in panels.values() if panel["problem"]]
-    assert {"cpu", "memory", "restarts", "commands"} <= panels.keys()
+    assert {"cpu", "memory", "restarts", "disk", "commands"} <= panels.keys()
     assert now["memory"]["used"] > 2**20 and now["memory"]["requested"] and now["restarts"] == 0
+    (volume,) = now["volumes"]
+    assert 0 < volume["used"] <= volume["capacity"]
     print({name: [one["label"] for one in panel["series"]] for name, panel in panels.items()}, now)
 
     other = factories.service(factories.organization(), "other", cluster=service.cluster, namespace="elsewhere")
@@ -102,6 +104,13 @@ def test_panels_of_a_service_in_use_have_values(cache: Release, settings, tmp_pa
         source = Source(gateways.kubernetes, endpoint_of(service.cluster), other, set(), time.monotonic() + 30)
         grid = Grid.covering(time.time() - 600, time.time())
         foreign = Query("x", f'redis_connected_clients{{namespace="{cache.namespace}"}}')
-        assert source.ask(foreign, grid, of_package=False).series, "there is something to hide"
-        refused = source.ask(foreign, grid, of_package=True)
+        assert source.ask(foreign, of_package=False, grid=grid).series, "there is something to hide"
+        refused = source.ask(foreign, of_package=True, grid=grid)
         assert not refused.series and "needs namespace=" in refused.problem
+
+    service.cluster.prometheus = None
+    service.cluster.save()
+    without = person.get(f"/api/v1/services/{service.pk}/metrics/").json()
+    (measured,) = without["now"]["volumes"]
+    assert without["state"] == "not_installed" and 0 < measured["used"] <= measured["capacity"]
+    assert measured == pytest.approx(volume, abs=volume["capacity"] / 20), "df and the kubelet agree"

@@ -9,6 +9,7 @@ import pytest
 
 from anywhere.clusters.models import Credential
 from anywhere.kubernetes.errors import Forbidden, Invalid, Unreachable
+from practice.simulated import STDOUT, Pretended
 from services.live import metrics
 from services.models import Sighting
 from services.selectors.monitoring import OURS
@@ -102,6 +103,63 @@ def test_without_monitoring_there_is_what_is_used_now(there):
     assert "Install it" in found["detail"]
     assert found["now"]["cpu"] == {"used": None, "requested": 0.5, "limit": None}
     assert found["now"]["volumes"] == [{"name": "data-db-0", "used": None, "capacity": 2.0**31}]
+
+
+DF = "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb1 {} 1048576 900000 54% /var/my data\n"
+
+
+def with_volume(there, *answers):
+    """Return a service whose claim two running containers mount, and the commands that get these answers there."""
+    made, ran = service(there, is_practice=False), []
+    mounts = [{"name": "tmp", "mountPath": "/tmp"}, {"name": "data", "mountPath": "/var/my data"}]
+    spec = {
+        "volumes": [{"name": "tmp"}, {"name": "data", "persistentVolumeClaim": {"claimName": "data-db-0"}}],
+        "containers": [{"name": name, "volumeMounts": mounts} for name in ("waits", "main", "backup")],
+    }
+    status = {"containerStatuses": [{"name": name, "state": {"running": {}}} for name in ("main", "backup")]}
+    meta = {"name": "db-1", "namespace": "shop"}
+    there.put({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec, "status": status})
+
+    def answer(namespace, pod, command):
+        ran.append(command)
+        if isinstance(said := answers[len(ran) - 1], Exception):
+            raise said
+        return Pretended(said=[(STDOUT, said)])
+
+    there.commands = answer
+    return made, ran
+
+
+@pytest.mark.parametrize(
+    ("answers", "used", "capacity"),
+    [
+        ([DF.format(2_000_000)], 2**30, 2**31),
+        ([DF.format(2**26)], 2**30, 2**36),  # a folder on the disk of the node
+        ([Invalid("no df", code="command.not_started"), DF.format(2_000_000)], 2**30, 2**31),
+        ([Forbidden("is forbidden"), "df: no such file"], None, 2**31),
+    ],
+)
+def test_without_monitoring_a_container_tells_how_full_its_volume_is(there, answers, used, capacity):
+    made, ran = with_volume(there, *answers)
+    found = read(made)
+    assert found["state"] == "not_installed" and ran == [["df", "-Pk", "/var/my data"]] * len(answers)
+    assert found["now"]["volumes"] == [{"name": "data-db-0", "used": used, "capacity": capacity}]
+
+
+def test_a_volume_is_measured_once_for_all_who_look(there, settings):
+    settings.CACHES = {"default": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}}
+    made, ran = with_volume(there, DF.format(2_000_000))
+    assert read(made)["now"] == read(made, "cpu")["now"] and len(ran) == 1
+
+
+def test_no_command_runs_while_prometheus_has_values(there):
+    def answer(path, query):
+        value = 2**36 if "capacity_bytes" in query["query"] else 2**35
+        return matrix({"metric": {"persistentvolumeclaim": "data-db-0"}, "values": [[int(query["end"]), str(value)]]})
+
+    made, ran = with_volume(prometheus(there, answer))
+    made.cluster.prometheus = OURS.as_dict()
+    assert read(made)["now"]["volumes"] == [{"name": "data-db-0", "used": 2**35, "capacity": 2**36}] and not ran
 
 
 def test_the_cluster_itself_tells_what_is_used(there):
