@@ -80,6 +80,14 @@ class NowOut(Out):
     volumes = VolumeUseOut(many=True)
 
 
+class MetricsHintOut(Out):
+    """Why the panels of the package are empty."""
+
+    code = serializers.CharField(help_text="metrics.off or metrics.not_collected.")
+    detail = serializers.CharField()
+    setting = serializers.CharField(allow_blank=True, help_text="The value of the service to set to true, if any.")
+
+
 class MetricsOut(Out):
     """Plots on one grid of times, and what is used now, which needs no monitoring in the cluster."""
 
@@ -92,6 +100,7 @@ class MetricsOut(Out):
     panels = PanelOut(many=True)
     marks = MarkOut(many=True)
     now = NowOut()
+    hint = MetricsHintOut(allow_null=True)
 
     def get_fields(self) -> dict[str, Any]:
         """Return the fields; "from" is a word of Python, so it is added here."""

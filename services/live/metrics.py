@@ -22,8 +22,10 @@ from services.live.usage import Usage, read_usage, volumes
 from services.live.volume_use import Fill, measure
 from services.models import Service
 from services.rules.metrics.grid import Grid, Values
+from services.rules.metrics.hints import why_empty
 from services.rules.metrics.members import Members, members_of
 from services.rules.metrics.panels import SIZE_OF, Panel, common_panels, package_panels, series_label
+from services.selectors.effective_values import merged_values
 from services.selectors.marks import marks
 from services.selectors.monitoring import Endpoint, endpoint_of, neighbours
 
@@ -47,13 +49,13 @@ def read_metrics(service: Service, start: float, end: float, wanted: Collection[
     A cluster or Prometheus that does not answer is a `state`, and no error.
     """
     grid = Grid.covering(start, end)
-    key = f"metrics:{service.pk}:{service.version_id}:{service.cluster_id}:{grid}:{sorted(wanted)}"
+    key = f"metrics:{service.pk}:{service.generation}:{service.version_id}:{service.cluster_id}:{grid}:{sorted(wanted)}"
     found = kept(key, CACHE_SECONDS, partial(_read, service, grid, wanted))
     return {
         "state": found["state"], "detail": found["detail"], "source": found["source"],
         "from": datetime.fromtimestamp(grid.start, UTC), "to": datetime.fromtimestamp(grid.end, UTC),
         "step": grid.step, "times": grid.times, "panels": found["panels"],
-        "marks": marks(service, grid.start, grid.end + grid.step), "now": found["now"],
+        "marks": marks(service, grid.start, grid.end + grid.step), "now": found["now"], "hint": found.get("hint"),
     }  # fmt: skip
 
 
@@ -77,7 +79,17 @@ def _read(service: Service, grid: Grid, wanted: Collection[str]) -> dict[str, An
     now = _now(seen, usage, {panel["id"]: panel for panel in shown}, measured)
     state, detail = _state(service, endpoint, members, grid.step, [one for answered in answers for one in answered])
     shown = [panel for panel in shown if not wanted or panel["id"] in wanted]
-    return _result(state, detail, endpoint, [] if state == "unreachable" else shown, now)
+    own = [one for panel, answered in zip(panels, answers, strict=True) if panel.of_package for one in answered]
+    hint = _hint(service, state, own, is_all=not wanted)
+    return {**_result(state, detail, endpoint, [] if state == "unreachable" else shown, now), "hint": hint}
+
+
+def _hint(service: Service, state: str, answers: Sequence[Answered], *, is_all: bool) -> dict[str, str] | None:
+    """Return what to do when the package's queries found nothing. Single ones may be empty while all is well."""
+    if not answers or any(one.series or one.error or one.problem for one in answers):
+        return None
+    is_named = bool(service.cluster.prometheus)
+    return why_empty(merged_values(service), may_be_overlooked=is_named and is_all and state == "ready")
 
 
 def _panels(service: Service, members: Members, step: int) -> list[Panel]:

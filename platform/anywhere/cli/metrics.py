@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Callable
 from enum import StrEnum
 from typing import Annotated, Any
@@ -49,6 +50,8 @@ def metrics(
         return DONE
     if answer["detail"]:
         output.err.print(Text(answer["detail"]), soft_wrap=True)
+    if hint := answer.get("hint"):
+        _print_hint(hint, name, cluster, namespace)
     if not panel:
         _print_now(name, answer)
         return DONE
@@ -63,6 +66,14 @@ def _refuse_unknown(panel: list[str], answer: dict[str, Any], read_all: Callable
     if missing := [one for one in panel if one not in found]:
         known = ", ".join(one["id"] for one in read_all()["panels"]) or "none"
         raise CliError("There is no such panel", f"It has no {missing[0]}. It has: {known}.", NOT_FOUND)
+
+
+def _print_hint(hint: dict[str, str], name: str, cluster: str, namespace: str) -> None:
+    output.err.print(Text(hint["detail"]), soft_wrap=True)
+    if hint["setting"]:
+        place = (["--cluster", cluster] if cluster else []) + (["--namespace", namespace] if namespace else [])
+        command = shlex.join(["anywhere", "services", "change", name, *place, "--set", f"{hint['setting']}=true"])
+        output.err.print(Text(f"To switch on: {command}"), soft_wrap=True)
 
 
 def _print_now(name: str, answer: dict[str, Any]) -> None:

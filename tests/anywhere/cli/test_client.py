@@ -246,11 +246,11 @@ def test_logs_end_quietly_on_ctrl_c(serve):
     assert command.returncode == 130
 
 
-def metrics_of_shop(state: str, *panels: dict[str, Any]) -> Callable[[str], Answer]:
+def metrics_of_shop(state: str, *panels: dict[str, Any], **more: Any) -> Callable[[str], Answer]:
     amounts = {"used": 0.2, "requested": 0.5, "limit": None}
     volume = {"name": "data-0", "used": 2**30, "capacity": 2**31}
     now = {"cpu": amounts, "memory": dict.fromkeys(amounts), "restarts": 3, "volumes": [volume]}
-    answer = {"state": state, "detail": "Why.", "panels": panels, "now": now}
+    answer = {"state": state, "detail": "Why.", "panels": panels, "now": now, **more}
     services = {"results": [{"id": "s1", "name": "shop", "namespace": "blue"}], "next": None}
 
     def respond(path: str) -> Answer:
@@ -280,6 +280,14 @@ def test_metrics_are_the_figures_of_now_and_name_the_panels(serve):
         ["Show one: anywhere metrics shop --panel cpu"],
     ]  # fmt: skip
     assert said == "Why.\n"
+
+
+def test_metrics_that_are_off_come_with_the_command_that_switches_them_on(serve):
+    hint = {"code": "metrics.off", "detail": "They are off.", "setting": "metrics.enabled"}
+    server = serve(metrics_of_shop("ready", panel("cores"), hint=hint))
+    _, said = start(server, "metrics", "shop", "--namespace", "blue").communicate(timeout=30)
+    assert hint["detail"] in said
+    assert "anywhere services change shop --namespace blue --set metrics.enabled=true" in said
 
 
 def test_a_panel_is_a_small_table_where_a_gap_is_a_gap(serve):

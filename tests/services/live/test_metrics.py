@@ -9,10 +9,13 @@ import pytest
 
 from anywhere.clusters.models import Credential
 from anywhere.kubernetes.errors import Forbidden, Invalid, Unreachable
+from catalog.actions import publish_archive
+from catalog.bundled import pack_folder
 from practice.simulated import STDOUT, Pretended
 from services.live import metrics
 from services.models import Sighting
 from services.selectors.monitoring import OURS
+from tests.charts.chart import ROOT
 from tests.support import factories, fakes
 
 pytestmark = pytest.mark.django_db
@@ -287,6 +290,27 @@ def test_where_organizations_share_a_namespace_a_query_names_the_release(monkeyp
     assert found["own"] == "" and "other organizations use this namespace" in found["all"]
     factories.service(other, "db-other", cluster=cluster, namespace="shop")
     assert "whose name begins with db-" in problems_of_package(monkeypatch, there, made)["own"]
+
+
+def test_empty_panels_of_a_package_come_with_what_to_do(there, settings, tmp_path):
+    settings.CHART_CACHE = tmp_path
+    package = publish_archive(factories.provider(), pack_folder(ROOT / "valkey")).package
+    made = service(there, is_practice=False, package=package)
+    made.cluster.prometheus = OURS.as_dict()
+
+    def hint(*wanted, **values):
+        made.values = {"metrics": values}
+        found = read(made, *wanted)["hint"]
+        return found and (found["code"], found["setting"])
+
+    assert hint() is None, "Prometheus does not answer"
+    prometheus(there, lambda path, query: one_series(path, query) if "container_" in query["query"] else matrix())
+    assert hint() == hint("commands") == ("metrics.off", "metrics.enabled")
+    assert hint(enabled=True) == ("metrics.not_collected", "metrics.operator")
+    assert hint(enabled=True, operator=True) == ("metrics.not_collected", "")
+    assert hint("cpu") is None and hint("cpu", "commands", enabled=True) is None
+    prometheus(there, one_series)
+    assert hint(enabled=True) is None
 
 
 def test_operations_and_changes_of_health_are_marks(there):

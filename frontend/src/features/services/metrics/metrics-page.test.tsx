@@ -27,6 +27,7 @@ const metrics: Metrics = {
   from: new Date(start * 1000).toISOString(),
   to: new Date((start + 90) * 1000).toISOString(),
   step: 30,
+  hint: null,
   times: [start, start + 30, start + 60, start + 90],
   panels: [cpu, { ...cpu, id: 'commits', title: 'Commits', series: [], problem: 'The query took too long.' }],
   marks: [{ time: start + 30, kind: 'operation', title: 'Scaled to 3', severity: 'info', operation: 'o1' }],
@@ -122,6 +123,15 @@ test.each([
   renderAt(address)
   expect(await panel(title)).toHaveTextContent('Why.')
   expect(await panel('Current usage')).toHaveTextContent('0.3 cores of 1 core')
+})
+
+test('metrics that are off lead to the values', async () => {
+  const hint = { code: 'metrics.off', detail: 'They are off.', setting: 'metrics.enabled' }
+  answer('get', 'services/s1/metrics/', { ...metrics, hint })
+  renderAt(address)
+  const link = await screen.findByRole('link', { name: /metrics\.enabled/ })
+  expect(link).toHaveAttribute('href', '/o/tern/services/s1/values?do=change')
+  expect(screen.getByText(hint.detail)).toBeInTheDocument()
 })
 
 const noMonitoring: Monitoring = {

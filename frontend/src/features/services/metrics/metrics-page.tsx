@@ -13,6 +13,7 @@ import { useSharedCursor } from '../../../lib/cursor'
 import { serviceQuery } from '../../../lib/subjects'
 import { partOf, spanQuery, type TimeSpan } from '../../../lib/time-span'
 import { metricsQuery } from '../api/get-metrics'
+import { HintNote } from './components/hint-note'
 import { MarksCard } from './components/marks-card'
 import { NowCard } from './components/now-card'
 import { Panel } from './components/panel'
@@ -157,6 +158,7 @@ function MetricsTab({ service, org }: { service: Service; org: string }): ReactE
       <QueryView query={query} what="metrics" skeleton={<Waiting />}>
         {(metrics) => (
           <div className={`stack${isOld ? ' dimmed' : ''}`} aria-busy={isOld}>
+            <HintNote hint={metrics.hint} org={org} id={service.id} />
             <Answer
               metrics={metrics}
               service={service}
