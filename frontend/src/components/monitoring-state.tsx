@@ -9,6 +9,7 @@ import { monitoringQuery, useChooseEndpoint, useForgetEndpoint } from '../lib/mo
 import { useMayChange } from '../lib/session'
 import { Button, ButtonLink } from './button'
 import { InstallMonitoring } from './install-monitoring'
+import { NamePrometheus } from './name-prometheus'
 import { ProblemPanel } from './problem-panel'
 import { QueryView, Skeleton } from './states'
 
@@ -39,6 +40,7 @@ function Ways({ cluster, org, found }: { cluster: string; org: string; found: Pr
     <>
       <div className="row">
         <InstallMonitoring cluster={cluster} disabled={choose.isPending} />
+        <NamePrometheus cluster={cluster} />
       </div>
       {found.length > 0 && (
         <div>
@@ -109,12 +111,13 @@ function Shown({ monitoring, ...of }: Of & { monitoring: Monitoring }): ReactEle
           </ButtonLink>
         </div>
       )}
-      {(state === 'ready' || state === 'unreachable') && <Source monitoring={monitoring} {...of} />}
+      {state !== 'installing' && <Source monitoring={monitoring} {...of} />}
       {state === 'no_rights' && mayChange && (
         <div className="row">
-          <ButtonLink small to="/o/$org/clusters/$id" params={{ org, id: cluster }} search={{ do: 'credential' }}>
+          <ButtonLink to="/o/$org/clusters/$id" params={{ org, id: cluster }} search={{ do: 'credential' }}>
             Replace credential
           </ButtonLink>
+          {!monitoring.endpoint && <NamePrometheus cluster={cluster} />}
         </div>
       )}
     </>

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 
 import typer
 
-from anywhere.cli import errors, files, joining, output
+from anywhere.cli import errors, files, joining, monitoring, output
 from anywhere.cli.auth import connected
 from anywhere.cli.client import Client
 from anywhere.cli.completion import ClusterName
@@ -16,6 +16,7 @@ from anywhere.cli.errors import DONE
 app = typer.Typer(no_args_is_help=True, help="Connect and show clusters.")
 GIB = 2**30
 app.command("join")(joining.join)
+app.command("monitoring")(monitoring.monitoring)
 
 
 @app.command("add")

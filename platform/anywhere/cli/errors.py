@@ -190,6 +190,17 @@ def not_confirmed() -> CliError:
     return CliError("Nothing was done", "You did not confirm.", REFUSED)
 
 
+def monitoring_options_conflict() -> CliError:
+    """Return the error of several changes of a cluster's monitoring at once."""
+    return CliError("These options exclude each other", "Give one of --install, --use and --forget.", USAGE)
+
+
+def not_a_prometheus_address(text: str) -> CliError:
+    """Return the error of a Prometheus that is named in another form."""
+    detail = f"Write NAMESPACE/SERVICE:PORT, such as monitoring/prometheus-operated:9090, instead of {quoted(text)}."
+    return CliError("This is not the address of a Prometheus", detail, USAGE)
+
+
 def kubeconfig_missing(offers_practice: bool) -> CliError:
     """Return the error of a cluster without a kubeconfig."""
     other = ", or --practice for a practice cluster" if offers_practice else ""

@@ -37,6 +37,7 @@ class Server:
     def __init__(self, port: int, answer: Callable[[str], Answer]) -> None:
         seen = self.seen = []
         last_ids = self.last_ids = []
+        changes = self.changes = []
 
         class Handler(BaseHTTPRequestHandler):
             def do_GET(self) -> None:
@@ -54,6 +55,13 @@ class Server:
                 self.wfile.flush()
                 if is_stream and "open" in body:
                     time.sleep(20)
+
+            def do_POST(self) -> None:
+                body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
+                changes.append((self.command, json.loads(body or "null")))
+                self.do_GET()
+
+            do_DELETE = do_POST  # noqa: N815
 
             def log_message(self, *arguments: Any) -> None:
                 """Write nothing."""
@@ -318,3 +326,28 @@ def test_a_dry_run_that_is_refused_leaves_the_output_as_it_was_asked_for(serve):
     with pytest.raises(CliError):
         edits.plan(Client(Config(server.address, "t", "home")), "services/s1/", {}, 5)
     assert output.options.json is False
+
+
+PROMETHEUS = {"namespace": "watch", "service": "numbers", "port": 9090}
+
+
+@pytest.mark.parametrize(
+    ("options", "code", "changes"),
+    [
+        ((), 0, []),
+        (("--install", "--no-wait"), 0, [("POST", {})]),
+        (("--use", "watch/numbers:9090"), 0, [("POST", {"endpoint": PROMETHEUS})]),
+        (("--forget",), 0, [("DELETE", None)]),
+        (("--use", "numbers"), 2, []),
+        (("--install", "--forget"), 2, []),
+    ],
+)
+def test_monitoring_is_shown_installed_named_and_forgotten(serve, options, code, changes):
+    state = {"state": "not_installed", "detail": "", "endpoint": None, "found": [PROMETHEUS]}
+    clusters = {"results": [{"id": "c1", "name": "home"}], "next": None}
+    answer = OPERATION if "--install" in options else state
+    server = serve(lambda path: (200, answer if path.endswith("/clusters/c1/monitoring/") else clusters))
+    command = start(server, "clusters", "monitoring", "home", *options)
+    shown, said = command.communicate(timeout=30)
+    assert (command.returncode, server.changes) == (code, changes), said
+    assert options or "anywhere clusters monitoring home --use watch/numbers:9090" in shown

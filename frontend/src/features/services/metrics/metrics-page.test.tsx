@@ -174,6 +174,20 @@ test('without monitoring one button installs it, after it said what that creates
   expect(await violations()).toEqual([])
 })
 
+test.each(['not_installed', 'no_rights'])('with %s a Prometheus that was not found can be named', async (state) => {
+  answer('get', 'services/s1/metrics/', { ...metrics, state: 'not_installed', panels: [], times: [] })
+  answer('get', 'clusters/c1/monitoring/', { ...noMonitoring, state })
+  const refusal = { status: 409, code: 'monitoring.refused', title: 'Refused', detail: 'Nothing answers there.' }
+  const sent = answer('post', 'clusters/c1/monitoring/', refusal, 409)
+  const { user } = renderAt(address)
+  await user.click(await screen.findByRole('button', { name: 'Use your own Prometheus' }))
+  const dialog = within(await screen.findByRole('dialog'))
+  await user.type(dialog.getByLabelText('Namespace'), 'watch')
+  await user.type(dialog.getByLabelText('Service'), 'numbers {Enter}')
+  expect(await dialog.findByText(refusal.detail)).toBeInTheDocument()
+  expect(sent[0]?.body).toEqual({ endpoint: { namespace: 'watch', service: 'numbers', port: 9090 } })
+})
+
 test('who may not install reads whom to ask', async () => {
   const [organization] = session.user?.organizations ?? []
   answer('get', 'auth/session/', {
