@@ -54,7 +54,8 @@ export function InstallMonitoring({ cluster, disabled }: { cluster: string; disa
         <div className="stack" style={{ '--gap': 'var(--aw-3)' }}>
           <p>
             This installs Prometheus on the cluster, as the service <code>prometheus</code> in the namespace{' '}
-            <code>monitoring</code>, which is created if it does not exist. It records what all pods use.
+            <code>monitoring</code>, which is created if it does not exist. It records what all pods use, in every
+            namespace, and owners and members of this organization can read all of it.
           </p>
           <Cost />
         </div>

@@ -88,6 +88,13 @@ def test_it_is_installed_by_one_request_and_only_once(place):
     assert place.ask()[1]["state"] == "ready"
 
 
+def test_who_has_one_namespace_cannot_install_what_reads_all(place):
+    factories.package("monitoring", factories.provider(slug="anywhere"))
+    place.cluster.access_mode, place.cluster.namespace = "namespace", "monitoring"
+    place.cluster.save()
+    assert place.ask("post", {})[0] == 409 and not Service.objects.exists()
+
+
 def test_a_prometheus_that_is_there_is_checked_before_it_is_taken(place):
     status, refused = place.ask("post", {"endpoint": OPERATED})
     assert status == 409 and "There is no Prometheus at prometheus-operated:9090" in refused["detail"]
