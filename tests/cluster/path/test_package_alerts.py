@@ -13,8 +13,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
+import yaml
 
-from tests.charts.chart import find_helm
+from tests.charts.chart import ROOT, find_helm
 from tests.cluster.path.chaos import eventually
 from tests.cluster.path.told import Told, install_monitoring, telling_portal
 
@@ -154,13 +155,12 @@ def _tell(told: Told, kubectl: Callable[..., str], fault: Fault, name: str) -> N
     assert ended["state"] == "succeeded", ended["error"]
     service = told.api.service(name)["id"]
 
-    def empty() -> list[str]:
-        """Return the panels of the package without a value, after some more load."""
+    def is_filled() -> bool:
+        """Return whether the panels of the package show the load, after some more of it."""
         subprocess.run([find_helm(), "-n", name, "test", name], capture_output=True, check=False, timeout=300)
-        panels = told.api.call("GET", f"services/{service}/metrics/")["panels"]
-        return [one["title"] for one in panels if one["id"] not in COMMON and not _has_value(one)]
+        return _shows_load(told.api.call("GET", f"services/{service}/metrics/"), fault.package)
 
-    eventually(lambda: not empty(), "each panel has values", 420)
+    eventually(is_filled, "each panel of the dashboard has values, and one is above 0", 420)
     change(fault.begin)
     eventually(lambda: ("opened", f"rule.{fault.alert}") in events(), f"{fault.alert} is told", 600)
     (alert,) = [one for one in told.aw.json("alerts") if one["code"] == f"rule.{fault.alert}"]
@@ -171,5 +171,15 @@ def _tell(told: Told, kubectl: Callable[..., str], fault: Fault, name: str) -> N
     eventually(lambda: is_mailed("Resolved", alert["title"]), "by mail too", 60)
 
 
-def _has_value(panel: Mapping[str, Any]) -> bool:
-    return any(value is not None for series in panel["series"] for value in series["values"])
+def _shows_load(metrics: Mapping[str, Any], package: str) -> bool:
+    if metrics["state"] != "ready":
+        return False
+    dashboard = yaml.safe_load((ROOT / package / "monitoring" / "dashboard.yaml").read_text())
+    panels = [one for one in metrics["panels"] if one["id"] not in COMMON]
+    assert [one["title"] for one in panels] == [one["title"] for one in dashboard["panels"]]
+    values = [_values(one) for one in panels]
+    return all(values) and any(max(each) > 0 for each in values)
+
+
+def _values(panel: Mapping[str, Any]) -> list[float]:
+    return [value for series in panel["series"] for value in series["values"] if value is not None]
