@@ -11360,12 +11360,17 @@ components:
             $ref: '#/components/schemas/Mark'
         now:
           $ref: '#/components/schemas/Now'
+        hint:
+          allOf:
+          - $ref: '#/components/schemas/MetricsHint'
+          nullable: true
         from:
           type: string
           format: date-time
       required:
       - detail
       - from
+      - hint
       - marks
       - now
       - panels
@@ -11374,6 +11379,22 @@ components:
       - step
       - times
       - to
+    MetricsHint:
+      type: object
+      description: Why the panels of the package are empty.
+      properties:
+        code:
+          type: string
+          description: metrics.off or metrics.not_collected.
+        detail:
+          type: string
+        setting:
+          type: string
+          description: The value of the service to set to true, if any.
+      required:
+      - code
+      - detail
+      - setting
     MetricsStateEnum:
       enum:
       - ready

@@ -4026,8 +4026,17 @@ export interface components {
             panels: components["schemas"]["Panel"][];
             marks: components["schemas"]["Mark"][];
             now: components["schemas"]["Now"];
+            hint: components["schemas"]["MetricsHint"] | null;
             /** Format: date-time */
             from: string;
+        };
+        /** @description Why the panels of the package are empty. */
+        MetricsHint: {
+            /** @description metrics.off or metrics.not_collected. */
+            code: string;
+            detail: string;
+            /** @description The value of the service to set to true, if any. */
+            setting: string;
         };
         /** @enum {string} */
         MetricsStateEnum: "ready" | "no_data" | "unreachable" | "not_installed" | "simulated";

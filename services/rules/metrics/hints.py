@@ -10,7 +10,7 @@ NOT_COLLECTED = "Prometheus has none of this service's own metrics in this time.
 NEEDS_MONITOR = "If the Prometheus Operator runs it, the service needs a PodMonitor, which metrics.operator creates."
 NEEDS_SELECTOR = (
     "If the Prometheus Operator runs it, its podMonitorSelector and podMonitorNamespaceSelector must match the "
-    "service's PodMonitor. The service's network policy must let Prometheus in."
+    "service's PodMonitor."
 )
 
 
