@@ -23,13 +23,14 @@ from services.live import monitoring
 from services.selectors.monitoring import PACKAGE, PROVIDER, Endpoint
 
 NAME = r"^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"
+NOT_A_NAME = "Use at most 63 lowercase letters, digits and hyphens, with no hyphen at either end."
 
 
 class PrometheusIn(In):
     """A Prometheus by its Service in the cluster."""
 
-    namespace = serializers.RegexField(NAME)
-    service = serializers.RegexField(NAME)
+    namespace = serializers.RegexField(NAME, error_messages={"invalid": NOT_A_NAME})
+    service = serializers.RegexField(NAME, error_messages={"invalid": NOT_A_NAME})
     port = serializers.IntegerField(min_value=1, max_value=65535)
 
 
