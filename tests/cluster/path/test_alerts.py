@@ -5,16 +5,20 @@ from __future__ import annotations
 import json
 import os
 import secrets
+import signal
+import threading
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
 
+from anywhere.launcher.kernel import kill, name_of, processes_in
 from tests.cluster.path.chaos import eventually
 from tests.cluster.path.conftest import publish
 from tests.cluster.path.test_health import SERVICE, chart
-from tests.cluster.path.told import telling_portal
+from tests.cluster.path.told import Told, telling_portal
+from tests.support.portal import Portal
 
 pytestmark = pytest.mark.cluster
 MAY_CRASH = """\
@@ -48,13 +52,8 @@ def test_a_crash_is_told_once_and_its_repair_once(
     kubeconfig: str, kubectl: Callable[..., str], name: str, tmp_path: Path
 ) -> None:
     with telling_portal(kubeconfig, tmp_path) as told:
-        aw, api, box, hook = told.aw, told.api, told.box, told.hook
-        api.call("POST", "providers/", {"organization": "home", "slug": "others", "name": "Others"})
-        publish(api, chart({"service.yaml": SERVICE, "main.yaml": MAY_CRASH}, "a: 1\n", tmp_path, "may-crash"))
-        aw.json("install", "may-crash", name, "--cluster", "real", "--wait")
-
-        kubectl("-n", name, "create", "configmap", "mode", "--from-literal=is=broken")
-        kubectl("-n", name, "delete", "pod", "--selector", f"app={name}", "--wait=false")
+        box, hook = told.box, told.hook
+        _install_and_break(told, kubectl, name, tmp_path)
         eventually(lambda: box.mails and hook.requests, "the crash is told", 300)
         kubectl("-n", name, "delete", "configmap", "mode")
         kubectl("-n", name, "delete", "pod", "--selector", f"app={name}", "--wait=false")
@@ -71,3 +70,54 @@ def test_a_crash_is_told_once_and_its_repair_once(
             [("opened", name)],
             [("resolved", name)],
         ]
+
+
+@pytest.mark.slow
+def test_a_portal_killed_while_it_sends_delivers_each_notice_with_one_id(
+    kubeconfig: str, kubectl: Callable[..., str], name: str, tmp_path: Path
+) -> None:
+    with telling_portal(kubeconfig, tmp_path) as told:
+        killed = threading.Event()
+
+        def requests() -> list[tuple[str, object]]:
+            own = [one for one in told.hook.requests if name.encode() in one.body]
+            return [(one.headers["webhook-id"], json.loads(one.body)["data"]) for one in own]
+
+        def kill_before_the_answer() -> None:
+            if requests() and not killed.is_set():
+                _kill(told.portal)
+                killed.set()
+
+        told.hook.on_request = kill_before_the_answer
+        _install_and_break(told, kubectl, name, tmp_path)
+        assert killed.wait(300), "the crash is told"
+        (first,) = requests()
+        told.portal.start(300)
+        (alert,) = [one for one in told.aw.json("alerts") if one["service"]]
+
+        def states() -> list[str]:
+            return [one["state"] for one in told.api.call("GET", f"alerts/{alert['id']}/")["notices"]]
+
+        eventually(lambda: states() == ["delivered"] * 2, "the one notice of each channel is delivered", 240)
+        assert requests() == [first, first]
+        (mail_id,) = {mail["Message-ID"] for mail in told.box.mails if name in mail["Subject"]}
+        assert mail_id
+
+
+def _install_and_break(told: Told, kubectl: Callable[..., str], name: str, folder: Path) -> None:
+    told.api.call("POST", "providers/", {"organization": "home", "slug": "others", "name": "Others"})
+    publish(told.api, chart({"service.yaml": SERVICE, "main.yaml": MAY_CRASH}, "a: 1\n", folder, "may-crash"))
+    told.aw.json("install", "may-crash", name, "--cluster", "real", "--wait")
+    kubectl("-n", name, "create", "configmap", "mode", "--from-literal=is=broken")
+    kubectl("-n", name, "delete", "pod", "--selector", f"app={name}", "--wait=false")
+
+
+def _kill(portal: Portal) -> None:
+    """Kill the launcher and every process of the portal, its databases too."""
+    portal.stop(signal.SIGKILL)
+    killed: list[int] = []
+    while found := [*portal.processes(), *processes_in(portal.home / "postgres" / "data", "postgres")]:
+        killed += [process for process in found if kill(process)]
+        time.sleep(0.05)
+    # PostgreSQL honours the lock of a dead process until that is reaped.
+    eventually(lambda: not any(name_of(process) for process in killed), "the processes are reaped", 30)
