@@ -13,6 +13,7 @@ import time
 from collections.abc import Callable, Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
@@ -36,6 +37,7 @@ class Server:
     def __init__(self, port: int, answer: Callable[[str], Answer]) -> None:
         seen = self.seen = []
         last_ids = self.last_ids = []
+        changes = self.changes = []
 
         class Handler(BaseHTTPRequestHandler):
             def do_GET(self) -> None:
@@ -53,6 +55,13 @@ class Server:
                 self.wfile.flush()
                 if is_stream and "open" in body:
                     time.sleep(20)
+
+            def do_POST(self) -> None:
+                body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
+                changes.append((self.command, json.loads(body or "null")))
+                self.do_GET()
+
+            do_DELETE = do_POST  # noqa: N815
 
             def log_message(self, *arguments: Any) -> None:
                 """Write nothing."""
@@ -217,6 +226,17 @@ def test_logs_are_plain_text_in_a_pipe(serve):
     assert (shown, said) == ("web-0/main a [bold]b[/bold]\nweb-0/main ü <i>\n", "")
 
 
+def test_the_options_of_logs_reach_the_server(serve):
+    containers = {"containers": [{"pod": "web-0", "container": "main", "message": "", "has_previous": False}]}
+    server = serve(logs_of_shop(f"event: containers\ndata: {json.dumps(containers)}\n\n{END}"))
+    options = ("--since", "10m", "--pod", "web-0", "--pod", "web-1", "--container", "main", "--previous")
+    shown, said = start(server, "logs", "shop", *options).communicate(timeout=30)
+    assert parse_qs(urlsplit(server.seen[-1][0]).query) == {
+        "follow": ["false"], "since": ["10m"], "pod": ["web-0", "web-1"], "container": ["main"], "previous": ["true"],
+    }  # fmt: skip
+    assert shown == "" and "restarted" in said
+
+
 def test_logs_end_quietly_when_the_reader_of_the_pipe_has_enough(serve):
     server = serve(logs_of_shop(log_lines("a", *["x" * 1000] * 1000) * 3 + END))
     command = start(server, "logs", "shop")
@@ -234,11 +254,11 @@ def test_logs_end_quietly_on_ctrl_c(serve):
     assert command.returncode == 130
 
 
-def metrics_of_shop(state: str, *panels: dict[str, Any]) -> Callable[[str], Answer]:
+def metrics_of_shop(state: str, *panels: dict[str, Any], **more: Any) -> Callable[[str], Answer]:
     amounts = {"used": 0.2, "requested": 0.5, "limit": None}
     volume = {"name": "data-0", "used": 2**30, "capacity": 2**31}
     now = {"cpu": amounts, "memory": dict.fromkeys(amounts), "restarts": 3, "volumes": [volume]}
-    answer = {"state": state, "detail": "Why.", "panels": panels, "now": now}
+    answer = {"state": state, "detail": "Why.", "panels": panels, "now": now, **more}
     services = {"results": [{"id": "s1", "name": "shop", "namespace": "blue"}], "next": None}
 
     def respond(path: str) -> Answer:
@@ -270,6 +290,14 @@ def test_metrics_are_the_figures_of_now_and_name_the_panels(serve):
     assert said == "Why.\n"
 
 
+def test_metrics_that_are_off_come_with_the_command_that_switches_them_on(serve):
+    hint = {"code": "metrics.off", "detail": "They are off.", "setting": "metrics.enabled"}
+    server = serve(metrics_of_shop("ready", panel("cores"), hint=hint))
+    _, said = start(server, "metrics", "shop", "--namespace", "blue").communicate(timeout=30)
+    assert hint["detail"] in said
+    assert "anywhere services change shop --namespace blue --set metrics.enabled=true" in said
+
+
 def test_a_panel_is_a_small_table_where_a_gap_is_a_gap(serve):
     lines = ("a", [0.0, None, 2.0, 4.0]), ("Limit", [8.0] * 4)
     server = serve(metrics_of_shop("ready", panel("seconds", *lines)))
@@ -298,3 +326,28 @@ def test_a_dry_run_that_is_refused_leaves_the_output_as_it_was_asked_for(serve):
     with pytest.raises(CliError):
         edits.plan(Client(Config(server.address, "t", "home")), "services/s1/", {}, 5)
     assert output.options.json is False
+
+
+PROMETHEUS = {"namespace": "watch", "service": "numbers", "port": 9090}
+
+
+@pytest.mark.parametrize(
+    ("options", "code", "changes"),
+    [
+        ((), 0, []),
+        (("--install", "--no-wait"), 0, [("POST", {})]),
+        (("--use", "watch/numbers:9090"), 0, [("POST", {"endpoint": PROMETHEUS})]),
+        (("--forget",), 0, [("DELETE", None)]),
+        (("--use", "numbers"), 2, []),
+        (("--install", "--forget"), 2, []),
+    ],
+)
+def test_monitoring_is_shown_installed_named_and_forgotten(serve, options, code, changes):
+    state = {"state": "not_installed", "detail": "", "endpoint": None, "found": [PROMETHEUS]}
+    clusters = {"results": [{"id": "c1", "name": "home"}], "next": None}
+    answer = OPERATION if "--install" in options else state
+    server = serve(lambda path: (200, answer if path.endswith("/clusters/c1/monitoring/") else clusters))
+    command = start(server, "clusters", "monitoring", "home", *options)
+    shown, said = command.communicate(timeout=30)
+    assert (command.returncode, server.changes) == (code, changes), said
+    assert options or "anywhere clusters monitoring home --use watch/numbers:9090" in shown

@@ -27,6 +27,7 @@ const metrics: Metrics = {
   from: new Date(start * 1000).toISOString(),
   to: new Date((start + 90) * 1000).toISOString(),
   step: 30,
+  hint: null,
   times: [start, start + 30, start + 60, start + 90],
   panels: [cpu, { ...cpu, id: 'commits', title: 'Commits', series: [], problem: 'The query took too long.' }],
   marks: [{ time: start + 30, kind: 'operation', title: 'Scaled to 3', severity: 'info', operation: 'o1' }],
@@ -124,6 +125,15 @@ test.each([
   expect(await panel('Current usage')).toHaveTextContent('0.3 cores of 1 core')
 })
 
+test('metrics that are off lead to the values', async () => {
+  const hint = { code: 'metrics.off', detail: 'They are off.', setting: 'metrics.enabled' }
+  answer('get', 'services/s1/metrics/', { ...metrics, hint })
+  renderAt(address)
+  const link = await screen.findByRole('link', { name: /metrics\.enabled/ })
+  expect(link).toHaveAttribute('href', '/o/tern/services/s1/values?do=change')
+  expect(screen.getByText(hint.detail)).toBeInTheDocument()
+})
+
 const noMonitoring: Monitoring = {
   state: 'not_installed',
   detail: 'Metrics need a Prometheus.',
@@ -162,6 +172,20 @@ test('without monitoring one button installs it, after it said what that creates
   expect(await screen.findByRole('link', { name: 'View operation' })).toHaveAttribute('href', '/o/tern/operations/o2')
   expect(sent[0]?.body).toEqual({})
   expect(await violations()).toEqual([])
+})
+
+test.each(['not_installed', 'no_rights'])('with %s a Prometheus that was not found can be named', async (state) => {
+  answer('get', 'services/s1/metrics/', { ...metrics, state: 'not_installed', panels: [], times: [] })
+  answer('get', 'clusters/c1/monitoring/', { ...noMonitoring, state })
+  const refusal = { status: 409, code: 'monitoring.refused', title: 'Refused', detail: 'Nothing answers there.' }
+  const sent = answer('post', 'clusters/c1/monitoring/', refusal, 409)
+  const { user } = renderAt(address)
+  await user.click(await screen.findByRole('button', { name: 'Use your own Prometheus' }))
+  const dialog = within(await screen.findByRole('dialog'))
+  await user.type(dialog.getByLabelText('Namespace'), 'watch')
+  await user.type(dialog.getByLabelText('Service'), 'numbers {Enter}')
+  expect(await dialog.findByText(refusal.detail)).toBeInTheDocument()
+  expect(sent[0]?.body).toEqual({ endpoint: { namespace: 'watch', service: 'numbers', port: 9090 } })
 })
 
 test('who may not install reads whom to ask', async () => {
