@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 from promql_parser import Call, Expr, Matcher, MatchOp, MatrixSelector, VectorSelector, parse, walk
 
@@ -29,6 +30,7 @@ class Refused(ValueError):
     """The expression is not PromQL, is too large, or may read what is not the service's own."""
 
 
+@lru_cache(maxsize=4096)  # pages and alert rules send the same ones again and again
 def check(expression: str, namespace: str, release: str = "") -> None:
     """Return when every selector has `namespace="…"` with exactly this value; Refused says why not.
 

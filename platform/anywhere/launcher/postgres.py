@@ -16,7 +16,7 @@ from pathlib import Path
 from anywhere.launcher import errors
 from anywhere.launcher.account import Account, server_account
 from anywhere.launcher.data_folder import move_to_home, move_tree
-from anywhere.launcher.kernel import kill, works_in
+from anywhere.launcher.kernel import kill, processes_in, works_in
 from anywhere.launcher.places import write_private
 from anywhere.launcher.program import MARK, Program
 
@@ -100,6 +100,8 @@ class Postgres:
     def clear_stale_lock(self) -> None:
         """Stop a server that an earlier run left on this data, and remove the lock of one that is gone."""
         stop_server(self.data)
+        for lock in self.folder.glob(".s.PGSQL.*.lock"):  # PostgreSQL honours that of a dead process until it is reaped
+            lock.unlink(missing_ok=True)
 
     def program(self, mark: str) -> Program:
         """Return the server as a program for the supervisor: SIGINT is its quick, clean stop."""
@@ -184,7 +186,10 @@ def stop_server(data: Path) -> None:
         kill(pid, signal.SIGINT)
         if not _wait(lambda: not works_in(pid, data), 5):
             kill(pid, signal.SIGKILL)
-            _wait(lambda: not works_in(pid, data), 2)
+    # Children of a killed server hold its shared memory, and may still write.
+    for child in processes_in(data, "postgres"):
+        kill(child, signal.SIGKILL)
+    _wait(lambda: not processes_in(data, "postgres"), 5)
     lock.unlink(missing_ok=True)
 
 

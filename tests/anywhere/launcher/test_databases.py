@@ -75,6 +75,20 @@ def test_a_server_left_by_an_earlier_run_is_stopped_before_the_next(place: Path,
     assert not (server.data / "postmaster.pid").exists()
 
 
+def test_postgresql_starts_while_processes_of_a_killed_one_are_left(place: Path, running: Running) -> None:
+    server = embedded_postgres(place / "pg", free_port(), "right")
+    server.initialise()
+    first = start(server, running, place / "log")
+    fill(server)
+    busy = psycopg2.connect(server.url)
+    os.kill(busy.get_backend_pid(), signal.SIGSTOP)  # it does not notice that its parent is gone
+    first.kill()
+    os.waitid(os.P_PID, first.pid, os.WEXITED | os.WNOWAIT)  # ended, and not reaped
+    server.clear_stale_lock()
+    start(server, running, place / "log")
+    assert rows(server) == [(7,)]
+
+
 def test_the_data_is_closed_to_others(place: Path) -> None:
     server = embedded_postgres(place / "pg", free_port(), "right")
     server.initialise()

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from anywhere.launcher.kernel import kill, name_of, processes_in
+from anywhere.launcher.kernel import kill
 from tests.cluster.path.chaos import eventually
 from tests.cluster.path.conftest import publish
 from tests.cluster.path.test_health import SERVICE, chart
@@ -115,9 +115,5 @@ def _install_and_break(told: Told, kubectl: Callable[..., str], name: str, folde
 def _kill(portal: Portal) -> None:
     """Kill the launcher and every process of the portal, its databases too."""
     portal.stop(signal.SIGKILL)
-    killed: list[int] = []
-    while found := [*portal.processes(), *processes_in(portal.home / "postgres" / "data", "postgres")]:
-        killed += [process for process in found if kill(process)]
-        time.sleep(0.05)
-    # PostgreSQL honours the lock of a dead process until that is reaped.
-    eventually(lambda: not any(name_of(process) for process in killed), "the processes are reaped", 30)
+    for process in portal.processes():
+        kill(process)
