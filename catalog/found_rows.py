@@ -32,13 +32,20 @@ WHERE used.number > 0
 """
 USED = f"SELECT near.word FROM unnest(%s::text[]) AS near (word) {_HAS_ROWS}"
 
-# Letters that a short word shares with another are too few to tell, so words that differ by one letter come first.
-NEAR = f"""
-SELECT near.word FROM (
-    SELECT word, similarity(word, %s) + (word = ANY (%s))::int + (word = ANY (%s))::int AS likeness
-    FROM {{words}} WHERE (word %% %s OR word = ANY (%s)) AND abs(length(word) - %s) <= 3
-    ORDER BY likeness DESC, word LIMIT 12) AS near {_HAS_ROWS}
+_NEAREST = f"""
+ORDER BY likeness DESC, word LIMIT 12) AS near {_HAS_ROWS}
 ORDER BY near.likeness DESC, near.word LIMIT 3
+"""
+# The planner would weigh each of the hundreds of words if it saw them; the subquery hides them.
+AMONG = f"""
+SELECT near.word FROM (
+    SELECT word, similarity(word, %s) + (word = ANY (%s))::int AS likeness
+    FROM {{words}} WHERE word = ANY ((SELECT string_to_array(%s, ' '))::text[]) {_NEAREST}
+"""
+SIMILAR = f"""
+SELECT near.word FROM (
+    SELECT word, similarity(word, %s) AS likeness
+    FROM {{words}} WHERE word %% %s AND abs(length(word) - %s) <= 3 {_NEAREST}
 """
 
 # (package, how many there are of its name, its installs)
@@ -88,13 +95,13 @@ class FoundRows:
         """Return those of the words that a row has, or has the beginning of."""
         return {word for (word,) in self._ask(USED, [list(words)], [])}
 
-    def near(self, word: str, swapped: Collection[str], one_off: Collection[str]) -> list[str]:
-        """Return up to three words near to this one that the rows have.
+    def among(self, word: str, candidates: Collection[str], preferred: Collection[str]) -> list[str]:
+        """Return up to three of the candidates that the rows have: preferred ones, then those most like the word."""
+        return [found for (found,) in self._ask(AMONG, [word, list(preferred), " ".join(candidates)], [])]
 
-        `one_off` are words that differ from it by one letter, or, those in `swapped`, by the order of two.
-        """
-        before = [word, list(swapped), list(one_off), word, list(one_off), len(word)]
-        return [found for (found,) in self._ask(NEAR, before, [])]
+    def similar(self, word: str) -> list[str]:
+        """Return up to three words that the rows have and that share most trigrams with this one."""
+        return [found for (found,) in self._ask(SIMILAR, [word, word, len(word)], [])]
 
     def of_name(self, name: str, nearest: Collection[UUID]) -> list[Card]:
         """Return the packages of a name: those of the nearest publishers first, then by installs."""

@@ -19,7 +19,7 @@ from catalog.models import Package
 
 MAX_WORDS = 8
 SHORTEST = 3  # letters of a word that is corrected
-SHORT = 5  # letters up to which a word is also compared letter by letter
+LONGEST = 30  # letters up to which a word is also compared letter by letter
 LETTERS = string.ascii_lowercase + string.digits
 RANK_WEIGHTS = [0.02, 0.2, 0.4, 1.0]  # of the words in other texts, summary, keywords, name
 SCORE = """
@@ -74,15 +74,20 @@ def _begins(meant: list[list[str]]) -> str:
 
 
 def _near(rows: FoundRows, word: str) -> list[str]:
-    """Return up to three words near to this one that the rows have."""
+    """Return up to three words near to this one that the rows have: those one typing error away, else similar ones.
+
+    Looking up every single error is quicker than comparing trigrams, of which short words share too few anyway.
+    """
     if len(word) < SHORTEST:
         return []
+    if len(word) > LONGEST:
+        return rows.similar(word)
     parts = [(word[:place], word[place:]) for place in range(len(word) + 1)]
     swapped = {before + after[1] + after[0] + after[2:] for before, after in parts if len(after) > 1}
-    if len(word) > SHORT:
-        return rows.near(word, swapped, swapped)
     changed = {before + letter + after[skipped:] for before, after in parts for letter in LETTERS for skipped in (0, 1)}
-    return rows.near(word, swapped, swapped | changed | {before + after[1:] for before, after in parts})
+    shortened = {before + after[1:] for before, after in parts}
+    found = rows.among(word, sorted(swapped | changed | shortened), swapped)
+    return found if set(found) - {word} else rows.similar(word)
 
 
 def _score(query: str, name: str, nearest: Collection[UUID]) -> RawSQL:

@@ -66,9 +66,7 @@ def _measure() -> Iterator[Result]:
             cursor.execute("VACUUM ANALYZE catalog_searchword")
         right, took = 0, []
         for name in chance.sample(names, SEARCHES):
-            word = name.split("-")[0]
-            place = chance.randrange(1, len(word) - 2)
-            wrong = word[:place] + word[place + 1] + word[place] + word[place + 2 :]
+            wrong = _mistyped(name.split("-")[0], chance)
             spent, answer = _timed(client, database, f"{PACKAGES}&q={wrong}")
             took.append(spent)
             right += name in [row["name"] for row in answer["results"][:10]]
@@ -79,6 +77,13 @@ def _measure() -> Iterator[Result]:
         pages = [_timed(client, database, PACKAGES)[0] for _ in range(PAGES)]
         counted = f"{first[0]:.0f} ms when the packages are counted, once a minute"
         yield _result(f"first page of {size} packages, p95", pages, PAGE_MS, None, counted)
+
+
+def _mistyped(word: str, chance: random.Random) -> str:
+    """Return the word with two letters swapped, or with one left out, doubled or replaced."""
+    place = chance.randrange(1, len(word) - 2)
+    one, two = word[place : place + 2]
+    return word[:place] + chance.choice((two + one, two, one + one + two, "q" + two)) + word[place + 2 :]
 
 
 def _result(name: str, took: list[tuple[float, float, float]], goal: float, peer: float | None, note: str) -> Result:
