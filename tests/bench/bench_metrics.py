@@ -19,10 +19,11 @@ from typing import Any
 import httpx2 as httpx
 import yaml
 
+from anywhere.kubernetes.tls import tls_context
 from anywhere.launcher.places import ROOT
 from services.rules.metrics.members import Members
 from services.rules.metrics.panels import common_panels, package_panels
-from tests.bench.cluster import install, kubectl, portal_on_cluster, some_namespace, wait_for
+from tests.bench.cluster import direct_access, install, kubectl, portal_on_cluster, some_namespace, wait_for
 from tests.bench.result import Result, percentile
 from tests.support.browser import chromium, seat, sign_in
 
@@ -30,6 +31,8 @@ ROUNDS = int(os.environ.get("ANYWHERE_BENCH_PAIRS", "20"))
 GOAL, PAGE_SECONDS = 1.3, 1.5
 PANELS = ("cpu", "memory", "restarts", "disk", "primary", "commands", "memory-for-data", "clients")
 AT_ONCE = 6  # questions, as the portal asks them
+WARM_UP = 2  # rounds that do not count
+PROXY = "/api/v1/namespaces/monitoring/services/http:prometheus:9090/proxy"
 HOURS = 26
 EVERY = 30  # seconds
 DATA = "/prometheus/data"
@@ -54,24 +57,27 @@ def _measure(portal: Any, client: Any, space: str) -> Iterator[Result]:
     _write_history(space)
     address = kubectl("-n", "monitoring", "get", "pod", "prometheus-0", "-o", "jsonpath={.status.podIP}")
     asked = _queries(client, service, space)
-    ours, peers = [], []
+    access = direct_access()
     plain = {"Accept-Encoding": "identity"}  # as the portal asks; to compress takes Prometheus longer
-    peer = httpx.Client(base_url=f"http://{address}:9090", headers=plain, timeout=30)
-    with peer as prometheus, ThreadPoolExecutor(AT_ONCE) as pool:
-        for number in range(-2, ROUNDS):  # the first ones warm both up
-            end = int(time.time()) // 300 * 300 - 300 * (number + 3)  # another part each time, so nothing is kept
-            turns = [partial(_portal, client, service, end), partial(_prometheus, prometheus, pool, asked, end)]
-            took = [0.0, 0.0]
-            for side in (0, 1) if number % 2 else (1, 0):
-                took[side] = turns[side]()
-            if number >= 0:
-                ours.append(took[0])
-                peers.append(took[1])
+    signed = {**plain, "Authorization": f"Bearer {access.token}"} if access.token else plain
+    with (
+        httpx.Client(base_url=f"http://{address}:9090", headers=plain, timeout=30) as direct,
+        httpx.Client(base_url=access.server + PROXY, headers=signed, verify=tls_context(access), timeout=30) as proxy,
+        ThreadPoolExecutor(AT_ONCE) as pool,
+    ):
+        ways = [partial(_portal, client, service), *(partial(_prometheus, one, pool, asked) for one in (direct, proxy))]
+        took: list[list[float]] = [[] for _ in ways]
+        for number in range(WARM_UP + ROUNDS):
+            end = int(time.time()) // 300 * 300 - 300 * (number + 1)  # another part each time, so nothing is kept
+            for turn in range(len(ways)):
+                way = (number + turn) % len(ways)
+                took[way].append(ways[way](end))
     for share, name in ((0.5, "median"), (0.95, "p95")):
-        mine, peer = percentile(ours, share), percentile(peers, share)
+        mine, peer, proxied = (percentile(times[WARM_UP:], share) for times in took)
         met = name != "median" or mine <= GOAL * peer
         goal = f"≤ {GOAL}×" if name == "median" else "none"
-        yield Result(f"Metrics of 24 h in {len(PANELS)} panels, {name}", mine, peer, "s", goal, met)
+        note = f"the same queries through the API server, without a portal: {proxied:.3f} s"
+        yield Result(f"Metrics of 24 h in {len(PANELS)} panels, {name}", mine, peer, "s", goal, met, note)
     yield _page(portal, service)
 
 

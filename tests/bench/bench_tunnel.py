@@ -6,7 +6,6 @@ of each counts, for that is the one that others disturbed least.
 
 from __future__ import annotations
 
-import base64
 import json
 import os
 import secrets
@@ -24,7 +23,7 @@ from urllib.parse import urlsplit
 import django
 import yaml
 
-from tests.bench.cluster import kubectl
+from tests.bench.cluster import direct_access, kubectl
 from tests.bench.gate import cluster_id
 from tests.bench.result import Result
 from tests.support.odd_server import Conversation, OddServer
@@ -65,17 +64,13 @@ def measure() -> Iterator[Result]:
 
 def _through_an_agent(stack: ExitStack, folder: Path, space: str) -> Iterator[Result]:
     from anywhere.gate.proxy_url import proxy_url
-    from anywhere.kubernetes.access import ClusterAccess
-    from anywhere.lib.addresses import AddressPolicy
 
-    config = yaml.safe_load(Path(os.environ["KUBECONFIG"]).read_text())
-    cluster, user = config["clusters"][0]["cluster"], config["users"][0]["user"]
-    ca = base64.b64decode(cluster["certificate-authority-data"])
-    server = urlsplit(cluster["server"])
+    direct = direct_access()
+    server = urlsplit(direct.server)
     kubectl("-n", space, "create", "serviceaccount", "agent")
     told = {
-        "server": cluster["server"],
-        "ca": ca.decode(),
+        "server": direct.server,
+        "ca": direct.ca_data.decode(),
         "name": None,
         "user": f"system:serviceaccount:{space}:agent",
         "token": kubectl("-n", space, "create", "token", "agent").strip(),
@@ -87,12 +82,7 @@ def _through_an_agent(stack: ExitStack, folder: Path, space: str) -> Iterator[Re
     _told_seconds(agent)
     via = proxy_url(cluster_id(0), f"http://127.0.0.1:{port + 1}")
 
-    keys = {
-        f"client_{name}": base64.b64decode(user.get(f"client-{name}-data", "")) or None
-        for name in ("certificate", "key")
-    }
-    direct = ClusterAccess(cluster["server"], ca, user.get("token"), policy=AddressPolicy(allow_loopback=True), **keys)
-    yield _helm(folder, space, config, via)
+    yield _helm(folder, space, via)
     yield from _lists(space, direct, replace(direct, via=via))
 
     gate.kill()
@@ -107,15 +97,14 @@ def _through_an_agent(stack: ExitStack, folder: Path, space: str) -> Iterator[Re
     )
 
 
-def _helm(folder: Path, space: str, config: Any, via: str) -> Result:
+def _helm(folder: Path, space: str, via: str) -> Result:
     for name, content in CHART.items():
         (folder / "small" / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / "small" / name).write_text(yaml.safe_dump(content))
-    (folder / "config").write_text(yaml.safe_dump(config))
 
     def upgrade(**way: str) -> None:
         command = [os.environ["ANYWHERE_HELM"], "upgrade", "--install", "small", str(folder / "small"), "--wait"]
-        environment = {**os.environ, "KUBECONFIG": str(folder / "config"), "NO_PROXY": "", "no_proxy": "", **way}
+        environment = {**os.environ, "NO_PROXY": "", "no_proxy": "", **way}
         subprocess.run([*command, "-n", space], env=environment, check=True, capture_output=True, timeout=120)
 
     ours, peer = _in_turns(lambda: upgrade(HTTPS_PROXY=via), upgrade)

@@ -13,6 +13,10 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+import yaml
+
+from anywhere.kubernetes.access import ClusterAccess
+from anywhere.lib.addresses import AddressPolicy
 from tests.support.portal import Portal, free_ports
 
 PREFIX = os.environ.get("ANYWHERE_BENCH_PREFIX", "bench")
@@ -22,6 +26,18 @@ def kubectl(*arguments: str, seconds: float = 60) -> str:
     """Return what kubectl prints."""
     program = shutil.which("kubectl") or str(Path(os.environ["ANYWHERE_HELM"]).parent / "kubectl")
     return subprocess.run([program, *arguments], capture_output=True, text=True, check=True, timeout=seconds).stdout
+
+
+def direct_access() -> ClusterAccess:
+    """Return the access that $KUBECONFIG gives."""
+    config = yaml.safe_load(Path(os.environ["KUBECONFIG"]).read_text())
+    cluster, user = config["clusters"][0]["cluster"], config["users"][0]["user"]
+    keys = {
+        f"client_{name}": base64.b64decode(user.get(f"client-{name}-data", "")) or None
+        for name in ("certificate", "key")
+    }
+    ca = base64.b64decode(cluster["certificate-authority-data"])
+    return ClusterAccess(cluster["server"], ca, user.get("token"), policy=AddressPolicy(allow_loopback=True), **keys)
 
 
 @contextmanager

@@ -116,10 +116,10 @@ def told(kubeconfig: str, kubectl: Callable[..., str], tmp_path_factory: pytest.
 
 @pytest.fixture(scope="module")
 def courses(request: pytest.FixtureRequest, told: Told, kubectl: Callable[..., str]) -> Iterator[Courses]:
-    """Return the course of each package that is tested. They run side by side, since they mostly wait."""
+    """Return the course of each package that is tested. They run side by side, the last and longest first."""
     chosen = [item.callspec.params["fault"] for item in request.session.items if item.module is request.module]
     with ThreadPoolExecutor(AT_ONCE) as pool:
-        yield {fault.package: pool.submit(_run, told, kubectl, fault) for fault in chosen}
+        yield {fault.package: pool.submit(_run, told, kubectl, fault) for fault in reversed(chosen)}
 
 
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.package)
