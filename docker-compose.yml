@@ -1,6 +1,7 @@
 # Anywhere with containers, for trying it out or running it on one machine:
 #   ANYWHERE_ADMIN_PASSWORD=… docker compose up --build
 #   ANYWHERE_PRACTICE=0 docker compose up --build    without the practice cluster
+#   ANYWHERE_GATE_HOST=0.0.0.0 ANYWHERE_GATE_URL=http://THIS-MACHINE:8002 docker compose up    for agents of clusters elsewhere
 #   docker compose --profile cluster up          with a k3s beside it; its kubeconfig: docker compose cp k3s:/output/kubeconfig.yaml .
 name: anywhere
 
@@ -20,8 +21,8 @@ x-portal: &portal
     ANYWHERE_PUBLIC_URL: http://127.0.0.1:${ANYWHERE_PORT:-8000}
     ANYWHERE_ALLOWED_HOSTS: 127.0.0.1,localhost,web
     ANYWHERE_WEB_URL: http://web:8000
-    ANYWHERE_GATE_URL: http://127.0.0.1:${ANYWHERE_GATE_PORT:-8002}
-    ANYWHERE_PAGES_URL: http://apps.localhost:${ANYWHERE_GATE_PORT:-8002}
+    ANYWHERE_GATE_URL: ${ANYWHERE_GATE_URL:-http://127.0.0.1:${ANYWHERE_GATE_PORT:-8002}}
+    ANYWHERE_PAGES_URL: ${ANYWHERE_PAGES_URL:-http://apps.localhost:${ANYWHERE_GATE_PORT:-8002}}
     ANYWHERE_TUNNEL_PROXY: http://gate:8004
     ANYWHERE_PRACTICE: ${ANYWHERE_PRACTICE:-1}
     ANYWHERE_PRACTICE_HOST: practice
@@ -76,7 +77,7 @@ services:
   gate:
     <<: *portal
     command: [gate]
-    ports: ["127.0.0.1:${ANYWHERE_GATE_PORT:-8002}:8000"]
+    ports: ["${ANYWHERE_GATE_HOST:-127.0.0.1}:${ANYWHERE_GATE_PORT:-8002}:8000"]
 
   worker:
     <<: *portal

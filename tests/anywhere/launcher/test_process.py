@@ -10,6 +10,7 @@ import yaml
 
 from anywhere.launcher.places import ROOT, Home
 from anywhere.launcher.process import command_of, main, make_key_files
+from tests.support.compose import compose_services
 
 COMPOSE: dict[str, Any] = yaml.safe_load((ROOT / "docker-compose.yml").read_text())
 OURS = {
@@ -57,8 +58,22 @@ def test_compose_runs_every_process_and_what_they_need() -> None:
 
 
 def test_compose_opens_two_ports_on_the_loopback_interface_alone() -> None:
-    published = [port for service in COMPOSE["services"].values() for port in service.get("ports", [])]
-    assert published == ["127.0.0.1:${ANYWHERE_PORT:-8000}:8000", "127.0.0.1:${ANYWHERE_GATE_PORT:-8002}:8000"]
+    published = [port for service in compose_services().values() for port in service.get("ports", [])]
+    assert published == ["127.0.0.1:8000:8000", "127.0.0.1:8002:8000"]
+
+
+def test_compose_opens_the_gate_alone_to_agents_of_other_machines() -> None:
+    services = compose_services(ANYWHERE_GATE_HOST="0.0.0.0", ANYWHERE_GATE_URL="http://desk.example:8002")
+    assert {services[name]["environment"]["ANYWHERE_GATE_URL"] for name in OURS} == {"http://desk.example:8002"}
+    assert services["gate"]["ports"] == ["0.0.0.0:8002:8000"]
+    assert services["events"]["ports"] == ["127.0.0.1:8000:8000"]
+
+
+def test_compose_moves_the_addresses_of_the_gate_with_its_port() -> None:
+    gate = compose_services(ANYWHERE_GATE_PORT="9002")["gate"]
+    assert gate["ports"] == ["127.0.0.1:9002:8000"]
+    assert gate["environment"]["ANYWHERE_GATE_URL"] == "http://127.0.0.1:9002"
+    assert gate["environment"]["ANYWHERE_PAGES_URL"] == "http://apps.localhost:9002"
 
 
 def test_compose_gives_our_processes_no_rights() -> None:

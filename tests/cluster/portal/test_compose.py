@@ -21,11 +21,10 @@ import yaml
 
 from tests.charts.chart import find_helm
 from tests.cluster.portal.conftest import ROOT, finished, wait_for
+from tests.support.compose import compose_services
 
 pytestmark = [pytest.mark.cluster, pytest.mark.portal]
 PASSWORD = "correct-horse-battery"
-GIVEN = {"ANYWHERE_ADMIN_PASSWORD": PASSWORD}
-VARIABLE = re.compile(r"\$\{(\w+):[-?]([^}]*)\}")
 SERVERS = {"postgres": "docker.io/library/postgres:18.6", "valkey": "docker.io/valkey/valkey:9.1.2"}
 ACCOUNT = 10001
 
@@ -33,8 +32,8 @@ ACCOUNT = 10001
 @pytest.fixture(scope="module")
 def compose(image: str) -> dict[str, dict[str, Any]]:
     """Return the services of the file that start without a profile, with their variables filled in."""
-    text = VARIABLE.sub(lambda found: GIVEN.get(found[1], found[2]), (ROOT / "docker-compose.yml").read_text())
-    services = {name: one for name, one in yaml.safe_load(text)["services"].items() if "profiles" not in one}
+    described = compose_services(ANYWHERE_ADMIN_PASSWORD=PASSWORD)
+    services = {name: one for name, one in described.items() if "profiles" not in one}
     for name, one in services.items():
         one["image"] = SERVERS.get(name, f"docker.io/anywhere/anywhere:{image}")
     return services
