@@ -9,26 +9,28 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, Response, expect
 
-from tests.support.browser import Seat, sign_in
+from tests.support.browser import Seat, sign_in, wait_for
 
 PATIENT = 60_000
 AT_ITS_OWN_HOST = re.compile(r"^http://notes-[a-z0-9]+\.apps\.localhost:\d+/lab$")
 
-# What a script of a page may try with another address: read it, send it something, talk to it, show it.
+# What a script of a page may try with another address: read it, send it something, show it.
 TRY = """
 async (address) => {
   const read = await fetch(address, { credentials: 'include' }).then((answer) => answer.text(), () => 'refused')
   await fetch(address, { method: 'POST', mode: 'no-cors', credentials: 'include', body: 'x' })
-  const talk = await new Promise((done) => {
-    const socket = new WebSocket(address.replace(/^http/, 'ws'))
-    socket.onopen = () => done('open')
-    socket.onerror = () => done('refused')
-  })
   const frame = document.createElement('iframe')
   frame.src = address
   await new Promise((done) => { frame.onload = done; document.body.append(frame) })
-  return [read, talk]
+  return read
 }
+"""
+TALK = """
+(address) => new Promise((done) => {
+  const socket = new WebSocket(address.replace(/^http/, 'ws'))
+  socket.onopen = () => { socket.close(); done(true) }
+  socket.onerror = () => done(false)
+})
 """
 
 
@@ -44,6 +46,20 @@ def is_shown(page: Page) -> None:
     """Expect what a practice cluster has in place of JupyterLab."""
     expect(page.get_by_role("heading", name="Practice cluster")).to_be_visible(timeout=PATIENT)
     expect(page).to_have_url(AT_ITS_OWN_HOST)
+
+
+def handshake(page: Page, address: str) -> int:
+    """Return the status that a WebSocket of the page gets; Chromium tells that of a refusal in its console alone."""
+    said: list[str] = []
+    page.on("console", lambda message: said.append(message.text))
+    if page.evaluate(TALK, address):
+        return 101
+
+    def refusal() -> re.Match[str] | None:
+        page.wait_for_timeout(50)  # events arrive while Playwright waits
+        return re.search(r"Unexpected response code: (\d+)", " ".join(said))
+
+    return int(wait_for(refusal, "the status of the refusal", 10)[1])
 
 
 def test_a_page_opens_in_a_tab_of_its_own_and_ends_with_the_service(
@@ -91,9 +107,15 @@ def test_a_page_reaches_neither_another_page_nor_the_portal(sit: Callable[..., S
     answers: list[Response] = []
     own.on("response", lambda answer: answers.append(answer))  # noqa: PLW0108 (Playwright marks the function)
     for address, status in ((other.url, 403), (portal, 401)):
-        assert own.evaluate(TRY, address) == ["refused", "refused"]
+        assert own.evaluate(TRY, address) == "refused"
         met = [(one.request.method, one.status) for one in answers if one.url == address]
         assert met == [("POST", status), ("GET", status)], "Chromium keeps the answer to the first GET to itself"
+
+    # 502: the gate has passed it on, and what stands in for the service on a practice cluster takes no WebSockets.
+    assert (handshake(other, other.url), handshake(own, other.url)) == (502, 403)
+    service = here.page.url.split("/services/")[1].split("/")[0]
+    console = f"{here.address}/api/v1/services/{service}/console/?console=shell"
+    assert (handshake(here.page, console), handshake(own, console)) == (101, 403)
 
 
 def test_a_service_is_shared_under_a_domain(sit: Callable[..., Seat], api: Any) -> None:
