@@ -6,7 +6,6 @@ It shows that the parts find each other. What only Docker does is not shown: pub
 from __future__ import annotations
 
 import json
-import re
 import secrets
 import shutil
 import subprocess
@@ -17,10 +16,9 @@ from typing import Any
 
 import httpx2 as httpx
 import pytest
-import yaml
 
 from tests.charts.chart import find_helm
-from tests.cluster.portal.conftest import ROOT, finished, wait_for
+from tests.cluster.portal.conftest import finished, wait_for
 from tests.support.compose import compose_services
 
 pytestmark = [pytest.mark.cluster, pytest.mark.portal]
