@@ -1,12 +1,20 @@
-"""A network behind a firewall that drops what comes in. It is a network namespace, so only root can make one."""
+"""Networks behind firewalls that let connections pass one way. They are network namespaces: only root makes them."""
 
 from __future__ import annotations
 
 import secrets
 import subprocess
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+
+DIAL = """
+import socket, sys
+with socket.socket() as client:
+    client.settimeout(3)
+    print(client.connect_ex((sys.argv[1], int(sys.argv[2]))))
+"""
 
 
 @dataclass(frozen=True)
@@ -14,7 +22,20 @@ class Inside:
     """What is known inside the network: the address of the server there, and how a program is run in it."""
 
     address: str
-    enter: tuple[str, ...]
+    name: str
+
+    @property
+    def enter(self) -> tuple[str, ...]:
+        """Return the words before a command that runs in the network."""
+        return ("ip", "netns", "exec", self.name)
+
+    def processes(self) -> set[int]:
+        """Return the ids of the processes in the network."""
+        return {int(pid) for pid in _run("ip", "netns", "pids", self.name).split()}
+
+    def reaches(self, host: str, port: int) -> bool:
+        """Return whether a program in the network gets a connection to an address."""
+        return int(_run(*self.enter, sys.executable, "-c", DIAL, host, str(port))) == 0
 
 
 @contextmanager
@@ -23,8 +44,29 @@ def firewall(host: str, port: int) -> Iterator[Inside]:
 
     Connections go out of the network freely.
     """
-    name, net = f"inside-{secrets.token_hex(2)}", f"10.250.{secrets.randbelow(256)}"
-    inside = Inside(f"{net}.2", ("ip", "netns", "exec", name))
+    with _network(
+        "-A INPUT -i eth0 -m conntrack --ctstate ESTABLISHED -j ACCEPT",
+        "-A INPUT -i eth0 -j DROP",
+        f"-t nat -A OUTPUT -d {{address}} -p tcp --dport {port} -j DNAT --to {host}:{port}",
+    ) as inside:
+        yield inside
+
+
+@contextmanager
+def without_a_way_out() -> Iterator[Inside]:
+    """Return a network that takes connections from this machine, and drops every one that is begun in it."""
+    with _network(
+        "-A OUTPUT -o eth0 -m conntrack --ctstate ESTABLISHED -j ACCEPT",
+        "-A OUTPUT -o eth0 -j DROP",
+    ) as inside:
+        yield inside
+
+
+@contextmanager
+def _network(*rules: str) -> Iterator[Inside]:
+    """Return a network with these rules of iptables, in which {address} is its own."""
+    name, net = f"inside-{secrets.token_hex(2)}", _free_net()
+    inside = Inside(f"{net}.2", name)
     _run("ip", "netns", "add", name)
     try:
         _run("ip", "link", "add", name, "type", "veth", "peer", "name", "eth0", "netns", name)
@@ -35,9 +77,7 @@ def firewall(host: str, port: int) -> Iterator[Inside]:
             f"ip addr add {inside.address}/30 dev eth0",
             "ip link set eth0 up",
             f"ip route add default via {net}.1",
-            "iptables -A INPUT -i eth0 -m conntrack --ctstate ESTABLISHED -j ACCEPT",
-            "iptables -A INPUT -i eth0 -j DROP",
-            f"iptables -t nat -A OUTPUT -d {inside.address} -p tcp --dport {port} -j DNAT --to {host}:{port}",
+            *(f"iptables {rule.format(address=inside.address)}" for rule in rules),
         ):
             _run(*inside.enter, *command.split())
         yield inside
@@ -45,6 +85,13 @@ def firewall(host: str, port: int) -> Iterator[Inside]:
         _run("ip", "netns", "delete", name)  # its end of the cable goes with it, and so does the other
 
 
-def _run(*command: str) -> None:
+def _free_net() -> str:
+    """Return the first three numbers of addresses that no other network here has."""
+    used = _run("ip", "-4", "addr")
+    return secrets.choice([f"10.250.{number}" for number in range(256) if f"10.250.{number}." not in used])
+
+
+def _run(*command: str) -> str:
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.returncode == 0, f"{' '.join(command)}: {done.stderr}"
+    return done.stdout

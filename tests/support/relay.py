@@ -12,7 +12,7 @@ Address = tuple[str, int]
 
 
 @contextmanager
-def relay(targets: Sequence[Address], host: str = "127.0.0.1", *, loses: bytes = b"") -> Iterator[int]:
+def relay(targets: Sequence[Address], host: str = "127.0.0.1", port: int = 0, *, loses: bytes = b"") -> Iterator[int]:
     """Return the port it listens at; the first answer to something with the bytes `loses` does not arrive."""
     lost: list[bytes] = []
 
@@ -49,9 +49,10 @@ def relay(targets: Sequence[Address], host: str = "127.0.0.1", *, loses: bytes =
         """Connections that are still open do not hold up its end."""
 
         daemon_threads = True
+        allow_reuse_address = True
         request_queue_size = 64
 
-    with Server((host, 0), Connection) as server:
+    with Server((host, port), Connection) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield server.server_address[1]
         server.shutdown()

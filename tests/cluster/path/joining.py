@@ -13,25 +13,45 @@ from typing import Any
 
 import yaml
 
+from anywhere.launcher.options import GATE
 from tests.charts.chart import find_helm
 from tests.support.command_line import CommandLine
-from tests.support.firewall import Inside, firewall
+from tests.support.firewall import Inside, firewall, without_a_way_out
 from tests.support.portal import Portal, running_portal
 from tests.support.relay import relay
 
 EXEC = "client.authentication.k8s.io/v1"
 
 
+def this_machine(kubectl: Callable[..., str]) -> str:
+    """Return the address at which pods reach this machine, where the API server runs."""
+    return kubectl("get", "endpointslices", "kubernetes", "-o", "jsonpath={.endpoints[0].addresses[0]}")
+
+
 @contextmanager
 def portal_elsewhere(kubectl: Callable[..., str]) -> Iterator[Portal]:
     """Return a portal that connects to no loopback address, and whose gate the pods of the cluster reach."""
-    host = kubectl("get", "endpointslices", "kubernetes", "-o", "jsonpath={.endpoints[0].addresses[0]}")
+    host = this_machine(kubectl)
     with running_portal(is_first_start=True, ANYWHERE_HOST="0.0.0.0") as started:
         started.stop()
         started.environment["ANYWHERE_GATE_URL"] = f"http://{host}:{started.port + 2}"
         started.environment["ANYWHERE_ALLOWED_HOSTS"] = f"127.0.0.1,localhost,{host}"
         started.environment["ANYWHERE_ALLOW_LOOPBACK_CLUSTERS"] = "false"
         yield started.start(300)
+
+
+@contextmanager
+def portal_that_dials_nothing(kubectl: Callable[..., str]) -> Iterator[tuple[Portal, Inside]]:
+    """Return a portal and its network, out of which no connection leads; two ports of this machine lead to it."""
+    host = this_machine(kubectl)
+    with without_a_way_out() as inside, running_portal(is_first_start=True, ANYWHERE_HOST="0.0.0.0") as started:
+        started.stop(seconds=60)
+        door, gate = started.port, started.port + GATE
+        started.program = (*inside.enter, *started.program)
+        started.environment["ANYWHERE_GATE_URL"] = f"http://{host}:{gate}"
+        started.environment["ANYWHERE_ALLOWED_HOSTS"] = f"127.0.0.1,localhost,{host}"
+        with relay([(inside.address, door)], "0.0.0.0", door), relay([(inside.address, gate)], "0.0.0.0", gate):
+            yield started.start(300), inside
 
 
 def signed_in_by_program(kubeconfig: str, folder: Path) -> dict[str, Any]:

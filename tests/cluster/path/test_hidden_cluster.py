@@ -8,18 +8,18 @@ from urllib.parse import urlsplit
 import pytest
 
 from anywhere.launcher.options import GATE
-from anywhere.launcher.ports import is_free
 from tests.cluster.path.joining import (
     arrivals,
     behind_a_firewall,
     is_connected,
-    portal_elsewhere,
+    portal_that_dials_nothing,
     run,
     signed_in_by_program,
 )
 from tests.cluster.path.notebook import open_and_compute
 from tests.cluster.path.test_forward import write_and_read
 from tests.support.command_line import CommandLine
+from tests.support.firewall import Inside
 from tests.support.portal import Portal
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]  # three nodes of Kafka, and the image of JupyterLab
@@ -28,10 +28,16 @@ AGENT_BACK_WITHIN = 10.0
 
 
 @pytest.fixture(scope="module")
-def portal(kubectl: Kubectl) -> Iterator[Portal]:
-    """Return a portal that does not reach the cluster."""
-    with portal_elsewhere(kubectl) as started:
+def apart(kubectl: Kubectl) -> Iterator[tuple[Portal, Inside]]:
+    """Return a portal that does not reach the cluster for as long as the tests last, and its network."""
+    with portal_that_dials_nothing(kubectl) as started:
         yield started
+
+
+@pytest.fixture(scope="module")
+def portal(apart: tuple[Portal, Inside]) -> Portal:
+    """Return that portal."""
+    return apart[0]
 
 
 @pytest.fixture(scope="module")
@@ -49,9 +55,23 @@ def aw(portal: Portal, kubeconfig: str, tmp_path_factory: pytest.TempPathFactory
     command.json("clusters", "remove", "hidden", "--forget")
 
 
-def test_kafka_is_installed_while_the_portal_starts_anew_then_watched_scaled_and_used(
-    aw: CommandLine, portal: Portal, kubectl: Kubectl, name: str
+def test_the_agent_is_the_only_way_to_the_cluster(
+    aw: CommandLine, apart: tuple[Portal, Inside], kubectl: Kubectl
 ) -> None:
+    portal, network = apart
+    assert portal.process and {portal.process.pid, *portal.find(r"web\.gate")} <= network.processes()
+    assert network.reaches("127.0.0.1", portal.port)
+    [cluster] = [one for one in aw.json("clusters", "list") if one["name"] == "hidden"]
+    of_kubectl = kubectl("config", "view", "--minify", "-o", "jsonpath={.clusters[0].cluster.server}")
+    for server in map(urlsplit, (cluster["server"], of_kubectl)):
+        assert server.hostname and not network.reaches(server.hostname, server.port or 443)
+    assert cluster["reachability"]["reachable"] is True
+
+
+def test_kafka_is_installed_while_the_portal_starts_anew_then_watched_scaled_and_used(
+    aw: CommandLine, apart: tuple[Portal, Inside], kubectl: Kubectl, name: str
+) -> None:
+    portal, network = apart
     small = ("--set", "resources.cpu=100m", "--set", "topics.autoCreate=true")
     operation = aw.json("install", "kafka", name, "--cluster", "hidden", "--namespace", name, *small)
     aw.wait_for(lambda: kubectl("-n", name, "get", "pods", "-o", "name", check=False), 180, "the install has begun")
@@ -59,7 +79,7 @@ def test_kafka_is_installed_while_the_portal_starts_anew_then_watched_scaled_and
     portal.stop(seconds=60)
     connected = arrivals(portal)
     portal.start(300)
-    aw.wait_for(lambda: not is_free(portal.port + GATE), 60, "the gate listens")
+    aw.wait_for(lambda: network.reaches("127.0.0.1", portal.port + GATE), 60, "the gate listens")
     aw.wait_for(lambda: arrivals(portal) > connected, AGENT_BACK_WITHIN, "the agent is back")
 
     def ended() -> str:
