@@ -93,7 +93,7 @@ async def dial(url: str, settings: Mapping[str, str]) -> tuple[asyncio.StreamRea
     to = urlsplit(url)
     host = to.hostname or ""
     port = to.port or (443 if to.scheme == "https" else 80)
-    tls = ssl.create_default_context(cadata=settings.get("GATE_CA") or None) if to.scheme == "https" else None
+    tls = _trusting(settings.get("GATE_CA", "")) if to.scheme == "https" else None
     proxy = settings.get("HTTPS_PROXY", "")
     if proxy and proxy_bypass_environment(host, {"no": settings.get("NO_PROXY", "")}):
         proxy = ""
@@ -118,6 +118,15 @@ async def dial(url: str, settings: Mapping[str, str]) -> tuple[asyncio.StreamRea
         writer.close()
         raise
     return reader, writer
+
+
+def _trusting(authority: str) -> ssl.SSLContext:
+    """Return the context that trusts this CA alone, or the public ones without it."""
+    context = ssl.create_default_context(cadata=authority or None)
+    if authority:
+        # From 3.13 on Python demands extensions that a CA of one's own often lacks, and curl and browsers do not.
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    return context
 
 
 async def _through_proxy(proxy: str, target: str) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
