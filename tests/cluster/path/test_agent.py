@@ -18,6 +18,7 @@ from anywhere.gate import manifest
 from anywhere.launcher.places import ROOT
 from tests.bench.cluster import wait_for
 from tests.support.command_line import CommandLine
+from tests.support.console import ConsolePerson
 from tests.support.portal import OF_THE_TEST_RUN, Portal, running_portal
 
 Kubectl = Callable[..., str]
@@ -97,6 +98,18 @@ def test_a_service_is_installed_watched_and_looked_into(aw: CommandLine, name: s
         f"    print(gateways.kubernetes.run({name!r}, '{name}-0', ['sh', '-c', 'echo here; exit 3']))",
     )
     assert "exit_code=3" in ran and "here" in ran
+
+
+@pytest.mark.slow  # one more install
+def test_valkey_cli_answers_a_pipe_and_a_terminal(aw: CommandLine, name: str, behind: Portal) -> None:
+    aw.json("install", "valkey", name, "--cluster", "hidden", "--namespace", name, "--wait")
+    assert aw.run("console", name, "valkey-cli", stdin="set planet Mars\nstrlen planet\n").split() == ["OK", "4"]
+    person = ConsolePerson(behind, behind.token(), aw.json("services", "show", name)["id"], console="valkey-cli")
+    person.read(r":6379> ")
+    person.type("get planet\r")
+    person.read('"Mars"')
+    person.type("exit\r")
+    assert person.end()["exit_code"] == 0
 
 
 def test_an_install_survives_a_gate_that_is_killed(aw: CommandLine, name: str, behind: Portal):
