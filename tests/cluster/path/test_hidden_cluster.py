@@ -63,7 +63,7 @@ def test_the_agent_is_the_only_way_to_the_cluster(
     assert network.reaches("127.0.0.1", portal.port)
     [cluster] = [one for one in aw.json("clusters", "list") if one["name"] == "hidden"]
     of_kubectl = kubectl("config", "view", "--minify", "-o", "jsonpath={.clusters[0].cluster.server}")
-    for server in map(urlsplit, (cluster["server"], of_kubectl)):
+    for server in map(urlsplit, (f"//{cluster['server_host']}", of_kubectl)):
         assert server.hostname and not network.reaches(server.hostname, server.port or 443)
     assert cluster["reachability"]["reachable"] is True
 
