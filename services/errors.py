@@ -541,6 +541,30 @@ def page_silent(service: str, seconds: float) -> PageClosed:
     return PageClosed(detail, http_status=504)
 
 
+def not_a_store(service: str) -> PageClosed:
+    """Return the error of a page of buckets whose endpoint answers with something else."""
+    return PageClosed(f"The answer of {service} is no listing of S3.", http_status=502)
+
+
+def not_in_store(service: str) -> PageClosed:
+    """Return the error of a request that a page of buckets does not have."""
+    return PageClosed(f"This address names no bucket or file of {service}.", http_status=404)
+
+
+class StoreRefuses(ForbiddenFault):
+    """An object store refuses what its page asks with the service's key; `reason` is the store's own code."""
+
+    code = "page.store_refuses"
+    title = "The store refuses this"
+
+
+def store_refuses(service: str, status: int, reason: str) -> StoreRefuses:
+    """Return the error of an answer of S3 that is no success."""
+    advice = " This page may do what the service's key may." if status == 403 else ""
+    detail = f"{service} answers {reason or status}.{advice}"
+    return StoreRefuses(detail, http_status=status if status in (403, 404) else 502, reason=reason)
+
+
 class VisitEnded(ForbiddenFault):
     """The cookie of a page is not valid any more."""
 

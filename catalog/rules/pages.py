@@ -7,6 +7,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 ENTRY = re.compile(r"\{([a-z0-9][a-z0-9.-]*)\}")  # an entry of the binding Secret
+WEB, S3 = "web", "s3"  # the service answers with the page, or the portal makes one of its buckets
+S3_KEY = ("access-key-id", "secret-access-key")
 OURS = ("host", "connection", "upgrade", "content-length", "transfer-encoding", "content-type", "cookie", "origin")
 
 
@@ -22,6 +24,15 @@ def problems(definition: Mapping[str, Any]) -> Iterator[str]:
         if endpoint.get("scope") != "inside" or endpoint.get("protocol") != "http":
             yield f"The page {name} names the endpoint {page['endpoint']}, which is none of HTTP inside the cluster."
         yield from _sign_in_problems(name, page.get("signIn") or {}, definition)
+        if page.get("kind") == S3:
+            yield from _s3_problems(page, definition)
+
+
+def _s3_problems(page: Mapping[str, Any], definition: Mapping[str, Any]) -> Iterator[str]:
+    if "path" in page or "signIn" in page:
+        yield f"The page {page['name']} is of the kind s3, which takes neither path nor signIn."
+    if "binding" not in definition or not set(S3_KEY) <= set(definition.get("credentials") or []):
+        yield f"The page {page['name']} needs a binding with {' and '.join(S3_KEY)} among the credentials."
 
 
 def _sign_in_problems(name: str, sign_in: Mapping[str, str], definition: Mapping[str, Any]) -> Iterator[str]:

@@ -155,7 +155,8 @@ fullname: "{release}"
 credentials: [endpoint, bucket, region, path-style, access-key-id, secret-access-key]
 endpoints:
   - {name: s3, service: "{fullname}", port: 8333, scope: inside, protocol: http}
-pages: []  # S3 is for programs
+pages:
+  - {name: files, title: Files, endpoint: s3, kind: s3}
 domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotations: ingress.annotations, gateway: ingress.gateway}
 snippets:
   - id: python

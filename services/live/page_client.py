@@ -169,14 +169,16 @@ class PageClient:
 
     async def sign_in(self) -> str:
         """Return what signs in to the service, with credentials as they are in the cluster; "" when nothing does."""
-        page = self.target.page
-        if page.sign_in is None:
-            return ""
+        sign_in = self.target.page.sign_in
+        return sign_in.filled(await self.credentials()) if sign_in else ""
+
+    async def credentials(self) -> dict[str, str]:
+        """Return the entries of the service's binding Secret."""
         await self.find_pod()  # which also finds out whether the release, and so its Secret, is the service's own
         async with self._asking:
             if self._credentials is None or self._credentials[0] < time.monotonic():
                 self._credentials = time.monotonic() + CREDENTIALS_SECONDS, await self._read_credentials()
-            return page.sign_in.filled(self._credentials[1])
+            return self._credentials[1]
 
     async def _read_credentials(self) -> dict[str, str]:
         service = self.target.service

@@ -81,15 +81,22 @@ async def _ask(
         response = web.StreamResponse(
             status=found.status, reason=found.reason, headers=_answered(found.raw_headers, our_cookie)
         )
-        await response.prepare(request)
-        try:
-            async for piece in found.content.iter_any():
-                await response.write(piece)
-            await response.write_eof()
-        except (aiohttp.ClientError, AppError):
-            if request.transport is not None:
-                request.transport.abort()  # so that the reader does not take a part for the whole
-        return response
+        return await pass_body(request, found, response)
+
+
+async def pass_body(
+    request: web.Request, found: aiohttp.ClientResponse, response: web.StreamResponse
+) -> web.StreamResponse:
+    """Return the response, sent with the body of the service's one."""
+    await response.prepare(request)
+    try:
+        async for piece in found.content.iter_any():
+            await response.write(piece)
+        await response.write_eof()
+    except (aiohttp.ClientError, AppError):
+        if request.transport is not None:
+            request.transport.abort()  # so that the reader does not take a part for the whole
+    return response
 
 
 async def _body(request: web.Request) -> AsyncIterator[bytes]:

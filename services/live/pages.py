@@ -18,9 +18,10 @@ from django.conf import settings
 from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.errors import AppError
 from anywhere.operations.api.changes import in_thread
+from catalog.rules.pages import S3
 from services import errors
 from services.actions import page_visits
-from services.live import page_exchange
+from services.live import page_buckets, page_exchange
 from services.live.page_clients import PageClients
 from services.live.page_notice import notice
 from services.live.page_visits import Visits
@@ -52,6 +53,8 @@ async def serve(request: web.Request) -> web.StreamResponse:
         return notice(request, errors.foreign_page())
     try:
         async with _clients.using(target) as client, _while_wanted(request, label, cookie):
+            if target.page.kind == S3 and not target.service.cluster.is_practice:
+                return await page_buckets.serve(request, client)
             return await page_exchange.exchange(request, client, COOKIE)
     except AppError as error:
         return notice(request, error, target.service)

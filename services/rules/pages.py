@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from catalog.rules.pages import ENTRY
+from catalog.rules.pages import ENTRY, WEB
 from catalog.rules.values import fill_in, holds
 
 HTTP_PORTS = (80, 3000, 5000, 8000, 8080, 8888)
@@ -40,6 +40,7 @@ class Page:
     path: str = "/"
     sign_in: SignIn | None = None
     is_found: bool = False
+    kind: str = WEB
 
 
 def pages(definition: Mapping[str, Any], values: Mapping[str, Any], points: Sequence[Mapping[str, Any]]) -> list[Page]:
@@ -57,7 +58,8 @@ def pages(definition: Mapping[str, Any], values: Mapping[str, Any], points: Sequ
 def _named(entry: Mapping[str, Any], point: Mapping[str, Any], values: Mapping[str, Any]) -> Page:
     sign_in = SignIn(**entry["signIn"]) if entry.get("signIn") else None
     path = re.sub("/+", "/", "/" + fill_in(entry.get("path", "/"), values))
-    return Page(entry["name"], entry["title"], point["service"], int(point["port"]), path, sign_in)
+    kind = entry.get("kind", WEB)
+    return Page(entry["name"], entry["title"], point["service"], int(point["port"]), path, sign_in, kind=kind)
 
 
 def _found(points: Sequence[Mapping[str, Any]]) -> list[Page]:

@@ -21,6 +21,8 @@ TOKEN = {"header": "Authorization", "value": "token {token}"}
     ("pages", "wrong"),
     [
         ([{**LAB, "path": "/lab", "signIn": TOKEN}], ""),
+        ([{**LAB, "kind": "s3"}], "needs a binding with access-key-id"),
+        ([{**LAB, "kind": "s3", "path": "/lab"}], "neither path nor signIn"),
         ([LAB, LAB], "pages has lab twice."),
         ([{**LAB, "endpoint": "sql"}], "sql, which is none of HTTP"),
         ([{**LAB, "endpoint": "gone"}], "gone, which is none of HTTP"),

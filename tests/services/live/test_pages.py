@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import resource
+from base64 import b64encode
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from typing import Any
@@ -67,6 +68,8 @@ async def _answer(request: web.Request) -> web.StreamResponse:
         async for message in socket:
             await (socket.send_bytes if message.type is aiohttp.WSMsgType.BINARY else socket.send_str)(message.data)
         return socket
+    if "x-amz-date" in request.headers and request.path in ("/", "/shut"):
+        return web.Response(status=403, text="<Error><Code>AccessDenied</Code></Error>")
     if request.path == "/stall":
         await asyncio.sleep(60)
     if request.path == "/break":
@@ -393,6 +396,34 @@ async def test_the_service_s_own_credential_is_added(gate, monkeypatch):
     label, cookie, _ = await entered(gate)
     answer = await gate.ask(label, cookie=cookie, headers={"Authorization": "Basic mine"})
     assert dict((await answer.json())["headers"])["Authorization"] == "token s3cret"
+
+
+async def test_a_store_is_asked_with_its_key_for_listings_and_files_alone(gate, monkeypatch):
+    version = gate.service.version
+    version.definition["pages"] = [{"name": "web-80", "title": "Files", "endpoint": "ui", "kind": "s3"}]
+    await sync_to_async(version.save)()
+
+    async def secret(*_: object) -> dict[str, Any]:
+        entries = {"access-key-id": b"APP", "secret-access-key": b"s3cret", "bucket": b"data"}
+        return {"data": {name: b64encode(value) for name, value in entries.items()}}
+
+    monkeypatch.setattr(ClusterStream, "get", secret)
+    label, cookie, _ = await entered(gate)
+    assert "/?bucket=data" in await (await gate.ask(label, cookie=cookie)).text(), "the key may not list buckets"
+    file = await gate.ask(label, "/file?bucket=data&key=a%3Facl", cookie=cookie, headers={"X-Amz-Acl": "public-read"})
+    assert file.content_disposition.type == "attachment" and file.content_type == "application/octet-stream"
+    asked = await file.json(content_type=None)
+    headers = {name.lower(): value for name, value in asked["headers"]}
+    assert asked["path"] == "/data/a%3Facl" and "Credential=APP/" in headers["authorization"]
+    assert not {"cookie", "x-amz-acl"} & set(headers)
+    for method, path, status in (
+        ("PUT", "/file?bucket=data&key=a", 204), ("DELETE", "/file?bucket=data&key=a", 404),
+        ("PUT", "/file?bucket=data&key=/", 404), ("GET", "/?bucket=..", 404), ("GET", "/?bucket=shut", 403),
+        ("GET", "/?bucket=data", 502),
+    ):  # fmt: skip
+        assert (await gate.ask(label, path, method, cookie)).status == status, (method, path)
+    foreign = await gate.ask(label, "/file?bucket=data&key=a", "PUT", cookie, headers={"Sec-Fetch-Site": "same-site"})
+    assert foreign.status == 403
 
 
 def test_the_portal_lets_in_who_may(made, settings):
