@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 import subprocess
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -10,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.cluster.path.chaos import Api
+from tests.support.cert_manager import PROGRAM, cert_manager
 from tests.support.command_line import CommandLine
 from tests.support.odd_server import make_certificates
 from tests.support.portal import free_ports
@@ -38,14 +40,26 @@ def port(kubectl: Kubectl, kubeconfig: str, name: str, tmp_path: Path) -> Iterat
     kubectl("delete", "ingressclass", name)
 
 
-def test_the_monitoring_answers_by_https_after_a_warning(
-    aw: CommandLine, api: Api, kubectl: Kubectl, name: str, port: int, tmp_path: Path
-) -> None:
-    host = f"{name}.test"
+def install(aw: CommandLine, api: Api, name: str) -> None:
+    """Install the monitoring with the ingress class of its name."""
     [cluster] = [one["id"] for one in aw.json("clusters", "list") if one["name"] == "real"]
     api.ended(api.call("POST", f"clusters/{cluster}/refresh/")["id"], 120)  # the ingress class is new
     known = ("--set", f"ingress.className={name}")
     aw.json("install", "monitoring", name, "--cluster", "real", "--namespace", name, *known, "--wait", seconds=400)
+
+
+def page(host: str, port: int, folder: Path) -> str:
+    """Return what answers for the host; "" unless its certificate is of the folder's authority.pem."""
+    trusting = ("--cacert", str(folder / "authority.pem"), "--connect-to", f"{host}:443:127.0.0.1:{port}")
+    command = ["curl", "-sSL", *trusting, f"https://{host}/"]
+    return subprocess.run(command, capture_output=True, text=True, check=False).stdout
+
+
+def test_the_monitoring_answers_by_https_after_a_warning(
+    aw: CommandLine, api: Api, kubectl: Kubectl, name: str, port: int, tmp_path: Path
+) -> None:
+    host = f"{name}.test"
+    install(aw, api, name)
     authority, pair = make_certificates(tmp_path, host)
     (tmp_path / "authority.pem").write_bytes(authority)
     kubectl("-n", name, "create", "secret", "tls", "web", f"--cert={pair}", f"--key={pair}")
@@ -57,9 +71,30 @@ def test_the_monitoring_answers_by_https_after_a_warning(
     assert shown["records"] == [{"type": "A", "name": host, "value": "127.0.0.1"}]
     url = f"https://{host}/"
     assert url in aw.run("services", "share", name)
+    assert aw.wait_for(lambda: "Prometheus" in page(host, port, tmp_path), what="an answer with a trusted certificate")
 
-    def page() -> str:
-        trusting = ("--cacert", str(tmp_path / "authority.pem"), "--connect-to", f"{host}:443:127.0.0.1:{port}")
-        return subprocess.run(["curl", "-sSL", *trusting, url], capture_output=True, text=True, check=False).stdout
 
-    assert aw.wait_for(lambda: "Prometheus" in page(), what="Prometheus answers, with a certificate that is trusted")
+@pytest.mark.skipif(not shutil.which(PROGRAM), reason=f"{PROGRAM} is not on PATH")
+def test_cert_manager_makes_the_certificate_with_the_chosen_issuer(
+    aw: CommandLine, api: Api, kubectl: Kubectl, kubeconfig: str, name: str, port: int, tmp_path: Path
+) -> None:
+    authority, key = tmp_path / "authority.pem", tmp_path / "authority.key"
+    new = ("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=own", "-days", "365")
+    subprocess.run([*new, "-out", authority, "-keyout", key], capture_output=True, check=True)
+    with cert_manager(kubectl, kubeconfig, name, tmp_path):
+        install(aw, api, name)
+        kubectl("-n", name, "create", "secret", "tls", "authority", f"--cert={authority}", f"--key={key}")
+        for kind in ("ClusterIssuer", "Issuer"):  # the second one also changes the domain of a service that has one
+            issuer = f"{name}-{kind.lower()}"
+            host = f"{issuer}.test"
+            made = {"apiVersion": "cert-manager.io/v1", "kind": kind, "metadata": {"name": issuer}}
+            kubectl(
+                "-n", name, "apply", "-f", "-", stdin=json.dumps(made | {"spec": {"ca": {"secretName": "authority"}}})
+            )
+            aw.json("services", "share", name, host, "--issuer", issuer, "--wait")
+            assert f"https://{host}/" in aw.run("services", "share", name)
+            aw.wait_for(
+                lambda host=host: "Prometheus" in page(host, port, tmp_path), 90, f"a certificate of the {kind}"
+            )
+            assert kubectl("-n", name, "get", "certificates", "-o", "jsonpath={..issuerRef.kind}") == kind
+            kubectl("-n", name, "delete", kind, issuer)
