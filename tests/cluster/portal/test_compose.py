@@ -6,7 +6,6 @@ It shows that the parts find each other. What only Docker does is not shown: pub
 from __future__ import annotations
 
 import json
-import re
 import secrets
 import shutil
 import subprocess
@@ -17,15 +16,13 @@ from typing import Any
 
 import httpx2 as httpx
 import pytest
-import yaml
 
 from tests.charts.chart import find_helm
-from tests.cluster.portal.conftest import ROOT, finished, wait_for
+from tests.cluster.portal.conftest import finished, wait_for
+from tests.support.compose import compose_services
 
 pytestmark = [pytest.mark.cluster, pytest.mark.portal]
 PASSWORD = "correct-horse-battery"
-GIVEN = {"ANYWHERE_ADMIN_PASSWORD": PASSWORD}
-VARIABLE = re.compile(r"\$\{(\w+):[-?]([^}]*)\}")
 SERVERS = {"postgres": "docker.io/library/postgres:18.6", "valkey": "docker.io/valkey/valkey:9.1.2"}
 ACCOUNT = 10001
 
@@ -33,8 +30,8 @@ ACCOUNT = 10001
 @pytest.fixture(scope="module")
 def compose(image: str) -> dict[str, dict[str, Any]]:
     """Return the services of the file that start without a profile, with their variables filled in."""
-    text = VARIABLE.sub(lambda found: GIVEN.get(found[1], found[2]), (ROOT / "docker-compose.yml").read_text())
-    services = {name: one for name, one in yaml.safe_load(text)["services"].items() if "profiles" not in one}
+    described = compose_services(ANYWHERE_ADMIN_PASSWORD=PASSWORD)
+    services = {name: one for name, one in described.items() if "profiles" not in one}
     for name, one in services.items():
         one["image"] = SERVERS.get(name, f"docker.io/anywhere/anywhere:{image}")
     return services
