@@ -35,12 +35,14 @@ def services(known: Known, now: datetime) -> Iterator[Observation]:
     present = Service.objects.filter(state=ServiceState.PRESENT)
     bad = list(present.filter(verdict__in=BAD).exclude(health_code=NOT_INSTALLED).values(*COLUMNS))
     away = present.filter(cluster__reachable=False, cluster__state="registered")
-    for row in away.values("id", "name", "organization_id", "cluster_id"):
+    for row in away.values("id", "name", "namespace", "organization_id", "cluster_id", "package__name", "labels"):
         yield Observation(
             row["organization_id"],
             _key(row["id"]),
             is_failing=None,
             service=Subject(row["id"], row["name"]),
+            package=row["package__name"],
+            labels={**row["labels"], "namespace": row["namespace"]},
             covered_by=(cluster_key(row["cluster_id"]),),
         )
     nodes = _nodes_away(bad)

@@ -44,6 +44,9 @@ class Event(models.TextChoices):
     RESOLVED = "resolved"
 
 
+REROUTED = "rerouted"  # in place of an event: the alert has new routes, and is opened for the channels that they add
+
+
 class Alert(Row):
     """One cause that needs somebody. `key` identifies the cause in its organization.
 
@@ -69,6 +72,8 @@ class Alert(Row):
     link = models.CharField(max_length=2000, blank=True, default="", db_default="")  # to where it was found, outside
     affected = models.JSONField(default=list, blank=True)  # the first services it covers: [{id, name}]
     affected_count = models.PositiveIntegerField(default=0)
+    # while it covers other causes, its own and their distinct [{severity, package, labels}]
+    routes = models.JSONField(default=list, db_default=Value([], models.JSONField()), blank=True)
     started_at = models.DateTimeField()
     resolved_at = models.DateTimeField(null=True, blank=True)
     changed_at = models.DateTimeField()
@@ -81,7 +86,8 @@ class Alert(Row):
     is_failing_since = models.DateTimeField()
     turns = models.JSONField(default=list, blank=True)  # when it began or ended lately, as seconds of the epoch
     is_unsteady = models.BooleanField(default=False)
-    untold = models.CharField(max_length=10, choices=Event.choices, blank=True)  # what receivers do not know yet
+    # what receivers do not know yet
+    untold = models.CharField(max_length=10, choices=[*Event.choices, (REROUTED, "Rerouted")], blank=True)
     told_severity = models.CharField(max_length=10, choices=Severity.choices, blank=True)
     remind_at = models.DateTimeField(null=True, blank=True)
     occurrence = models.PositiveIntegerField(default=1)  # grows each time it opens again

@@ -30,9 +30,10 @@ class Observation:
     """One cause in an organization as it is seen now. `key` identifies the cause there.
 
     One that is well (`is_failing` False) needs only organization and key. `covered_by` are the keys of wider causes:
-    while one of them fails, this one is listed there and makes no alert of its own. With `is_failing` None nothing is
-    known but that. `page` is the path of the page about it, where that is not the one of its service or cluster; `link`
-    is an http address outside of the portal.
+    while one of them fails, this one makes no alert of its own: its service is listed there, and that alert is routed
+    by its severity, package and labels too. With `is_failing` None nothing is known but that. `page` is the path of
+    the page about it, where that is not the one of its service or cluster; `link` is an http address outside of the
+    portal.
     """
 
     organization: UUID

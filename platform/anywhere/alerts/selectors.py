@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Count, QuerySet
 from django.utils import timezone
 
 from anywhere.accounts.models import Organization
 from anywhere.alerts.models import Alert, AlertState, Channel, Evaluation, Mute, Notice, NoticeEntry, Severity
-from anywhere.alerts.rules.matching import Filter, matches
+from anywhere.alerts.rules.matching import Filter, Route, matches
 
 MAX_NOTICES = 100  # of one alert
 LATE = timedelta(seconds=30)
@@ -30,7 +31,8 @@ def alerts(
     rows = Alert.objects.filter(organization=organization).exclude(state=AlertState.PENDING)
     given = {"state__in": [state] if state else [], "severity__in": severity}
     given |= {"cluster_id__in": cluster, "service_id__in": service}
-    return rows.filter(**{name: values for name, values in given.items() if values}).select_related("acknowledged_by")
+    rows = rows.filter(**{name: values for name, values in given.items() if values})
+    return rows.select_related("acknowledged_by").defer("routes")
 
 
 def open_counts(organization: Organization) -> dict[str, int]:
@@ -52,13 +54,13 @@ def metrics_window(alert: Alert) -> dict[str, datetime] | None:
     return {"from": alert.started_at - AROUND, "to": min(alert.started_at + AROUND, timezone.now())}
 
 
-def mutes(organization: Organization, now: datetime | None = None) -> QuerySet[Mute]:
+def mutes(organization: Organization | UUID, now: datetime | None = None) -> QuerySet[Mute]:
     """Return the mutes that have not ended."""
     rows = Mute.objects.filter(organization=organization, until__gt=now or timezone.now())
     return rows.select_related("created_by")
 
 
-def muted_until(alert: Alert, current: Iterable[Mute]) -> datetime | None:
+def muted_until(alert: Alert | Route, current: Iterable[Mute]) -> datetime | None:
     """Return when the last of the mutes that match an alert ends, or None."""
     return max((mute.until for mute in current if matches(filter_of_mute(mute), alert)), default=None)
 

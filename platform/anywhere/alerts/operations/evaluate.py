@@ -5,6 +5,7 @@ It runs every few seconds in a worker, and in the watcher when no worker does it
 
 from __future__ import annotations
 
+import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
@@ -16,11 +17,12 @@ from django.db.models import Q
 from django.utils import timezone
 
 from anywhere.alerts import observations, selectors
-from anywhere.alerts.models import Alert, AlertState, Evaluation, Event, Mute, Severity
-from anywhere.alerts.observations import Observation, Subject
+from anywhere.alerts.models import REROUTED, Alert, AlertState, Evaluation, Event, Mute, Severity
+from anywhere.alerts.observations import Observation
 from anywhere.alerts.operations import outbox
 from anywhere.alerts.rules import lifecycle
 from anywhere.alerts.rules.lifecycle import Course
+from anywhere.alerts.rules.matching import Route
 from anywhere.lib import redact
 
 INTERVAL = timedelta(seconds=8)
@@ -65,23 +67,23 @@ def report(seen: Iterable[Observation], now: datetime) -> None:
     """Write what sources see now. Causes that are not among it stay as they are."""
     by_key = {(one.organization, one.key): one for one in seen}
     covering = _covering(by_key, now)
-    affected: dict[Key, list[Subject]] = defaultdict(list)
+    covered: dict[Key, list[Observation]] = defaultdict(list)
     own: dict[Key, Observation] = {}
     for key, one in by_key.items():
         wider = next((cause for cause in one.covered_by if (one.organization, cause) in covering), None)
         if wider is None or one.is_failing is False:
             own |= {key: one} if one.is_failing is not None else {}
         elif one.service is not None:
-            affected[one.organization, wider].append(one.service)
+            covered[one.organization, wider].append(one)
     rows = _rows(own, now)
     new, changed = [], []
     for key, one in own.items():
         row = rows.get(key)
         if row is None and one.is_failing:
-            new.append(_changed(_new(one, now), one, affected[key], now))
+            new.append(_changed(_new(one, now), one, covered[key], now))
         elif row is not None:
             before = _content(row)
-            if _content(_changed(row, one, affected[key], now)) != before:
+            if _content(_changed(row, one, covered[key], now)) != before:
                 changed.append(row)
     Alert.objects.bulk_create(new, batch_size=500)
     _save(changed, COLUMNS)
@@ -91,7 +93,7 @@ COLUMNS = (
     "state", "severity", "source", "code", "title", "detail", "next", "cluster_id", "cluster_name", "service_id",
     "service_name", "package", "labels", "page", "link", "affected", "affected_count", "started_at", "resolved_at",
     "changed_at", "acknowledged_at", "acknowledged_by", "is_failing", "is_failing_since", "turns", "is_unsteady",
-    "untold", "remind_at", "occurrence",
+    "untold", "remind_at", "occurrence", "routes",
 )  # fmt: skip
 
 
@@ -131,10 +133,13 @@ def _new(one: Observation, now: datetime) -> Alert:
     return row
 
 
-def _changed(row: Alert, one: Observation, affected: Sequence[Subject], now: datetime) -> Alert:
-    """Return the row after what was seen of its cause."""
+def _changed(row: Alert, one: Observation, covered: Sequence[Observation], now: datetime) -> Alert:
+    """Return the row after what was seen of its cause and of those that it covers."""
+    routes_before = {_identity(route) for route in row.routes}
     if one.is_failing:
-        _describe(row, one, affected)
+        _describe(row, one, covered)
+        row.routes = _routes(one, covered, now)
+        row.severity = min((route["severity"] for route in row.routes), key=Severity.rank, default=one.severity)
     turns = tuple(datetime.fromtimestamp(turn, UTC) for turn in row.turns)
     before = Course(row.state, row.is_failing, row.is_failing_since, turns, row.is_unsteady, row.untold)
     after = lifecycle.observe(before, bool(one.is_failing), now)
@@ -142,9 +147,35 @@ def _changed(row: Alert, one: Observation, affected: Sequence[Subject], now: dat
     row.turns, row.untold = [turn.timestamp() for turn in after.turns], after.untold
     if after.state != before.state:
         _enter(row, after, now)
-    if row.state == AlertState.OPEN and not row.untold and _is_worse(row.severity, row.told_severity):
-        row.untold = Event.WORSE
+    if row.state == AlertState.OPEN and row.untold in ("", REROUTED):
+        if _is_worse(row.severity, row.told_severity):
+            row.untold = Event.WORSE
+        elif any(_identity(route) not in routes_before for route in row.routes):
+            row.untold = REROUTED
     return row
+
+
+def _routes(wider: Observation, covered: Sequence[Observation], now: datetime) -> list[dict[str, Any]]:
+    """Return the distinct routes of a wider cause and of those that it covers, but for the muted ones.
+
+    A service that cannot be seen has the severity of the wider cause.
+    """
+    if not covered:
+        return []
+    mutes = list(selectors.mutes(wider.organization, now))
+    cluster = wider.cluster.id if wider.cluster else None
+    routes = [Route(wider.severity, wider.package, wider.labels)]
+    for one in covered:
+        severity = one.severity if one.is_failing else wider.severity
+        route = Route(severity, one.package, one.labels, cluster, one.service.id if one.service else None)
+        if selectors.muted_until(route, mutes) is None:
+            routes.append(route)
+    stored = [{"severity": one.severity, "package": one.package, "labels": dict(one.labels)} for one in routes]
+    return [route for _, route in sorted({_identity(route): route for route in stored}.items())]
+
+
+def _identity(route: Mapping[str, Any]) -> str:
+    return json.dumps(route, sort_keys=True)
 
 
 def _enter(row: Alert, course: Course, now: datetime) -> None:
@@ -165,16 +196,17 @@ def _is_worse(severity: str, told: str) -> bool:
     return bool(told) and Severity.rank(severity) < Severity.rank(told)
 
 
-def _describe(row: Alert, one: Observation, affected: Sequence[Subject]) -> None:
+def _describe(row: Alert, one: Observation, covered: Sequence[Observation]) -> None:
     """Set what the observation says."""
-    row.severity, row.source, row.code = one.severity, one.source, one.code[:60]
+    row.source, row.code = one.source, one.code[:60]
     row.title, row.detail = redact.text(one.title, limit=200), redact.text(one.detail, limit=1000)
     row.next = redact.text(one.next, limit=500)
     row.cluster_id, row.cluster_name = (one.cluster.id, one.cluster.name) if one.cluster else (None, "")
     row.service_id, row.service_name = (one.service.id, one.service.name) if one.service else (None, "")
     row.package, row.labels, row.page, row.link = one.package, dict(one.labels), one.page, one.link
+    affected = {cause.service for cause in covered if cause.service}
     if affected or row.state == AlertState.PENDING:  # which ones were hit is of interest until the end
-        first = sorted(affected, key=lambda service: service.name)[:MAX_AFFECTED]
+        first = sorted(affected, key=lambda service: (service.name, service.id))[:MAX_AFFECTED]
         row.affected = [{"id": str(service.id), "name": service.name} for service in first]
         row.affected_count = len(affected)
 
@@ -195,7 +227,8 @@ def tell(now: datetime) -> None:
         row.untold = ""
         if event != Event.RESOLVED:
             row.told_severity = row.severity
-        row.remind_at = lifecycle.next_reminder(row.started_at, now)
+        if event != REROUTED:
+            row.remind_at = lifecycle.next_reminder(row.started_at, now)
         told.append((row, event))
     outbox.write(told, now)
     _save([row for row, _ in told], ("untold", "told_severity", "remind_at"))

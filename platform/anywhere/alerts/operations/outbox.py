@@ -19,10 +19,20 @@ from django.utils import timezone
 from anywhere.accounts.models import Organization
 from anywhere.alerts import selectors
 from anywhere.alerts.errors import NotDelivered
-from anywhere.alerts.models import Alert, Channel, ChannelKind, Event, Notice, NoticeEntry, NoticeState, Severity
+from anywhere.alerts.models import (
+    REROUTED,
+    Alert,
+    Channel,
+    ChannelKind,
+    Event,
+    Notice,
+    NoticeEntry,
+    NoticeState,
+    Severity,
+)
 from anywhere.alerts.received import ALERTMANAGER
 from anywhere.alerts.rules import messages
-from anywhere.alerts.rules.matching import matches
+from anywhere.alerts.rules.matching import is_routed
 from anywhere.alerts.rules.messages import Entry, Message
 from anywhere.alerts.rules.quiet_hours import quiet_until
 from anywhere.alerts.senders import SENDERS
@@ -39,6 +49,7 @@ GIVE_UP = timedelta(days=1)
 FAULTY_ATTEMPTS = 5  # of a message that the portal itself cannot send; then the next one has its turn
 UNREADABLE = "The portal has lost the key of this channel's secrets. Enter them again."
 ONLY_TO_WHO_KNOWS = (Event.RESOLVED, Event.REMINDER)
+ESCALATING = (ChannelKind.PAGERDUTY, ChannelKind.ALERTMANAGER)  # they decide by the severity whom to wake
 Told = Sequence[tuple[Alert, str]]
 
 
@@ -46,18 +57,35 @@ def write(told: Told, now: datetime) -> None:
     """Write the notices of these events. Call it in the transaction that changes the alerts."""
     if not told:
         return
-    knows = _who_knows([alert for alert, event in told if event in ONLY_TO_WHO_KNOWS])
+    knows = _who_knows([alert for alert, event in told if event in ONLY_TO_WHO_KNOWS or _has_grown(alert, event)])
     organizations = {alert.organization_id for alert, _ in told}
     for channel in Channel.objects.filter(organization__in=organizations, enabled=True).defer("secrets_blob"):
         wanted = selectors.filter_of_channel(channel)
-        mine = [
-            (alert, event)
-            for alert, event in told
-            if alert.organization_id == channel.organization_id
-            and not _knows_already(channel, alert)
-            and (channel.pk in knows[alert.pk] if event in ONLY_TO_WHO_KNOWS else matches(wanted, alert))
-        ]
+        mine: list[tuple[Alert, str]] = []
+        for alert, event in told:
+            if alert.organization_id != channel.organization_id or _knows_already(channel, alert):
+                continue
+            has_notice = channel.pk in knows[alert.pk]
+            if not (has_notice if event in ONLY_TO_WHO_KNOWS else is_routed(wanted, alert)):
+                continue
+            if not _has_grown(alert, event):
+                mine.append((alert, event))
+            elif not has_notice:
+                mine.append((alert, Event.OPENED))
+            elif event == Event.WORSE and _needs_severity(channel, alert, now):  # else one cause is one message
+                mine.append((alert, event))
         _write_for(channel, mine, now)
+
+
+def _has_grown(alert: Alert, event: str) -> bool:
+    """Return whether the event only says that the alert covers more or worse causes than before."""
+    return event == REROUTED or (event == Event.WORSE and bool(alert.routes))
+
+
+def _needs_severity(channel: Channel, alert: Alert, now: datetime) -> bool:
+    """Return whether the receiver escalates by severity, or quiet hours still hold its notice of the alert back."""
+    held = Notice.objects.filter(channel=channel, state=NoticeState.WAITING, due_at__gt=now, entries__alert=alert)
+    return channel.kind in ESCALATING or held.exists()
 
 
 def _knows_already(channel: Channel, alert: Alert) -> bool:

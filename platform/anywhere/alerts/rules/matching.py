@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from typing import Any
+from uuid import UUID
 
 
 @dataclass(frozen=True)
@@ -18,8 +19,26 @@ class Filter:
     labels: Mapping[str, str] = field(default_factory=dict)
 
 
+@dataclass(frozen=True)
+class Route:
+    """What a filter reads of one cause."""
+
+    severity: str
+    package: str
+    labels: Mapping[str, str]
+    cluster_id: UUID | None = None
+    service_id: UUID | None = None
+
+
+def is_routed(wanted: Filter, alert: Any) -> bool:
+    """Return whether an alert, or one of the causes that it covers, passes every filter."""
+    if not alert.routes:
+        return matches(wanted, alert)
+    return any(matches(wanted, Route(**route, cluster_id=alert.cluster_id)) for route in alert.routes)
+
+
 def matches(wanted: Filter, alert: Any) -> bool:
-    """Return whether an alert passes every filter."""
+    """Return whether an alert or a route passes every filter."""
     return (
         _fits(wanted.severities, alert.severity)
         and _fits(wanted.clusters, str(alert.cluster_id))
