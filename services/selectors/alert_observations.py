@@ -7,10 +7,10 @@ from datetime import datetime, timedelta
 
 from anywhere.alerts.observations import Known, Observation, Subject, source
 from anywhere.alerts.selectors import PACKAGE
-from anywhere.clusters.observations import cluster_key
 from anywhere.operations.models import ACTIVE
 from services.models import ActiveRule, ServiceState
 from services.rules.alerting.wording import unknown_since
+from services.selectors import lost_nodes
 
 PREFIX = "rule:"
 STALE = timedelta(minutes=3)
@@ -21,20 +21,24 @@ NO_DATA, NO_ANSWER = "The series that it reads have been missing", "Prometheus h
 def alert_rules(known: Known, now: datetime) -> Iterator[Observation]:
     """Return the rules that fire. Those with an alert that do not fire any more are well."""
     rows = ActiveRule.objects.filter(fires=True, service__state=ServiceState.PRESENT)
-    firing = set()
-    for row in rows.select_related("service__cluster__rule_round", "service__package", "service__operation").defer(
+    rows = rows.select_related("service__cluster__rule_round", "service__package", "service__operation").defer(
         "service__objects_seen", "service__values", "service__secrets_blob", "service__cluster__inventory", "series"
-    ):
+    )
+    services = [{name: getattr(row.service, name) for name in lost_nodes.COLUMNS} for row in rows]
+    causes = lost_nodes.wider_causes(services, now)
+    firing = set()
+    for row in rows:
         key = f"{PREFIX}{row.service_id}:{row.rule}"
         firing.add((row.service.organization_id, key))
-        if row.service.operation is None or row.service.operation.state not in ACTIVE:
-            yield _observation(row, key, now)
+        is_changing = row.service.operation is not None and row.service.operation.state in ACTIVE
+        if not is_changing and row.service_id in causes:
+            yield _observation(row, key, causes[row.service_id], now)
     for organization, key in known:
         if key.startswith(PREFIX) and (organization, key) not in firing:
             yield Observation(organization, key, is_failing=False)
 
 
-def _observation(row: ActiveRule, key: str, now: datetime) -> Observation:
+def _observation(row: ActiveRule, key: str, covered_by: tuple[str, ...], now: datetime) -> Observation:
     service, cluster = row.service, row.service.cluster
     evaluated_at = cluster.rule_round.evaluated_at
     detail = row.detail
@@ -57,5 +61,5 @@ def _observation(row: ActiveRule, key: str, now: datetime) -> Observation:
         service=Subject(service.pk, service.name),
         package=service.package.name,
         labels={**service.labels, "namespace": service.namespace},
-        covered_by=(cluster_key(cluster.pk),),
+        covered_by=covered_by,
     )

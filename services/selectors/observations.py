@@ -3,22 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 from uuid import UUID
 
 from anywhere.alerts.observations import Known, Observation, Subject, source
-from anywhere.clusters.models import Cluster
-from anywhere.clusters.observations import cluster_key, look_again, node_key
+from anywhere.clusters.observations import cluster_key
 from anywhere.operations.models import ACTIVE
 from services.models import Service, ServiceState, Verdict
 from services.rules import remedies
 from services.selectors.attention import NOT_INSTALLED
+from services.selectors.lost_nodes import wider_causes
 from services.selectors.service_details import STALE_AFTER
 
 PREFIX = "service:"
-NODE_LOST = "pod.node_lost"
-NODE_KNOWN_AFTER = timedelta(minutes=2)  # until then an inventory that names the lost node is waited for
 BAD = {Verdict.FAILED: ("critical", "has failed"), Verdict.DEGRADED: ("warning", "is degraded")}
 GOOD = (Verdict.HEALTHY, Verdict.SUSPENDED)
 COLUMNS = (
@@ -45,14 +43,9 @@ def services(known: Known, now: datetime) -> Iterator[Observation]:
             labels={**row["labels"], "namespace": row["namespace"]},
             covered_by=(cluster_key(row["cluster_id"]),),
         )
-    nodes = _nodes_away(bad)
     seen = [row for row in bad if _is_seen(row, now)]
-    waiting = {row["id"]: row["cluster_id"] for row in seen if _waits_for_inventory(row, nodes, now)}
-    look_again(sorted(set(waiting.values())), now)
-    used = _nodes_used([row["id"] for row in seen if nodes.get(row["cluster_id"])])
-    for row in seen:
-        if row["id"] not in waiting:
-            yield _failing(row, used.get(row["id"], set()) & nodes.get(row["cluster_id"], set()))
+    causes = wider_causes(seen, now)
+    yield from (_failing(row, causes[row["id"]]) for row in seen if row["id"] in causes)
     yield from _well(known, now)
 
 
@@ -66,8 +59,8 @@ def _is_seen(row: Row, now: datetime) -> bool:
     return is_fresh and row["cluster__reachable"] is not False and row["operation__state"] not in ACTIVE
 
 
-def _failing(row: Row, nodes_away: set[str]) -> Observation:
-    """Return the observation of a service that fails; `nodes_away` have pods of it."""
+def _failing(row: Row, covered_by: tuple[str, ...]) -> Observation:
+    """Return the observation of a service that fails."""
     severity, says = BAD[Verdict(row["verdict"])]
     times = [time for time in (row["health_since"], row["operation__finished_at"]) if time is not None]
     return Observation(
@@ -84,10 +77,7 @@ def _failing(row: Row, nodes_away: set[str]) -> Observation:
         service=Subject(row["id"], row["name"]),
         package=row["package__name"],
         labels={**row["labels"], "namespace": row["namespace"]},
-        covered_by=(
-            cluster_key(row["cluster_id"]),
-            *(node_key(row["cluster_id"], name) for name in sorted(nodes_away)),
-        ),
+        covered_by=covered_by,
     )
 
 
@@ -100,25 +90,3 @@ def _well(known: Known, now: datetime) -> Iterator[Observation]:
         is_gone = row is None or row["state"] != ServiceState.PRESENT
         if is_gone or (row is not None and row["verdict"] in GOOD and _is_seen(row, now)):
             yield Observation(organization, f"{PREFIX}{id_}", is_failing=False)
-
-
-def _nodes_away(rows: list[dict[str, Any]]) -> dict[UUID, set[str]]:
-    """Return the nodes that are away by cluster, of the clusters where services fail."""
-    found = Cluster.objects.filter(pk__in={row["cluster_id"] for row in rows}).values_list("pk", "inventory__nodes")
-    return {id_: {str(node["name"]) for node in nodes or [] if not node["ready"]} for id_, nodes in found}
-
-
-def _nodes_used(ids: list[UUID]) -> dict[UUID, set[str]]:
-    """Return the nodes on which pods of these services were seen."""
-    found = Service.objects.filter(pk__in=ids).values_list("pk", "objects_seen__workloads")
-    return {
-        id_: {str(pod.get("node")) for workload in workloads or [] for pod in workload.get("pods") or []}
-        for id_, workloads in found
-    }
-
-
-def _waits_for_inventory(row: Row, nodes: Mapping[UUID, set[str]], now: datetime) -> bool:
-    """Return whether a lost node explains the failure, but the inventory does not know of it yet."""
-    if row["health_code"] != NODE_LOST or nodes.get(row["cluster_id"]):
-        return False
-    return row["health_since"] is not None and now - row["health_since"] <= NODE_KNOWN_AFTER

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Count, QuerySet
+from django.db.models import Count, Q, QuerySet
 from django.utils import timezone
 
 from anywhere.accounts.models import Organization
@@ -18,6 +18,7 @@ MAX_NOTICES = 100  # of one alert
 LATE = timedelta(seconds=30)
 PACKAGE = "package"  # the source of alerts whose rules come from packages
 AROUND = timedelta(minutes=30)
+AFTERMATH = timedelta(minutes=3)  # a wider cause covers others for this long after it is well again
 
 
 def alerts(
@@ -33,6 +34,12 @@ def alerts(
     given |= {"cluster_id__in": cluster, "service_id__in": service}
     rows = rows.filter(**{name: values for name, values in given.items() if values})
     return rows.select_related("acknowledged_by").defer("routes")
+
+
+def covering_alerts(now: datetime) -> QuerySet[Alert]:
+    """Return the alerts of all organizations that can cover others: they fail, or did until a moment ago."""
+    failing = Q(state=AlertState.OPEN) | Q(state=AlertState.PENDING, is_failing=True)
+    return Alert.objects.filter(failing | Q(resolved_at__gt=now - AFTERMATH))
 
 
 def open_counts(organization: Organization) -> dict[str, int]:

@@ -14,6 +14,7 @@ from anywhere.clusters.models import Cluster, ClusterState, Credential
 
 FRESH = timedelta(seconds=25)  # an inventory counts once: two of them must agree before anybody is told of a node
 ENDS_SOON, ENDS_NOW = timedelta(days=7), timedelta(days=1)
+NODE_AWAY = "cluster.node_away"
 PREFIXES = ("cluster:", "node:", "credential:")
 
 
@@ -84,7 +85,7 @@ def _nodes(row: Cluster, nodes: Sequence[Mapping[str, Any]], known: Sequence[str
             row.organization_id,
             node_key(row.pk, name),
             source="health",
-            code="cluster.node_away",
+            code=NODE_AWAY,
             title=f"Node {name} of {row.name} does not answer",
             detail="Its pods are moved to other nodes where that is possible.",
             next="Look at the machine. If it will not come back, delete the node from the cluster.",

@@ -132,3 +132,27 @@ def test_a_muted_service_counts_when_its_mute_ends(world, cluster):
     assert received(Channel.objects.get()) == []
     run(world)
     assert received(Channel.objects.get()) == ONCE[:1]
+
+
+def test_alert_rules_of_services_on_a_lost_node_are_covered_by_it(world, cluster):
+    services = [place(world, cluster, name) for name in ("cache", "model")]
+    Cluster.objects.update(inventory={"nodes": [{"name": "worker-2", "ready": True}]}, inventory_at=world.now)
+    fire(world, services[0])
+    world.wait(seconds=50)  # the inventory is behind the pods
+    run(world)
+    fire(world, services[1])
+    run(world)
+    assert Alert.objects.get().affected_count == 2
+    run(world, 80, is_ready=True)  # pods and rules recover later than their node
+    recover(world, *services)
+    assert received(Channel.objects.get()) == ONCE
+
+
+def test_a_lost_node_covers_no_rule_of_other_nodes_and_none_that_outlasts_it(world, cluster):
+    fire(world, place(world, cluster, "cache", "healthy"), "Outlasts")
+    fire(world, place(world, cluster, "model", "healthy", node="worker-1"), "Elsewhere")
+    run(world)
+    codes = Alert.objects.filter(state="open").order_by("code").values_list("code", flat=True)
+    assert list(codes.all()) == [NODE, "rule.Elsewhere"]
+    run(world, 240, is_ready=True)
+    assert list(codes.all()) == ["rule.Elsewhere", "rule.Outlasts"]

@@ -50,6 +50,10 @@ def test_a_node_that_is_off_is_told_once(
         with off("node", node):
             time.sleep(OFF_SECONDS)
             assert _told(told) == [("opened", f"Node {node} of real does not answer")]
+            (alert,) = json.loads(told.hook.requests[0].body)["data"]["alerts"]
+            alert = told.api.call("GET", f"alerts/{alert['alert']}/")
+            assert [service["name"] for service in alert["affected"]] == [f"s{number}" for number in range(SERVICES)]
+            assert (alert["affected_count"], alert["severity"]) == (SERVICES, "critical")
         eventually(lambda: len(told.hook.requests) > 1 and len(told.box.mails) > 1, "its return is told", 300)
         time.sleep(60)  # nothing else follows
         assert [event for event, _ in _told(told)] == ["opened", "resolved"]

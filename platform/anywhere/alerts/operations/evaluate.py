@@ -28,7 +28,6 @@ from anywhere.lib import redact
 INTERVAL = timedelta(seconds=8)
 PAUSE = timedelta(minutes=1)  # after more than this without an evaluation the portal counts as started anew
 START = timedelta(minutes=2)  # after a start nothing is told for this long: much looks worse than it is
-AFTERMATH = timedelta(minutes=3)  # a wider cause covers others for this long after it is well again
 MAX_AFFECTED = 20
 Key = tuple[UUID, str]
 
@@ -113,10 +112,9 @@ def _covering(by_key: Mapping[Key, Observation], now: datetime) -> set[Key]:
     wanted = {(one.organization, cause) for one in by_key.values() for cause in one.covered_by}
     if not wanted:
         return set()
-    recent = Q(state=AlertState.OPEN) | Q(state=AlertState.PENDING, is_failing=True)
-    recent |= Q(resolved_at__gt=now - AFTERMATH)
-    rows = Alert.objects.filter(recent, key__in={cause for _, cause in wanted}).values_list("organization_id", "key")
-    return wanted & (set(rows) | {key for key, one in by_key.items() if one.is_failing})
+    rows = selectors.covering_alerts(now).filter(key__in={cause for _, cause in wanted})
+    recent = set(rows.values_list("organization_id", "key"))
+    return wanted & (recent | {key for key, one in by_key.items() if one.is_failing})
 
 
 def _rows(wanted: Collection[Key], now: datetime) -> dict[Key, Alert]:

@@ -1,0 +1,66 @@
+"""Which alerts of clusters and nodes explain what is wrong with a service."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from datetime import datetime, timedelta
+from typing import Any
+from uuid import UUID
+
+from anywhere.alerts.selectors import covering_alerts
+from anywhere.clusters.models import Cluster
+from anywhere.clusters.observations import NODE_AWAY, cluster_key, look_again, node_key
+from services.models import Service
+
+NODE_LOST = "pod.node_lost"
+NODE_KNOWN_AFTER = timedelta(minutes=2)  # until then an inventory that names the lost node is waited for
+COLUMNS = ("id", "cluster_id", "health_code", "health_since")
+Row = Mapping[str, Any]
+
+
+def wider_causes(services: Collection[Row], now: datetime) -> dict[UUID, tuple[str, ...]]:
+    """Return the keys of the causes that may cover each service; the rows have the COLUMNS.
+
+    A service that waits for the inventory to name its lost node is left out. Nodes that are back count, too: their
+    pods recover later.
+    """
+    if not services:
+        return {}
+    away = _nodes_away({row["cluster_id"] for row in services})
+    waiting = {row["id"]: row["cluster_id"] for row in services if _waits_for_inventory(row, away, now)}
+    look_again(sorted(set(waiting.values())), now)
+    clusters = {cluster for cluster, nodes in away.items() if nodes}
+    clusters.update(filter(None, covering_alerts(now).filter(code=NODE_AWAY).values_list("cluster_id", flat=True)))
+    used = _nodes_used([row["id"] for row in services if row["cluster_id"] in clusters])
+    return {
+        row["id"]: _keys(row["cluster_id"], used.get(row["id"], set()), away.get(row["cluster_id"], set()))
+        for row in services
+        if row["id"] not in waiting
+    }
+
+
+def _keys(cluster: UUID, used: set[str], away: set[str]) -> tuple[str, ...]:
+    """Return the keys of the cluster and of the nodes in use, those that are away first."""
+    return cluster_key(cluster), *(node_key(cluster, name) for name in [*sorted(used & away), *sorted(used - away)])
+
+
+def _nodes_away(clusters: Collection[UUID]) -> dict[UUID, set[str]]:
+    """Return the nodes that are away by cluster."""
+    found = Cluster.objects.filter(pk__in=clusters).values_list("pk", "inventory__nodes")
+    return {id_: {str(node["name"]) for node in nodes or [] if not node["ready"]} for id_, nodes in found}
+
+
+def _nodes_used(ids: list[UUID]) -> dict[UUID, set[str]]:
+    """Return the nodes on which pods of these services were seen."""
+    found = Service.objects.filter(pk__in=ids).values_list("pk", "objects_seen__workloads")
+    return {
+        id_: {str(pod.get("node")) for workload in workloads or [] for pod in workload.get("pods") or []}
+        for id_, workloads in found
+    }
+
+
+def _waits_for_inventory(row: Row, nodes: Mapping[UUID, set[str]], now: datetime) -> bool:
+    """Return whether a lost node explains the failure, but the inventory does not know of it yet."""
+    if row["health_code"] != NODE_LOST or nodes.get(row["cluster_id"]):
+        return False
+    return row["health_since"] is not None and now - row["health_since"] <= NODE_KNOWN_AFTER
