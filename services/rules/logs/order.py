@@ -10,6 +10,7 @@ from services.rules.logs.lines import Line
 
 LATE = 0.5  # seconds a line waits for older ones of other logs
 MOST = 4 * 1024 * 1024  # characters held for one reader, and one part more
+LEAST = 200  # characters that a shorter line counts for: its time and its objects take about as much memory
 by_order = attrgetter("order")
 
 
@@ -46,10 +47,12 @@ class HeldLines:
         self._lines.sort(key=by_order)
         count = 0
         while self._size > self.most * 3 // 4:
-            self._size -= len(self._lines[count].text)
+            self._size -= _size([self._lines[count]])
             count += 1
         del self._lines[:count]
         self.skipped += count
+        while self._heard and (not self._lines or self._heard[0][1] < self._lines[0].order):
+            self._heard.popleft()
 
     def take(self, now: float, is_alone: bool = False) -> list[Line]:
         """Return the lines that need not wait any more, in order; those of the only log never wait."""
@@ -65,7 +68,7 @@ class HeldLines:
 
 
 def _size(lines: Iterable[Line]) -> int:
-    return sum([len(line.text) for line in lines])
+    return sum([max(len(line.text), LEAST) for line in lines])
 
 
 class LastLines:
@@ -82,9 +85,9 @@ class LastLines:
     def add(self, line: Line) -> None:
         """Take the next line."""
         self._lines.append(line)
-        self._size += len(line.text)
+        self._size += _size([line])
         while len(self._lines) > self.count or self._size > self.most:
-            self._size -= len(self._lines.popleft().text)
+            self._size -= _size([self._lines.popleft()])
 
     def last(self, count: int) -> list[Line]:
         """Return the last ones of them."""

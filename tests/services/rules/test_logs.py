@@ -242,6 +242,18 @@ def test_a_slow_reader_loses_the_oldest_lines_and_is_told_how_many():
     assert taken[-1].time == at(49) and held._size == 0
 
 
+@pytest.mark.parametrize("text", ["", "."])
+def test_a_stalled_reader_holds_a_limited_number_of_short_lines(text):
+    held = HeldLines(most=10_000)
+    for number in range(1000):
+        if not held.has_room:
+            held.drop_oldest()
+        held.add([line(number / 100)._replace(text=text)], now=number)
+    assert len(held) <= 100 and len(held._heard) <= 100
+    taken = held.take(now=2000)
+    assert held.skipped + len(taken) == 1000 and held._size == 0
+
+
 def last(count: int, seconds: range, most: int = 10**6) -> LastLines:
     found = LastLines(count, most)
     for second in seconds:
@@ -267,8 +279,11 @@ def test_lines_of_failing_containers_are_not_pushed_out_by_others(failing, other
 def test_last_lines_keep_to_a_size():
     found = LastLines(100, most=1000)
     for second in range(50):
-        found.add(line(second, "x" * 100))
-    assert len(found) == 10
+        found.add(line(second, "x" * 250))
+    assert len(found) == 4
+    for second in range(50):
+        found.add(line(second, "x"))
+    assert len(found) < 10
 
 
 # containers
