@@ -83,7 +83,7 @@ class OpenTerminal:
     def __init__(self, wanted: Wanted, person: Person, check: Callable[[], Awaitable[None]]) -> None:
         self.wanted, self.person, self._check = wanted, person, check
         self._clock = asyncio.get_running_loop().time
-        self._begun = self._heard = self._typed = self._clock()
+        self._begun = self._heard = self._active = self._clock()
 
     async def run(self, stream: ClusterStream) -> Ended:
         """Return how it ended, once nothing of it runs any more; an AppError when it could not begin."""
@@ -130,13 +130,15 @@ class OpenTerminal:
         async with aclosing(running.output()) as parts:
             async for stream, data in parts:
                 await self.person.write(stream, data)
+                if not self.wanted.tty:  # at a terminal, a forgotten `top` would keep the console open
+                    self._active = self._clock()
         return Ended("exited", running.exit_code)
 
     async def _to_container(self, running: InteractiveCommand) -> Ended:
         while (got := await self.person.read()) is not None:
             self._heard = self._clock()
             if got.data or got.stays:
-                self._typed = self._heard
+                self._active = self._heard
             if got.data:
                 await running.write(got.data)
             if got.size and self.wanted.tty:
@@ -169,8 +171,8 @@ class OpenTerminal:
 
     def _time_left(self, now: float) -> tuple[str, float]:
         longest = self._begun + self.wanted.longest_seconds - now
-        idle = self._typed + self.wanted.idle_seconds - now
-        return ("idle", idle) if self.wanted.tty and idle < longest else ("longest", longest)
+        idle = self._active + self.wanted.idle_seconds - now
+        return ("idle", idle) if idle < longest else ("longest", longest)
 
 
 async def _until_lost(signs: Any) -> Ended:

@@ -26,7 +26,7 @@ from anywhere.cli.services import Cluster
 SILENT_SECONDS = 45.0  # the server gives a sign of life every ten
 CHUNK = 32 * 1024
 ENDS = {
-    "idle": "The console was closed, as nothing was typed for long.",
+    "idle": "The console was closed, as it was idle for too long.",
     "longest": "The console was closed: no console is open longer.",
     "cut": "The connection to the container was cut.",
 }
@@ -53,7 +53,7 @@ def console(
     if is_terminal and os.name != "posix":
         raise errors.no_terminal_here()
     query = {"console": program, "pod": pod, "container": container, "tty": str(is_terminal).lower(), **_size()}
-    return _Session(client, f"services/{service['id']}/console/", query).run(is_terminal)
+    return _Session(client, f"services/{service['id']}/console/", query).run()
 
 
 def _size() -> dict[str, int]:
@@ -65,6 +65,7 @@ class _Session:
     """One WebSocket, between this terminal and the container."""
 
     def __init__(self, client: Client, path: str, query: dict[str, Any]) -> None:
+        self.is_terminal = query["tty"] == "true"
         address = client.http.base_url.join(path).copy_merge_params({k: v for k, v in query.items() if v != ""})
         context = httpx.create_ssl_context() if address.scheme == "https" else None
         try:
@@ -79,9 +80,9 @@ class _Session:
         except (websocket.WebSocketException, OSError) as exc:
             raise errors.server_unreachable(client.config.server, exc, FAILED) from None
 
-    def run(self, is_terminal: bool) -> int:
+    def run(self) -> int:
         """Return the exit code of the program."""
-        with _raw_terminal(self.resize) if is_terminal else nullcontext():
+        with _raw_terminal(self.resize) if self.is_terminal else nullcontext():
             ended = self._talk()
         if ended.get("problem"):
             raise errors.of_problem(int(ended["problem"].get("status", 500)), ended["problem"])
@@ -115,7 +116,8 @@ class _Session:
         elif told["event"] == "here":
             self.tell(here=True)
         elif told["event"] == "closing":
-            way = "Press a key to keep it open." if told["why"] == "idle" else "No console is open longer."
+            stay = "Press a key to keep it open." if self.is_terminal else "Input or output keeps it open."
+            way = stay if told["why"] == "idle" else "No console is open longer."
             sys.stderr.write(f"\r\nThis console closes in {told['seconds']} seconds. {way}\r\n")
             sys.stderr.flush()
 

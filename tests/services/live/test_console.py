@@ -7,6 +7,7 @@ import json
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from datetime import timedelta
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -20,6 +21,7 @@ from services.actions.consoles import close_lost, open_console
 from services.api.sockets import serve
 from services.live import console as live
 from services.models import OpenConsole, Service
+from services.rules.consoles import SHELL_CONSOLE
 from tests.support import factories
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("_database")]
@@ -174,3 +176,26 @@ async def test_what_cannot_be_opened_says_why(service, bearer, install: Callable
         browser.type("echo 1")
         browser.tell(end=True)
         assert (await browser.end())["exit_code"] == 0
+
+
+async def test_without_a_terminal_it_closes_when_nothing_goes_either_way(service, bearer, install, settings):
+    settings.CONSOLE_IDLE_MINUTES = 0.5 / 60
+    await sync_to_async(install)(1)
+    async with opened(service, bearer, "tty=false") as browser:
+        assert (await browser.end())["why"] == "idle"
+
+
+@pytest.mark.parametrize(("tty", "left"), [(False, 900), (True, 300)])
+async def test_output_is_activity_only_without_a_terminal(tty, left):
+    async def output() -> AsyncIterator[tuple[int, bytes]]:
+        yield 1, b"row"
+
+    async def ignore(*arguments: Any) -> None:
+        pass
+
+    wanted = live.Wanted(SHELL_CONSOLE, None, "shop", tty, (80, 24), idle_seconds=900, longest_seconds=28_800)
+    terminal = live.OpenTerminal(wanted, SimpleNamespace(write=ignore), ignore)
+    later = terminal._begun + 600
+    terminal._clock = lambda: later
+    await terminal._from_container(SimpleNamespace(output=output, exit_code=0))
+    assert terminal._time_left(later) == ("idle", pytest.approx(left))
