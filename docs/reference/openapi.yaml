@@ -6706,7 +6706,7 @@ paths:
         name: follow
         schema:
           type: boolean
-        description: '`false` ends the stream after the existing lines.'
+        description: '`false` ends after the existing lines or a `problem`.'
       - in: path
         name: id
         schema:

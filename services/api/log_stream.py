@@ -68,7 +68,7 @@ async def _stream(request: HttpRequest, id: UUID) -> HttpResponse | StreamingHtt
             raise TooManyRequests(f"You follow {MOST_STREAMS} logs already. Close one.", retry_after=5)
     except (AppError, APIException) as exc:
         return as_response(as_app_error(exc))
-    return as_stream(_events(request, id, user.pk, batches))
+    return as_stream(_events(request, id, user.pk, batches, wanted.follow))
 
 
 async def _batches(
@@ -95,13 +95,15 @@ async def _batches(
 
 
 async def _events(
-    request: HttpRequest, id_: UUID, user: Any, batches: AsyncGenerator[Batch | GatewayError]
+    request: HttpRequest, id_: UUID, user: Any, batches: AsyncGenerator[Batch | GatewayError], follow: bool
 ) -> AsyncGenerator[bytes]:
     _open[user] += 1
     checked = time.monotonic()
     try:
         yield b"retry: 1000\n\n"
         async for batch in batches:
+            if isinstance(batch, GatewayError) and not follow:
+                raise batch
             yield _problem(batch, GOES_ON) if isinstance(batch, GatewayError) else _event(batch)
             if time.monotonic() - checked > RECHECK_SECONDS:
                 await in_thread(_open_service, request, id_)

@@ -100,7 +100,7 @@ class ServiceLogs(ApiView):
                 "and all with `since`, `after` or `download`.",
             ),
             OpenApiParameter("after", str, description="The `id` of a page or event: only what follows it."),
-            OpenApiParameter("follow", bool, description="`false` ends the stream after the existing lines."),
+            OpenApiParameter("follow", bool, description="`false` ends after the existing lines or a `problem`."),
             OpenApiParameter("download", bool, description="As a text file. Asking is written down."),
         ],
         responses={

@@ -12036,7 +12036,7 @@ export interface operations {
                 container?: string[];
                 /** @description As a text file. Asking is written down. */
                 download?: boolean;
-                /** @description `false` ends the stream after the existing lines. */
+                /** @description `false` ends after the existing lines or a `problem`. */
                 follow?: boolean;
                 /** @description Only of this level. May be repeated. */
                 level?: ("debug" | "error" | "info" | "warning")[];

@@ -19,6 +19,8 @@ from anywhere.cli.errors import FAILED, NOT_FOUND, TIMED_OUT, CliError, of_probl
 FINAL = {"succeeded", "failed", "cancelled", "superseded"}
 TIMEOUT = httpx.Timeout(30, connect=10)
 PATIENT_ATTEMPTS = 4  # before a person is told what is waited for
+SILENT_SECONDS = 15.0  # after which an event stream counts as broken
+SILENT_CLUSTER_SECONDS = 75.0  # longer than the portal waits for a cluster, so that its error arrives
 UNAVAILABLE = (502, 503, 504)  # what a proxy or the portal answers while it starts
 
 
@@ -224,12 +226,17 @@ class Client:
     # logs
 
     def logs(self, service_id: str, **params: Any) -> Iterator[tuple[str, Any]]:
-        """Yield (event, data) of the logs of a service until they end; a broken connection goes on where it was."""
-        last, attempt = "", 0
+        """Yield (event, data) of the logs of a service until they end; a broken connection goes on where it was.
+
+        Logs that are not followed end with a CliError when several connections in a row bring no lines.
+        """
+        last, attempt, follows = "", 0, params.get("follow") != "false"
+        silence = SILENT_SECONDS if follows else SILENT_CLUSTER_SECONDS
         while True:
             try:
-                for message in self._messages(f"services/{service_id}/logs/", last, params):
-                    attempt, last = 0, message.get("id", last)
+                for message in self._messages(f"services/{service_id}/logs/", last, params, silence):
+                    if follows or message.get("id", last) != last:
+                        attempt, last = 0, message.get("id", last)
                     if message.get("event") == "end":
                         return
                     if "data" in message:
@@ -237,16 +244,20 @@ class Client:
             except httpx.TransportError:
                 pass  # asked again below
             attempt += 1
+            if attempt == PATIENT_ATTEMPTS and not follows:
+                raise errors.logs_incomplete(self.config.server)
             if attempt == PATIENT_ATTEMPTS:
                 yield "problem", {"detail": f"{self.config.server} does not respond. The logs continue when it does."}
             time.sleep(min(0.3 * attempt, 5))
 
     # event streams
 
-    def _messages(self, path: str, last: str, params: dict[str, Any] | None = None) -> Iterator[dict[str, str]]:
+    def _messages(
+        self, path: str, last: str, params: dict[str, Any] | None = None, silence: float = SILENT_SECONDS
+    ) -> Iterator[dict[str, str]]:
         """Yield the messages after `last` from one connection, the empty ones too: they are signs of life."""
         headers = {"Accept": "text/event-stream"} | ({"Last-Event-ID": last} if last else {})
-        timeout = httpx.Timeout(10, read=15)
+        timeout = httpx.Timeout(10, read=silence)
         with self.http.stream("GET", path, params=params, headers=headers, timeout=timeout) as answer:
             if answer.status_code in UNAVAILABLE:
                 return

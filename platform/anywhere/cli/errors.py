@@ -58,6 +58,11 @@ def server_unreachable(server: str, cause: Exception, exit_code: int) -> CliErro
     return CliError("The server cannot be reached", f"{server}: {cause}", exit_code)
 
 
+def logs_incomplete(server: str) -> CliError:
+    """Return the error of logs whose stream breaks again and again."""
+    return CliError("The logs are not complete", f"The connection to {server} ended before they did. Try again.")
+
+
 def server_moved(address: str) -> CliError:
     """Return the error of a server that redirects to another address: the token is not sent there."""
     return CliError("The server has another address", f"It redirects to {address or 'none'}. Sign in there.", REFUSED)

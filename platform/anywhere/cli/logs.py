@@ -11,10 +11,10 @@ from typing import Annotated, Any
 
 import typer
 
-from anywhere.cli import output
+from anywhere.cli import errors, output
 from anywhere.cli.auth import connected
 from anywhere.cli.completion import Namespace, ServiceName
-from anywhere.cli.errors import DONE, INTERRUPTED
+from anywhere.cli.errors import DONE, INTERRUPTED, CliError
 from anywhere.cli.services import Cluster
 
 COLOURS = ("cyan", "green", "yellow", "blue", "magenta", "bright_cyan", "bright_green", "bright_blue")
@@ -44,12 +44,18 @@ def logs(
     }  # fmt: skip
     service = client.service(name, cluster, namespace)
     printed: set[str] = set()
+    problem: dict[str, Any] | None = None  # as the last event, it is why the stream ended
+    is_checked = False
     try:
         for event, data in client.logs(service["id"], **{key: value for key, value in parameters.items() if value}):
+            problem = data if event == "problem" else None
+            if event == "containers" and not is_checked:
+                is_checked = True
+                _check_names(data["containers"], pod or [], container or [], waits=follow and not previous)
             if event == "lines":
                 _print_remarks(_gaps(data), set())
                 _print(data["lines"])
-            elif event == "problem":
+            elif event == "problem" and follow:
                 _print_remarks([data["detail"]], printed)
             elif event == "containers":
                 _print_remarks(_remarks(data["containers"], follow), printed)
@@ -59,7 +65,26 @@ def logs(
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
     except KeyboardInterrupt:
         return INTERRUPTED
+    if problem is not None:
+        raise errors.of_problem(int(problem.get("status", 500)), problem)
     return DONE
+
+
+def _check_names(containers: list[dict[str, Any]], pods: list[str], names: list[str], *, waits: bool) -> None:
+    """Raise the error of a pod or container that is not there; only print it when the command waits for new pods."""
+    error = _unknown("pod", pods, {one["pod"] for one in containers}) or _unknown(
+        "container", names, {one["container"] for one in containers if not pods or one["pod"] in pods}
+    )
+    if error and not waits:
+        raise error
+    if error:
+        _print_remarks([f"{error.detail} Its logs are shown when it appears."], set())
+
+
+def _unknown(noun: str, names: list[str], existing: set[str]) -> CliError | None:
+    """Return the error of the first name that does not exist, with those that do."""
+    hint = f"There are: {', '.join(sorted(existing)) or 'none'}."
+    return next((errors.not_found(noun, name, hint) for name in names if name not in existing), None)
 
 
 def _print(lines: Iterable[dict[str, str]]) -> None:

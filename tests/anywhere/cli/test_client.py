@@ -20,7 +20,7 @@ import pytest
 from anywhere.cli import edits, output
 from anywhere.cli.client import Client
 from anywhere.cli.config import Config
-from anywhere.cli.errors import TIMED_OUT, CliError
+from anywhere.cli.errors import FAILED, NOT_FOUND, TIMED_OUT, CliError
 from anywhere.launcher.places import ROOT
 from anywhere.launcher.ports import free_port
 
@@ -206,6 +206,12 @@ def log_lines(identity: str, *texts: str) -> str:
     return f"id: {identity}\nevent: lines\ndata: {data}\n\n"
 
 
+def log_containers(*places: str) -> str:
+    pairs = [place.split("/") for place in places]
+    rows = [{"pod": pod, "container": name, "message": "", "has_previous": False} for pod, name in pairs]
+    return f"event: containers\ndata: {json.dumps({'containers': rows})}\n\n"
+
+
 def logs_of_shop(text: str) -> Callable[[str], Answer]:
     services = {"results": [{"id": "s1", "name": "shop", "namespace": "blue"}], "next": None}
     return lambda path: (200, text) if "/logs/" in path else (200, services)
@@ -227,14 +233,47 @@ def test_logs_are_plain_text_in_a_pipe(serve):
 
 
 def test_the_options_of_logs_reach_the_server(serve):
-    containers = {"containers": [{"pod": "web-0", "container": "main", "message": "", "has_previous": False}]}
-    server = serve(logs_of_shop(f"event: containers\ndata: {json.dumps(containers)}\n\n{END}"))
+    server = serve(logs_of_shop(log_containers("web-0/main", "web-1/main") + END))
     options = ("--since", "10m", "--pod", "web-0", "--pod", "web-1", "--container", "main", "--previous")
     shown, said = start(server, "logs", "shop", *options).communicate(timeout=30)
     assert parse_qs(urlsplit(server.seen[-1][0]).query) == {
         "follow": ["false"], "since": ["10m"], "pod": ["web-0", "web-1"], "container": ["main"], "previous": ["true"],
     }  # fmt: skip
     assert shown == "" and "restarted" in said
+
+
+@pytest.mark.parametrize(
+    ("options", "after", "code"),
+    [((), END, FAILED), (("--follow",), END, FAILED), (("--follow",), log_containers("web-0/main") + END, 0)],
+)
+def test_logs_fail_when_they_end_with_a_problem(serve, options, after, code):
+    problem = {"code": "cluster.unreachable", "status": 503, "title": "Unreachable", "detail": "No route."}
+    server = serve(logs_of_shop(f"event: problem\ndata: {json.dumps(problem)}\n\n{after}"))
+    command = start(server, "logs", "shop", *options)
+    assert "No route." in command.communicate(timeout=30)[1] and command.returncode == code
+
+
+def test_logs_that_are_not_followed_give_up_on_streams_without_progress(serve):
+    streams = iter(["retry: 1000\n\n"] * 5 + [END])
+    server = serve(lambda path: (200, next(streams)))
+    with pytest.raises(CliError) as failure:
+        list(client(server).logs("s1", follow="false"))
+    assert failure.value.exit_code == FAILED
+
+
+@pytest.mark.parametrize(
+    ("options", "named", "code"),
+    [
+        (("--pod", "web-0", "--pod", "nosuch"), "db-0, web-0", NOT_FOUND),
+        (("--container", "nosuch"), "main, proxy, store", NOT_FOUND),
+        (("--pod", "web-0", "--container", "store"), "main, proxy.", NOT_FOUND),
+        (("--pod", "web-1", "--follow"), "db-0, web-0", 0),  # it may come yet
+    ],
+)
+def test_logs_of_an_unknown_pod_or_container_name_those_that_exist(serve, options, named, code):
+    server = serve(logs_of_shop(log_containers("web-0/main", "web-0/proxy", "db-0/store") + END))
+    command = start(server, "logs", "shop", *options)
+    assert named in " ".join(command.communicate(timeout=30)[1].split()) and command.returncode == code
 
 
 def test_logs_end_quietly_when_the_reader_of_the_pipe_has_enough(serve):

@@ -108,6 +108,13 @@ async def test_a_stream_waits_for_pods_and_for_the_cluster(service, token, pract
     await reader.cut()
 
 
+async def test_a_stream_that_does_not_follow_ends_when_the_cluster_is_unreachable(service, token, practice):
+    await sync_to_async(practice.configure)(fail="unreachable")
+    reader = Reader(service, token, "follow=false")
+    await reader.read(lambda: len(reader.problems) > 1)
+    assert reader.events == ["problem", "end"] and reader.problems[0]["code"] == "cluster.unreachable"
+
+
 async def test_a_crashing_container_comes_first_with_its_last_words(service, token, practice, install):
     await sync_to_async(install)(1)
     reader = Reader(service, token)
