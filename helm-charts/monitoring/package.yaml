@@ -10,7 +10,7 @@ links:
   - {title: Image, url: "https://quay.io/repository/prometheus/prometheus"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "A tenth of a core, 1 GiB of memory, 8 GiB of disk. For about 150 pods and 15 days.", values: plans/small.yaml, recommended: true}
+  - {name: small, title: Small, summary: "A tenth of a core, 1 GiB of memory, 20 GiB of disk. For about 150 pods and 30 days.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Half a core, 4 GiB of memory, 50 GiB of disk. For about 600 pods and 30 days.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "2 cores, 16 GiB of memory, 200 GiB of disk. For about 2500 pods and 30 days.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0", storage: true}

@@ -3,7 +3,7 @@
 serverVersion: v3.5.3
 
 retention:
-  days: 15                     # older values are deleted; before that, the oldest when the volume is three quarters full
+  days: 30                     # older values are deleted; before that, the oldest when the volume is three quarters full
 
 scrape:
   seconds: 30                  # how often each pod is asked
@@ -16,7 +16,7 @@ resources:
   memory: 1Gi
 
 persistence:
-  size: 8Gi
+  size: 20Gi                   # three quarters of it hold 30 days of 150 pods
   storageClass: ""
 
 service:

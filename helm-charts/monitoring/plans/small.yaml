@@ -1,4 +1,4 @@
 # For about 150 pods.
-retention: {days: 15}
+retention: {days: 30}
 resources: {cpu: 100m, memory: 1Gi}
-persistence: {size: 8Gi}
+persistence: {size: 20Gi}
