@@ -1,7 +1,8 @@
-"""Commands for alerts and mutes."""
+"""Commands for alerts, mutes and the quiet hours of channels."""
 
 from __future__ import annotations
 
+import re
 from datetime import UTC, datetime
 from typing import Annotated, Any
 from urllib.parse import urlencode
@@ -9,12 +10,12 @@ from urllib.parse import urlencode
 import typer
 from rich.text import Text
 
-from anywhere.cli import output
+from anywhere.cli import errors, output
 from anywhere.cli.auth import connected
 from anywhere.cli.client import Client
 from anywhere.cli.completion import clusters, services
 from anywhere.cli.errors import NOT_FOUND, USAGE, CliError
-from anywhere.cli.moments import length, local, moment
+from anywhere.cli.moments import length, local, moment, own_time_zone
 
 app = typer.Typer(help="List the open alerts; acknowledge and mute them.")
 
@@ -163,3 +164,49 @@ def unmute(
     """End a mute now."""
     connected().call("DELETE", f"mutes/{mute_id}/")
     output.result(None, "Messages are sent again.")
+
+
+@app.command("channels")
+def channels() -> None:
+    """List the channels that messages go to, with their quiet hours."""
+    client = connected()
+    found = client.pages(f"{client.org}channels/")
+    if output.options.json:
+        output.document(found)
+        return
+    rows = [(c["name"], c["kind"], "yes" if c["enabled"] else "no", _quiet_hours(c)) for c in found]
+    output.table(("NAME", "KIND", "ENABLED", "QUIET HOURS"), rows, "No channels.")
+
+
+@app.command("quiet")
+def quiet(
+    channel: Annotated[str, typer.Argument(help="The channel, by its name or id.")],
+    hours: Annotated[str, typer.Argument(help="From when to when, such as 22:00-07:00; or off.")],
+    time_zone: Annotated[str, typer.Option(help="Such as Europe/Berlin; left out: that of this machine.")] = "",
+) -> None:
+    """Set the quiet hours of a channel: only critical alerts are sent then, the others afterwards."""
+    wanted = None if hours == "off" else _parse_quiet_hours(hours, time_zone)
+    client = connected()
+    known = client.pages(f"{client.org}channels/")
+    found = next((one for one in known if channel in (one["name"], one["id"])), None)
+    if found is None:
+        raise errors.not_found("channel", channel, f"There are: {', '.join(one['name'] for one in known) or 'none'}.")
+    changed = client.call("PATCH", f"channels/{found['id']}/", {"quiet_hours": wanted})
+    output.result(changed, f"Quiet hours of {changed['name']}: {_quiet_hours(changed)}")
+
+
+def _parse_quiet_hours(hours: str, time_zone: str) -> dict[str, str]:
+    """Return quiet hours as the API takes them."""
+    given = re.fullmatch(r"(\d\d:\d\d)-(\d\d:\d\d)", hours)
+    if given is None:
+        raise errors.no_quiet_hours(hours)
+    zone = time_zone or own_time_zone()
+    if zone is None:
+        raise errors.time_zone_unknown()
+    return {"from": given[1], "to": given[2], "time_zone": zone}
+
+
+def _quiet_hours(channel: dict[str, Any]) -> str:
+    """Return the quiet hours of a channel with their time zone."""
+    hours = channel["quiet_hours"]
+    return f"{hours['from']}-{hours['to']} ({hours['time_zone']})" if hours else "none"

@@ -294,6 +294,16 @@ def no_length(text: str) -> CliError:
     return CliError("This is no length of time", f"{text}: write it as 30m, 8h or 2d.", USAGE)
 
 
+def no_quiet_hours(text: str) -> CliError:
+    """Return the error of quiet hours that cannot be read."""
+    return CliError("These are no quiet hours", f"{text}: write them as 22:00-07:00, or off.", USAGE)
+
+
+def time_zone_unknown() -> CliError:
+    """Return the error of a machine whose time zone has no IANA name."""
+    return CliError("The time zone of this machine is not known", "Name one: --time-zone Europe/Berlin", USAGE)
+
+
 def no_stages(text: str) -> CliError:
     """Return the error of stages that cannot be read."""
     return CliError("These are no stages", f"{text}: write percentages that grow to 100, such as 5,25,100.", USAGE)

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import os
 import re
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from zoneinfo import available_timezones
 
 from anywhere.cli.errors import USAGE, CliError
 from anywhere.lib.times import parse_time
@@ -23,6 +26,19 @@ def moment(text: str) -> datetime:
         return datetime.fromisoformat(text).astimezone(UTC)
     except (ValueError, OverflowError):
         raise CliError("This is no time", f"{text}: write it as 2030-01-31T08:00.", USAGE) from None
+
+
+def own_time_zone(etc: Path = Path("/etc")) -> str | None:
+    """Return the IANA name of this machine's time zone, such as Europe/Berlin; None when it has no such name."""
+    name = os.environ.get("TZ", "").removeprefix(":")
+    if not name or name.startswith("/"):
+        file = Path(name) if name else etc / "localtime"
+        if file.is_symlink():
+            name = str(file.readlink())
+        elif not name and (etc / "timezone").is_file():
+            name = (etc / "timezone").read_text().strip()
+    name = re.sub(r".*/zoneinfo[^/]*/(posix/|right/)?", "", name)
+    return name if name in available_timezones() else None
 
 
 def local(text: str | None, pattern: str = "%Y-%m-%d %H:%M") -> str:

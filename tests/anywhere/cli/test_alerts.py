@@ -9,6 +9,7 @@ from pathlib import Path
 import httpx2 as httpx
 import pytest
 
+from anywhere.cli.moments import own_time_zone
 from tests.support.command_line import CommandLine
 
 
@@ -59,3 +60,31 @@ def test_a_mute_is_made_listed_and_ended(aw: CommandLine):
 def test_a_wrong_mute_is_refused(aw: CommandLine, arguments: tuple[str, ...], code: int):
     aw.run("alerts", "mute", *arguments, code=code)
     assert aw.json("alerts", "mutes") == []
+
+
+def test_quiet_hours_are_in_the_time_zone_of_who_sets_them(aw: CommandLine, monkeypatch: pytest.MonkeyPatch):
+    config = json.loads(Path(aw.env["ANYWHERE_CONFIG"]).read_text())
+    channel = {"name": "Pager", "kind": "pagerduty", "enabled": False, "settings": {"key": "k" * 32}}
+    address = f"{aw.portal.address}/api/v1/organizations/{config['organization']}/channels/"
+    assert httpx.post(address, json=channel, headers={"Authorization": f"Bearer {config['token']}"}).is_success
+    monkeypatch.setitem(aw.env, "TZ", "Asia/Tokyo")
+    assert "Asia/Tokyo" in aw.run("alerts", "quiet", "Pager", "22:00-07:00")
+    assert "22:00-07:00 (Asia/Tokyo)" in aw.run("alerts", "channels")
+    monkeypatch.setitem(aw.env, "TZ", "XYZ-3")
+    aw.run("alerts", "quiet", "Pager", "22:00-07:00", code=2)
+    changed = aw.json("alerts", "quiet", "Pager", "23:00-06:00", "--time-zone", "Europe/Berlin")
+    assert changed["quiet_hours"] == {"from": "23:00", "to": "06:00", "time_zone": "Europe/Berlin"}
+    aw.run("alerts", "quiet", "Pager", "nights", code=2)
+    aw.run("alerts", "quiet", "nosuch", "off", code=3)
+    assert aw.json("alerts", "quiet", "Pager", "off")["quiet_hours"] is None
+
+
+def test_the_time_zone_of_a_machine_is_found_in_its_files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.delenv("TZ", raising=False)
+    assert own_time_zone(tmp_path) is None
+    (tmp_path / "timezone").write_text("America/Lima\n")
+    assert own_time_zone(tmp_path) == "America/Lima"
+    (tmp_path / "localtime").symlink_to("/var/db/timezone/zoneinfo/Europe/Berlin")
+    assert own_time_zone(tmp_path) == "Europe/Berlin"
+    monkeypatch.setenv("TZ", ":/usr/share/zoneinfo/Asia/Tokyo")
+    assert own_time_zone(tmp_path) == "Asia/Tokyo"
