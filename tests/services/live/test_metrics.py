@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 import re
+import shutil
 import time
 
 import pytest
 
 from anywhere.clusters.models import Credential
 from anywhere.kubernetes.errors import Forbidden, Invalid, Unreachable
+from catalog import cache
 from catalog.actions import publish_archive
 from catalog.bundled import pack_folder
+from catalog.errors import InvalidPackage
 from practice.simulated import STDOUT, Pretended
 from services.live import metrics
 from services.models import Sighting
@@ -359,3 +362,51 @@ def test_the_address_answers_as_described(there):
     document = answer.json()
     assert answer.status_code == 200 and document["step"] == 300 and document["from"] < document["to"]
     assert [panel["id"] for panel in document["panels"]] == ["cpu"]
+
+
+def through_rest(there, made):
+    """Return the panels that a viewer gets of a service, and the queries that reached Prometheus for them."""
+    queries = []
+
+    def answer(path, query):
+        queries.append(query["query"])
+        return matrix()
+
+    prometheus(there, answer)
+    made.cluster.prometheus = OURS.as_dict()
+    made.cluster.save()
+    viewer = factories.user()
+    made.organization.memberships.create(user=viewer, role=10)
+    response = factories.client(viewer).get(f"/api/v1/services/{made.pk}/metrics/")
+    assert response.status_code == 200
+    return {panel["id"]: panel for panel in response.json()["panels"]}, " ".join(queries)
+
+
+def test_rest_sends_no_query_of_a_package_for_another_namespace(there, settings, tmp_path):
+    settings.CHART_CACHE = tmp_path / "cache"
+    package = publish_archive(factories.provider(), pack_folder(ROOT / "valkey")).package
+    for chart in ("common", "valkey"):
+        shutil.copytree(ROOT / chart, tmp_path / chart)
+    dashboard = tmp_path / "valkey" / "monitoring" / "dashboard.yaml"
+    dashboard.write_text(dashboard.read_text().replace("$namespace", "bank"))
+    foreign = pack_folder(tmp_path / "valkey")
+    with pytest.raises(InvalidPackage) as refusal:
+        publish_archive(factories.provider(), foreign)
+    assert refusal.value.code == "package.dashboard"
+    made = service(there, is_practice=False, package=package)
+    assert 'redis_connected_clients{namespace="shop"' in through_rest(there, made)[1]
+    package.versions.update(digest=cache.store(foreign))  # as if publishing had let it pass
+    queries = through_rest(there, made)[1]
+    assert 'namespace="shop"' in queries and "bank" not in queries
+
+
+def test_rest_refuses_what_would_read_another_organization_in_the_namespace(there, settings, tmp_path):
+    settings.CHART_CACHE = tmp_path
+    package = publish_archive(factories.provider(), pack_folder(ROOT / "valkey")).package
+    made = service(there, is_practice=False, package=package)
+    stranger = factories.user()
+    other = factories.organization(owner=stranger)
+    factories.service(other, "db-1", cluster=factories.cluster(other, server=SERVER), namespace="shop")
+    panels, queries = through_rest(there, made)
+    assert panels["commands"]["problem"] and not panels["commands"]["series"] and "redis_" not in queries
+    assert factories.client(stranger).get(f"/api/v1/services/{made.pk}/metrics/").status_code == 404
