@@ -24,10 +24,14 @@ AT_ONCE = 4
 Courses = dict[str, Future[None]]
 COMMON = {"cpu", "memory", "restarts", "disk"}  # panels of every service
 SQL = "exec NAME-0 -c postgresql -- psql -U postgres -c"
-VALKEY = (
+VALKEY_CLI = (
     "exec NAME-0 -c valkey -- sh -c "
-    "'REDISCLI_AUTH=$(cat /auth/node-password) valkey-cli --user anywhere-node --no-auth-warning replicaof"
+    "'REDISCLI_AUTH=$(cat /auth/node-password) valkey-cli --user anywhere-node --no-auth-warning"
 )
+VALKEY = f"{VALKEY_CLI} replicaof"
+KAFKA = "exec NAME-0 -c kafka -- bash -c '. /etc/kafka/settings/admin.sh;"
+CASSANDRA = "exec NAME-0 -c cassandra -- bash -c"
+CQLSH = 'HOME=/tmp cqlsh -u app -p "$(cat /auth/password)"'
 CQL = "CREATE TABLE app.one (id int PRIMARY KEY); CONSISTENCY TWO; SELECT id FROM app.one"
 PATIENT = dict.fromkeys(  # nodes of a busy test machine take longer to connect than the chart allows
     ("socket.connection.setup.timeout.ms", "socket.connection.setup.timeout.max.ms"), 10_000
@@ -78,16 +82,13 @@ FAULTS = (
     Fault("valkey", "ValkeyWithoutPrimary", (f"{VALKEY} 127.0.0.1 9'",), (f"{VALKEY} no one'",)),
     Fault(
         "kafka", "KafkaPartitionsWithoutLeader",
-        ("exec NAME-0 -c kafka -- bash -c "
-         "'. /etc/kafka/settings/admin.sh; kafka topics --create --topic alone --replica-assignment 2'",
-         "scale statefulset/NAME --replicas=2"),
+        (f"{KAFKA} kafka topics --create --topic alone --replica-assignment 2'", "scale statefulset/NAME --replicas=2"),
         ("scale statefulset/NAME --replicas=3",),
         {"replicas": 3, "settings": {"extra": PATIENT}},
     ),
     Fault(
         "cassandra", "CassandraUnavailable",
-        ("exec NAME-0 -c cassandra -- bash -c "
-         f"""'HOME=/tmp cqlsh -u app -p "$(cat /auth/password)" -e "{CQL}" "$POD_IP" || true'""",),
+        (f"""{CASSANDRA} '{CQLSH} -e "{CQL}" "$POD_IP" || true'""",),
     ),
     Fault("object-store", "ObjectStoreServerDown", NO_IMAGE, IMAGE),
     Fault("jupyter", "JupyterDown", NO_IMAGE, IMAGE),
@@ -101,6 +102,48 @@ FAULTS = (
     ),
     Fault("spark-job", "SparkJobStageFailed", values={"main": {"text": PROGRAM}}),
 )  # fmt: skip
+
+
+@dataclass(frozen=True)
+class Load:
+    """The panel that only load raises over `idle`, and the load beside `helm test`, as arguments of kubectl.
+
+    `series` is the label of the one that counts. `idle` is above 0 where probes and exporters are counted too.
+    """
+
+    panel: str
+    commands: tuple[str, ...] = ()
+    series: str = ""
+    idle: float = 0
+
+
+LOADS = {  # rates are of five minutes: 6000 requests at once are 20 a second
+    "postgresql": Load(
+        "Commits",
+        ("""exec NAME-0 -c postgresql -- sh -c 'yes "SELECT 1;" | head -6000 | psql -U postgres -o /dev/null'""",),
+        idle=10,
+    ),
+    "valkey": Load("Commands", (f"{VALKEY_CLI} -r 6000 ping >/dev/null'",), idle=10),
+    "kafka": Load(
+        "Records written",
+        (f"{KAFKA} kafka topics --create --if-not-exists --topic written --partitions 1'",
+         f"{KAFKA} seq 6000 | kafka console-producer --topic written'"),
+        idle=1,
+    ),
+    "cassandra": Load(
+        "Requests",
+        (f"""{CASSANDRA} '{CQLSH} -e "CREATE TABLE IF NOT EXISTS app.written (id int PRIMARY KEY)" "$POD_IP"'""",
+         f"""{CASSANDRA} 'yes "INSERT INTO app.written (id) VALUES (1);" | head -600 | {CQLSH} "$POD_IP"'"""),
+        series="Write", idle=1,
+    ),
+    "object-store": Load("Traffic", series="in"),
+    "jupyter": Load("Requests", series="204"),  # a file is deleted; probes get 200
+    "model-server": Load("Requests of each copy"),  # of POST alone
+    "spark": Load("Jobs of Spark Connect"),  # see _run_long_job
+    "spark-job": Load("Tasks that ended", series="done"),  # of PROGRAM
+}  # fmt: skip
+SPARK_ROWS = "FROM range(0, 100000, 1, 4)"
+SPARK_WAIT = "WHERE id > 0 OR reflect('java.lang.Thread', 'sleep', 40000L) = 'null'"
 
 
 @pytest.fixture(scope="module")
@@ -154,13 +197,17 @@ def _tell(told: Told, kubectl: Callable[..., str], fault: Fault, name: str) -> N
     ended = told.api.ended(told.api.install(fault.package, name, values=values)["id"], 900)
     assert ended["state"] == "succeeded", ended["error"]
     service = told.api.service(name)["id"]
+    load = LOADS[fault.package]
 
     def is_filled() -> bool:
         """Return whether the panels of the package show the load, after some more of it."""
+        change(load.commands)
+        if fault.package == "spark":
+            _run_long_job(kubectl, name)
         subprocess.run([find_helm(), "-n", name, "test", name], capture_output=True, check=False, timeout=300)
         return _shows_load(told.api.call("GET", f"services/{service}/metrics/"), fault.package)
 
-    eventually(is_filled, "each panel of the dashboard has values, and one is above 0", 420)
+    eventually(is_filled, f"each panel of the dashboard has values, and {load.panel} is above {load.idle:g}", 420)
     change(fault.begin)
     eventually(lambda: ("opened", f"rule.{fault.alert}") in events(), f"{fault.alert} is told", 600)
     (alert,) = [one for one in told.aw.json("alerts") if one["code"] == f"rule.{fault.alert}"]
@@ -171,15 +218,32 @@ def _tell(told: Told, kubectl: Callable[..., str], fault: Fault, name: str) -> N
     eventually(lambda: is_mailed("Resolved", alert["title"]), "by mail too", 60)
 
 
+def _run_long_job(kubectl: Callable[..., str], name: str) -> None:
+    """Run the client of `helm test` with a job that outlasts the time between two scrapes: Spark has only gauges."""
+    command = [find_helm(), "-n", name, "get", "hooks", name]
+    hooks = subprocess.run(command, capture_output=True, text=True, check=True, timeout=60).stdout
+    (pod,) = [one for one in yaml.safe_load_all(hooks) if one and one["kind"] == "Pod"]
+    pod["metadata"]["name"] = "load"
+    manifest = json.dumps(pod)
+    assert SPARK_ROWS in manifest
+    kubectl("-n", name, "create", "-f", "-", stdin=manifest.replace(SPARK_ROWS, f"{SPARK_ROWS} {SPARK_WAIT}"))
+    kubectl("-n", name, "wait", "pod/load", "--for=jsonpath={.status.phase}=Succeeded", "--timeout=80s", check=False)
+    kubectl("-n", name, "delete", "pod", "load", "--now")
+
+
 def _shows_load(metrics: Mapping[str, Any], package: str) -> bool:
+    """Return whether each panel of the package has values, and the one that tells of load is above its idle value."""
     if metrics["state"] != "ready":
         return False
     dashboard = yaml.safe_load((ROOT / package / "monitoring" / "dashboard.yaml").read_text())
     panels = [one for one in metrics["panels"] if one["id"] not in COMMON]
     assert [one["title"] for one in panels] == [one["title"] for one in dashboard["panels"]]
-    values = [_values(one) for one in panels]
-    return all(values) and any(max(each) > 0 for each in values)
+    load = LOADS[package]
+    (loaded,) = [one for one in panels if one["title"] == load.panel]
+    return all(_values(one) for one in panels) and max(_values(loaded, load.series), default=0) > load.idle
 
 
-def _values(panel: Mapping[str, Any]) -> list[float]:
-    return [value for series in panel["series"] for value in series["values"] if value is not None]
+def _values(panel: Mapping[str, Any], label: str = "") -> list[float]:
+    """Return the values of a panel, or of its series with a label."""
+    chosen = [series for series in panel["series"] if label in ("", series["label"])]
+    return [value for series in chosen for value in series["values"] if value is not None]
