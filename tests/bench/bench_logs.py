@@ -1,4 +1,4 @@
-"""A container that writes 5 MB a second: whether each line arrives, and how smooth the page stays that shows them.
+"""A container that writes over 5 MB a second: whether each line arrives, and how smooth the page stays that shows them.
 
 The peer is `kubectl logs --follow` on the same container. The cluster is that of $KUBECONFIG.
 """
@@ -21,9 +21,11 @@ from tests.support.browser import chromium, seat, sign_in
 from tests.support.charts import deployment, write_chart
 
 SECONDS = float(os.environ.get("ANYWHERE_BENCH_LOG_SECONDS", "20"))
-WRITTEN = 5.0  # MB a second
+GOAL_RATE = 5.0  # MB a second
+WRITTEN = 5.25  # a little more, so that a reader who keeps up is above the goal
 GOAL_MS = 50.0
 LENGTH = 200  # of a line, with its end
+MOST_BEHIND = int(WRITTEN * 1e6 / LENGTH)  # lines that the page may have and not show yet: those of a second
 IMAGE = "docker.io/library/python:3.13-slim"
 # Each line has its number; what is due is written at once, 20 times a second.
 WRITER = f"""
@@ -47,6 +49,31 @@ FRAMES = """
     else done(times.slice(1).map((time, at) => time - times[at]))
   }
   requestAnimationFrame(frame)
+})
+"""
+# The page draws few of its lines and drops old ones, so their numbers are counted where it decodes them.
+COUNTER = """
+window.logCount = { lines: 0, lost: 0, repeated: 0, last: null }
+const parse = JSON.parse
+JSON.parse = (...given) => {
+  const data = parse(...given)
+  const count = window.logCount
+  for (const line of Array.isArray(data?.lines) ? data.lines : []) {
+    const number = Number(line.text.slice(0, 9))
+    const step = count.last === null ? 1 : number - count.last
+    if (step > 0) count.lost += step - 1
+    else count.repeated += 1
+    count.lines += 1
+    count.last = number
+  }
+  return data
+}
+"""
+COUNTED = """
+() => ({
+  ...window.logCount,
+  seconds: performance.now() / 1000,
+  drawn: [...document.querySelectorAll('[role=log] .log-text')].map((one) => Number(one.textContent.slice(0, 9))),
 })
 """
 
@@ -75,23 +102,40 @@ def measure() -> Iterator[Result]:
         service = install(client, "writes", "writes", space)
         peer = _kubectl(space)
         ours = _stream(client, service)
-        note = f"of {ours.lines}; {peer.lost} of {peer.lines} by kubectl"
-        yield Result("Lines lost of a log", ours.lost, None, "lines", "0", ours.lost == 0, note)
-        yield Result("The same, speed", ours.rate, peer.rate, "MB/s", f"≥ 0.95 of {WRITTEN} MB/s",
-                     ours.rate >= 0.95 * min(WRITTEN, peer.rate))  # fmt: skip
+        yield from _results("Lines lost of a log", ours, peer)
         with chromium() as browser, seat(browser, portal.address) as taken:
             sign_in(taken.open("/"))
             taken.open(f"/o/home/services/{service}/timeline")
             taken.settle()
             still = taken.page.evaluate(FRAMES, 5000)
+            taken.page.add_init_script(COUNTER)
             page = taken.open(f"/o/home/services/{service}/logs")
             page.get_by_role("log").get_by_text("xxxx").first.wait_for()
             time.sleep(3)
+            before = page.evaluate(COUNTED)
             frames = page.evaluate(FRAMES, SECONDS * 1000)
-            assert not page.get_by_text("left out here").count(), "the page says that lines are missing"
+            shown = _read_by_page(before, page.evaluate(COUNTED))
+    yield from _results("Lines lost on its page", shown, peer)
     late, calm = percentile(frames, 0.95), percentile(still, 0.95)
     yield Result("Frames of the page meanwhile, p95", late, calm, "ms", f"≤ {GOAL_MS:.0f} ms", late <= GOAL_MS,
                  f"median {percentile(frames, 0.5):.0f} ms; the peer is a page where nothing moves")  # fmt: skip
+
+
+def _results(name: str, ours: Read, peer: Read) -> Iterator[Result]:
+    """Return loss and speed of a reader; the peer is shown beside them and changes no goal."""
+    note = f"of {ours.lines}; {peer.lost} of {peer.lines} by kubectl"
+    yield Result(name, ours.lost, None, "lines", "0", ours.lost == 0, note)
+    yield Result("The same, speed", ours.rate, peer.rate, "MB/s", f"≥ {GOAL_RATE:g} MB/s", ours.rate >= GOAL_RATE,
+                 f"{WRITTEN} MB/s are written")  # fmt: skip
+
+
+def _read_by_page(before: dict[str, Any], after: dict[str, Any]) -> Read:
+    """Return what the page got between two counts, and what it has lost since it was opened."""
+    drawn = after["drawn"]
+    assert after["lines"] and not after["repeated"], f"{after['repeated']} of {after['lines']} lines came twice"
+    assert drawn and after["last"] - drawn[-1] <= MOST_BEHIND, "the page does not show its newest lines"
+    assert after["lost"] or drawn == list(range(drawn[0], drawn[-1] + 1)), "the page leaves out lines that it has"
+    return Read(after["lines"] - before["lines"], after["lost"], after["seconds"] - before["seconds"])
 
 
 def _count(numbers: Iterator[int]) -> Read:
