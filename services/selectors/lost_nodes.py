@@ -9,7 +9,7 @@ from uuid import UUID
 
 from anywhere.alerts.selectors import covering_alerts
 from anywhere.clusters.models import Cluster
-from anywhere.clusters.observations import NODE_AWAY, cluster_key, look_again, node_key
+from anywhere.clusters.observations import NODE_PREFIX, cluster_key, look_again, node_key
 from services.models import Service
 
 NODE_LOST = "pod.node_lost"
@@ -30,7 +30,8 @@ def wider_causes(services: Collection[Row], now: datetime) -> dict[UUID, tuple[s
     waiting = {row["id"]: row["cluster_id"] for row in services if _waits_for_inventory(row, away, now)}
     look_again(sorted(set(waiting.values())), now)
     clusters = {cluster for cluster, nodes in away.items() if nodes}
-    clusters.update(filter(None, covering_alerts(now).filter(code=NODE_AWAY).values_list("cluster_id", flat=True)))
+    node_alerts = covering_alerts(now).filter(key__startswith=NODE_PREFIX)
+    clusters.update(filter(None, node_alerts.values_list("cluster_id", flat=True)))
     used = _nodes_used([row["id"] for row in services if row["cluster_id"] in clusters])
     return {
         row["id"]: _keys(row["cluster_id"], used.get(row["id"], set()), away.get(row["cluster_id"], set()))

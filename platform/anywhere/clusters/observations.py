@@ -14,8 +14,8 @@ from anywhere.clusters.models import Cluster, ClusterState, Credential
 
 FRESH = timedelta(seconds=25)  # an inventory counts once: two of them must agree before anybody is told of a node
 ENDS_SOON, ENDS_NOW = timedelta(days=7), timedelta(days=1)
-NODE_AWAY = "cluster.node_away"
-PREFIXES = ("cluster:", "node:", "credential:")
+NODE_PREFIX = "node:"
+PREFIXES = ("cluster:", NODE_PREFIX, "credential:")
 
 
 def cluster_key(cluster: object) -> str:
@@ -25,7 +25,7 @@ def cluster_key(cluster: object) -> str:
 
 def node_key(cluster: object, node: str) -> str:
     """Return the key of a node's alert."""
-    return f"node:{cluster}:{node}"
+    return f"{NODE_PREFIX}{cluster}:{node}"
 
 
 @source
@@ -35,7 +35,7 @@ def clusters(known: Known, now: datetime) -> Iterator[Observation]:
     mine = [(organization, key) for organization, key in known if key.startswith(PREFIXES)]
     nodes = defaultdict(list)
     for _, key in mine:
-        if key.startswith("node:"):
+        if key.startswith(NODE_PREFIX):
             nodes[key.split(":")[1]].append(key)
     look_again(list(nodes), now)
     registered = {str(row.pk): row for row in rows}
@@ -85,7 +85,7 @@ def _nodes(row: Cluster, nodes: Sequence[Mapping[str, Any]], known: Sequence[str
             row.organization_id,
             node_key(row.pk, name),
             source="health",
-            code=NODE_AWAY,
+            code="cluster.node_away",
             title=f"Node {name} of {row.name} does not answer",
             detail="Its pods are moved to other nodes where that is possible.",
             next="Look at the machine. If it will not come back, delete the node from the cluster.",
