@@ -7,7 +7,7 @@ from pathlib import Path
 from catalog import reading
 from catalog.errors import InvalidPackage
 from catalog.reading import Chart
-from catalog.rules.ranges import is_in_range
+from catalog.rules.kube_versions import is_allowed
 
 OLDER_KUBERNETES = ("v1.32.0", "v1.34.0")
 
@@ -20,17 +20,10 @@ def problems_on_older_kubernetes(chart: Chart, path: Path) -> list[str]:
     if example is None:
         return found
     for version in OLDER_KUBERNETES:
-        if not _is_wanted(version, wanted):
+        if not is_allowed(version, wanted):
             continue
         try:
             reading.render(path, example, version)
         except InvalidPackage as refusal:
             found.append(f"Kubernetes {version.removeprefix('v')}: {refusal.detail}")
     return found
-
-
-def _is_wanted(version: str, wanted: str) -> bool:
-    try:
-        return is_in_range(version.removeprefix("v"), wanted.replace("-0", ""))
-    except ValueError:
-        return True  # Helm knows what it means

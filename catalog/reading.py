@@ -21,7 +21,7 @@ from catalog import cache
 from catalog.errors import InvalidPackage
 from catalog.rules import archive as archives
 from catalog.rules import definition as definitions
-from catalog.rules import derive, derived_form, documents, icon, monitoring, reach, release_notes, stack
+from catalog.rules import derive, derived_form, documents, icon, kube_versions, monitoring, reach, release_notes, stack
 from catalog.rules.archive import Archive
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.packing import pack
@@ -66,6 +66,11 @@ class Chart:
     def version(self) -> str:
         """Return the chart's version."""
         return str(self.metadata["version"])
+
+    @property
+    def kubernetes(self) -> str:
+        """Return the version of Kubernetes to render it for while no cluster is chosen."""
+        return kube_versions.nearest_allowed(NEWEST_KUBERNETES, str(self.metadata.get("kubeVersion") or ""))
 
 
 @lru_cache(maxsize=1)
@@ -194,7 +199,7 @@ def _questions(archive: Archive) -> list[dict[str, Any]]:
     return [entry for entry in asked or [] if isinstance(entry, dict)] if isinstance(asked, list) else []
 
 
-def render(path: Path, values: Mapping[str, Any], kubernetes: str = NEWEST_KUBERNETES) -> list[dict[str, Any]]:
+def render(path: Path, values: Mapping[str, Any], kubernetes: str) -> list[dict[str, Any]]:
     """Return the objects of a chart in the cache, rendered without a cluster; raise InvalidPackage when that fails."""
     with _rendering(path, values) as (helm, request):
         return [dict(obj) for obj in helm.template(request, kubernetes)]
@@ -214,34 +219,37 @@ def _rendering(path: Path, values: Mapping[str, Any]) -> Iterator[tuple[HelmGate
         ) from exc
 
 
-def explain(path: Path, values: Mapping[str, Any]) -> Explanation:
+def explain(path: Path, values: Mapping[str, Any], kubernetes: str) -> Explanation:
     """Return what a chart in the cache tells about its use, with its notes where they can be rendered."""
     archive = archives.scan(path.read_bytes())
     if reach.NOTES_FILE in archive.files:
         template = {f"templates/{reach.NOTES_OBJECT}.yaml": reach.NOTES_TEMPLATE.encode()}
         try:
             with cache.beside(pack(archive.name, archive.files | template)) as copy:
-                told = _explained(copy, values)
+                explanation = _explained(copy, values, kubernetes)
         except (InvalidPackage, ValueError):  # notes that only an install can render, a path too long to be packed
-            return _explained(path, values)
-        own, notes = reach.notes_of(told.own)
-        return Explanation(own, told.of_subcharts, notes)
-    return _explained(path, values)
+            return _explained(path, values, kubernetes)
+        own, notes = reach.notes_of(explanation.own)
+        return Explanation(own, explanation.of_subcharts, notes)
+    return _explained(path, values, kubernetes)
 
 
-def _explained(path: Path, values: Mapping[str, Any]) -> Explanation:
+def _explained(path: Path, values: Mapping[str, Any], kubernetes: str) -> Explanation:
     with _rendering(path, values) as (helm, request):
-        return helm.explain(request, NEWEST_KUBERNETES)
+        return helm.explain(request, kubernetes)
 
 
 def _first_objects(chart: Chart, path: Path, values: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the objects of the first plan, and keep how a service is reached by them."""
-    told = explain(path, values) if chart.definition.get("derived") else Explanation(render(path, values))
+    if chart.definition.get("derived"):
+        explanation = explain(path, values, chart.kubernetes)
+    else:
+        explanation = Explanation(render(path, values, chart.kubernetes))
     try:
-        chart.reach = reach.of_objects(told.own, told.of_subcharts, told.notes)
+        chart.reach = reach.of_objects(explanation.own, explanation.of_subcharts, explanation.notes)
     except (AttributeError, KeyError, TypeError, ValueError):
         chart.reach = {}  # an object that Kubernetes will refuse
-    return [dict(obj) for obj in (*told.own, *told.of_subcharts)]
+    return [dict(obj) for obj in (*explanation.own, *explanation.of_subcharts)]
 
 
 def complete(chart: Chart, path: Path) -> Chart:
@@ -251,7 +259,7 @@ def complete(chart: Chart, path: Path) -> Chart:
         return chart
     for plan in chart.plans:
         values = overlay([example, plan["values"]])
-        objects = _first_objects(chart, path, values) if chart.reach is None else render(path, values)
+        objects = _first_objects(chart, path, values) if chart.reach is None else render(path, values, chart.kubernetes)
         if why := release_size.too_large(path, values, objects):
             raise InvalidPackage(f"{why} Take large files out of the chart.", code="package.too_large")
         plan["requests"] = total_requests(objects)
@@ -269,14 +277,14 @@ def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:
     if not chart.definition.get("derived"):
         return first
     try:
-        render(path, first)
+        render(path, first, chart.kubernetes)
         return first
     except InvalidPackage as refusal:
         derived_form.ask_required(chart.schema, chart.required)
         chart.secret_paths = secret_paths(chart.schema)
         for example in [_with_placeholders(chart), *others]:
             try:
-                render(path, example)
+                render(path, example, chart.kubernetes)
                 return example
             except InvalidPackage:
                 continue

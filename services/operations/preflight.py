@@ -309,6 +309,8 @@ _NOT_REGISTERED = {
 
 
 def _chart_refused(refusal: InvalidChart) -> Finding:
+    if "chart requires kubeVersion" in refusal.detail:
+        return preflight_findings.kubernetes_out_of_range(refusal.detail)
     return preflight_findings.chart_refused(refusal.code, refusal.title, refusal.detail)
 
 

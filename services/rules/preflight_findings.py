@@ -61,6 +61,14 @@ def old_kubernetes(version: str, minimum: str) -> Finding:
     )  # fmt: skip
 
 
+def kubernetes_out_of_range(detail: str) -> Finding:
+    """Return the finding of a Kubernetes outside of the chart's `kubeVersion`; `detail` is Helm's."""
+    return Finding(
+        "error", "preflight.version", "The chart does not support the cluster's Kubernetes", detail,
+        "Choose another cluster, or another version of the package.", "cluster",
+    )  # fmt: skip
+
+
 # name and namespace
 
 
