@@ -48,7 +48,7 @@ _PLAIN_LISTS = {"finalizers", "accessModes", "command", "args", "verbs", "apiGro
 _TEXT_MAPS = {"labels", "annotations", "matchLabels", "nodeSelector", "data", "stringData", "binaryData"}
 _AMOUNTS = {"requests", "hard", "capacity"}
 _LIMIT_AMOUNTS = ("default", "defaultRequest", "max", "min")
-_FREE = {"schema", "status", "managedFields", "webhooks", "parameters", "csi"}
+_FREE = {"schema", "status", "managedFields", "webhooks", "parameters", "csi", "conversion"}
 
 
 def check(resource: Resource, obj: Obj) -> None:
