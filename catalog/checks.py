@@ -25,5 +25,6 @@ def problems_on_older_kubernetes(chart: Chart, path: Path) -> list[str]:
         try:
             reading.render(path, example, version)
         except InvalidPackage as refusal:
-            found.append(f"Kubernetes {version.removeprefix('v')}: {refusal.detail}")
+            if not reading.needs_cluster(path, refusal):
+                found.append(f"Kubernetes {version.removeprefix('v')}: {refusal.detail}")
     return found

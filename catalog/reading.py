@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import logging
+import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -15,6 +16,7 @@ from anywhere.clusters.gateways import open_cluster
 from anywhere.helm import release_size
 from anywhere.helm.errors import InvalidChart, RefusedByChart
 from anywhere.helm.gateway import Explanation, HelmGateway, ReleaseRequest
+from anywhere.helm.render import uses_lookup
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import GatewayError
 from catalog import cache
@@ -36,6 +38,8 @@ NO_CLUSTER = ClusterAccess(server="https://127.0.0.1")  # rendering contacts no 
 NEWEST_KUBERNETES = "v1.36.0"  # a plan may need it; preflight checks which a cluster has
 README_LIMIT = 512 * 1024
 MAX_EXAMPLES = 5
+_FAILED_EXPRESSION = re.compile(r'executing "[^"]*" at <(.*?)>:')
+_MISSING_DATA = re.compile(r"\bnil\b|invalid value; expected|wrong type for value")
 
 
 @dataclass
@@ -205,6 +209,17 @@ def render(path: Path, values: Mapping[str, Any], kubernetes: str) -> list[dict[
         return [dict(obj) for obj in helm.template(request, kubernetes)]
 
 
+def needs_cluster(path: Path, refusal: InvalidPackage) -> bool:
+    """Return whether a rendering may have failed only because `lookup` finds nothing without a cluster."""
+    cause = refusal.__cause__
+    if not isinstance(cause, InvalidChart) or not uses_lookup(ReleaseRequest(reach.RELEASE, "default", path)):
+        return False
+    expressions = _FAILED_EXPRESSION.findall(cause.detail)  # of nested templates, the innermost is the last
+    if not expressions or not _MISSING_DATA.search(cause.detail):
+        return False
+    return re.match(r"(index |len )?\$?\.Values\b", expressions[-1]) is None
+
+
 @contextmanager
 def _rendering(path: Path, values: Mapping[str, Any]) -> Iterator[tuple[HelmGateway, ReleaseRequest]]:
     """Yield (helm, request) to render without a cluster; raise InvalidPackage when that fails."""
@@ -259,7 +274,13 @@ def complete(chart: Chart, path: Path) -> Chart:
         return chart
     for plan in chart.plans:
         values = overlay([example, plan["values"]])
-        objects = _first_objects(chart, path, values) if chart.reach is None else render(path, values, chart.kubernetes)
+        try:
+            is_first = chart.reach is None
+            objects = _first_objects(chart, path, values) if is_first else render(path, values, chart.kubernetes)
+        except InvalidPackage as refusal:
+            if needs_cluster(path, refusal):
+                continue
+            raise
         if why := release_size.too_large(path, values, objects):
             raise InvalidPackage(f"{why} Take large files out of the chart.", code="package.too_large")
         plan["requests"] = total_requests(objects)
@@ -272,6 +293,7 @@ def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:
     """Return the first example that the chart renders with; raise InvalidPackage for why it does not without any.
 
     None for a chart of others that says by itself what it lacks: that is for the person who installs it to give.
+    None, too, for one that renders only with what it looks up in a cluster.
     """
     first, *others = chart.examples
     if not chart.definition.get("derived"):
@@ -282,12 +304,15 @@ def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:
     except InvalidPackage as refusal:
         derived_form.ask_required(chart.schema, chart.required)
         chart.secret_paths = secret_paths(chart.schema)
+        refusals = [refusal]
         for example in [_with_placeholders(chart), *others]:
             try:
                 render(path, example, chart.kubernetes)
                 return example
-            except InvalidPackage:
-                continue
+            except InvalidPackage as other:
+                refusals.append(other)
+        if any(needs_cluster(path, one) for one in refusals):
+            return None
         if isinstance(refusal.__cause__, RefusedByChart):
             chart.findings.append(f"It needs values that have no default. {refusal.__cause__.detail[:500]}")
             return None

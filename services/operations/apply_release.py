@@ -25,7 +25,7 @@ from services.operations import (
     volumes,
 )
 from services.operations.desired_release import DesiredRelease
-from services.operations.rendering import offline_options
+from services.operations.rendering import template
 from services.operations.uninstall_scope import RELEASE_NAME_ANNOTATION, applied_objects
 from services.rules.refused_apply import ADOPT, RECREATE_JOBS, SKIP_HOOKS, explain
 
@@ -77,7 +77,7 @@ def helm_request(run: Run, service: Service, wanted: DesiredRelease, part: str =
 
 def _render(run: Run, service: Service, wanted: DesiredRelease, gateways: Gateways) -> list[Object]:
     try:
-        return gateways.helm.template(wanted.request(), **offline_options(service.cluster))
+        return template(service.cluster, gateways, wanted.request())
     except InvalidChart as exc:
         raise _refused(run, exc) from exc
 

@@ -16,7 +16,7 @@ from anywhere.kubernetes.errors import Conflict, Forbidden, NotFound
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.operations.run import Run
 from services.operations import failures
-from services.operations.rendering import offline_options
+from services.operations.rendering import template
 from services.operations.volume_expansion import HELM_FIELD_MANAGER
 from services.rules import definitions as rules
 
@@ -36,9 +36,8 @@ def changed_definitions(cluster: Cluster, gateways: Gateways, request: ReleaseRe
     """Return the definitions that an upgrade changes. Raise Forbidden when the credential may not change them."""
     if not has_definitions(check_chart(request.chart)):
         return []
-    version, kinds = offline_options(cluster)["kube_version"], gateways.kubernetes.api_versions()
-    plain = gateways.helm.template(request, version, kinds, is_upgrade=True)
-    whole = gateways.helm.template(request, version, kinds, is_upgrade=True, include_crds=True)
+    plain = template(cluster, gateways, request, upgrade=True)
+    whole = template(cluster, gateways, request, upgrade=True, crds=True)
     of_templates = {obj["metadata"]["name"] for obj in plain if obj.get("kind") == rules.KIND}
     found = []
     for wanted in whole:

@@ -17,7 +17,7 @@ from anywhere.kubernetes.kinds import SCALABLE
 from anywhere.operations.run import Run
 from services.models import Revision, Service
 from services.operations import desired_release
-from services.operations.rendering import offline_options
+from services.operations.rendering import template
 from services.operations.volume_expansion import HELM_FIELD_MANAGER
 
 AUTOSCALER_KINDS = {"HorizontalPodAutoscaler", "ScaledObject"}
@@ -122,7 +122,7 @@ def _previous_replicas(gateways: Gateways, service: Service) -> dict[Workload, A
         name=service.name, namespace=service.namespace, version=before.version, plan=before.plan,
         values=before.values, secrets=before.secrets or {},
     )  # fmt: skip
-    objects = gateways.helm.template(was.request(), **offline_options(service.cluster))
+    objects = template(service.cluster, gateways, was.request())
     return {_key(obj): _replicas(obj) for obj in objects if _key(obj)[0] in SCALABLE}
 
 

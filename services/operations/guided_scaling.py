@@ -22,6 +22,7 @@ from catalog.rules.values import find, put
 from services.models import Service
 from services.operations import commands, failures, recovery
 from services.operations.desired_release import DesiredRelease
+from services.operations.rendering import template
 from services.rules import conditions, upgrades
 from services.rules import rounds as rules
 from services.rules.commands import Place, tasks, workloads
@@ -93,7 +94,7 @@ def _current_and_desired_sizes(
     definition, scaling = wanted.version.definition, _scaling_rules(wanted)
     if not rules.is_guided(scaling):
         return {}, {}
-    objects = gateways.helm.template(wanted.request()) if rendered is None else rendered
+    objects = template(service.cluster, gateways, wanted.request()) if rendered is None else rendered
     goal = {
         obj["metadata"]["name"]: int(replicas)
         for obj in objects

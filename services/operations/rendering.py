@@ -14,6 +14,8 @@ from typing import Any
 from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.models import Cluster
 from anywhere.helm.errors import InvalidChart
+from anywhere.helm.gateway import ReleaseRequest
+from anywhere.helm.render import uses_lookup
 from anywhere.kubernetes.errors import Forbidden
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from catalog.rules.values import put
@@ -32,6 +34,35 @@ def offline_options(cluster: Cluster) -> dict[str, Any]:
     """Return the arguments that make a chart render for the cluster without asking it."""
     version = (cluster.inventory or {}).get("version")
     return {"kube_version": version or OLDEST_KUBERNETES}
+
+
+def template(
+    cluster: Cluster, gateways: Gateways, request: ReleaseRequest, *, upgrade: bool = False, crds: bool = False
+) -> list[Object]:
+    """Return the objects of a request; `lookup` reads the cluster only if the chart does not render without it."""
+    try:
+        return _offline(cluster, gateways, request, upgrade=upgrade, crds=crds)
+    except InvalidChart:
+        if not uses_lookup(request):
+            raise
+    return _online(gateways, request, upgrade=upgrade, crds=crds)
+
+
+def _offline(
+    cluster: Cluster, gateways: Gateways, request: ReleaseRequest, *, upgrade: bool, crds: bool
+) -> list[Object]:
+    version, kinds = offline_options(cluster)["kube_version"], gateways.kubernetes.api_versions()
+    return gateways.helm.template(request, version, kinds, include_crds=crds, is_upgrade=upgrade)
+
+
+def _online(gateways: Gateways, request: ReleaseRequest, *, upgrade: bool, crds: bool) -> list[Object]:
+    try:
+        return gateways.helm.template(request, include_crds=crds, is_upgrade=upgrade, server=True)
+    except Forbidden as error:
+        raise InvalidChart(
+            f"It looks up what the credential may not read: {error.detail}", code="chart.lookup_forbidden",
+            title="The chart needs a permission that is missing", whose="cluster",
+        ) from error  # fmt: skip
 
 
 @lru_cache(maxsize=256)
@@ -61,25 +92,18 @@ def render(
     the portal takes care of it before it applies.
     """
     request = _with_scaling_confirmed(wanted).request()
-
-    def render_offline() -> list[Object]:
-        version, kinds = offline_options(cluster)["kube_version"], gateways.kubernetes.api_versions()
-        return gateways.helm.template(request, version, kinds, include_crds=not upgrade, is_upgrade=upgrade)
-
     if is_new:
         with suppress(InvalidChart):
-            return RenderedRelease(render_offline())
+            return RenderedRelease(_offline(cluster, gateways, request, upgrade=upgrade, crds=not upgrade))
     try:
-        return RenderedRelease(
-            gateways.helm.template(request, include_crds=not upgrade, is_upgrade=upgrade, server=True)
-        )
-    except Forbidden as error:
-        raise InvalidChart(
-            f"It looks up what the credential may not read: {error.detail}", code="chart.lookup_forbidden",
-            title="The chart needs a permission that is missing", whose="cluster",
-        ) from error  # fmt: skip
+        return RenderedRelease(_online(gateways, request, upgrade=upgrade, crds=not upgrade))
     except InvalidChart as refusal:
-        objects = render_offline()
+        if refusal.code == "chart.lookup_forbidden":
+            raise
+        try:
+            objects = _offline(cluster, gateways, request, upgrade=upgrade, crds=not upgrade)
+        except InvalidChart:
+            raise refusal from None  # without the cluster it may fail earlier, at a `lookup` that succeeds there
         is_met = upgrade and _expands_volumes(gateways.kubernetes, objects, wanted.namespace)
         is_met = is_met or binding_copies.explains_refusal(cluster, gateways, wanted, refusal.detail)
         return RenderedRelease(objects, None if is_met else refusal)

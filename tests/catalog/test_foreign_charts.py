@@ -5,11 +5,14 @@ from __future__ import annotations
 import pytest
 
 from catalog.actions import publish_archive
+from catalog.errors import InvalidPackage
 from catalog.models import Version
 from tests.catalog.archives import CHART, chart
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db
+CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata:\n  a: "
+CLUSTER_ID = '{{ (lookup "v1" "Namespace" "" "kube-system").metadata.uid | quote }}'
 
 
 @pytest.fixture(autouse=True)
@@ -25,3 +28,34 @@ def publish(files: dict[str, str], metadata: str = "", is_held: bool = False) ->
 def test_a_chart_is_rendered_for_a_kubernetes_that_it_allows(constraint):
     version = publish({"templates/NOTES.txt": "Hello."}, f"kubeVersion: '{constraint}'\n")
     assert version.plans[0]["requests"]["pods"] == 2
+
+
+@pytest.mark.parametrize(
+    "expression",
+    [
+        CLUSTER_ID,
+        '{{ index (lookup "v1" "ConfigMap" "default" "kube-root-ca.crt").data "ca.crt" | quote }}',
+        '{{ $found := lookup "v1" "Secret" "default" "a" }}{{ index $found.data .Values.image.tag }}',
+    ],
+)
+def test_a_chart_that_needs_the_result_of_a_lookup_is_published(expression):
+    version = publish({"templates/a.yaml": CONFIG_MAP + expression})
+    assert (version.state, version.plans[0].get("requests")) == ("listed", None)
+
+
+def test_a_package_that_needs_the_result_of_a_lookup_passes_its_checks():
+    definition = (
+        "apiVersion: anywhere/v1\ntitle: Web\nsummary: Serves.\ncategory: web\nkeywords: [web]\nlicense: MIT\n"
+        "links: [{title: Site, url: 'https://example.com'}]\nmaintainer: Tests\nfullname: '{release}'\n"
+        "requires: {kubernetes: '>=1.29.0-0'}\ncreates: [1 Deployment]\n"
+        "plans: [{name: small, title: Small, summary: One pod., values: plans/small.yaml, recommended: true}]\n"
+    )
+    files = {"templates/a.yaml": CONFIG_MAP + CLUSTER_ID, "package.yaml": definition, "plans/small.yaml": "{}"}
+    assert publish(files, is_held=True).state == "checked"
+
+
+@pytest.mark.parametrize("fault", ["{{ .Values.a.b.c }}", "{{ if }}", '{{ include "missing" . }}'])
+def test_a_lookup_does_not_excuse_other_faults(fault):
+    with pytest.raises(InvalidPackage) as refused:
+        publish({"templates/a.yaml": CONFIG_MAP + fault + CLUSTER_ID})
+    assert refused.value.code == "package.does_not_render"
