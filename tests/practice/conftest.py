@@ -17,7 +17,7 @@ from practice import client
 
 from .session import Helm, Session
 
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[2]
 
 
 class PracticeServer:
