@@ -94,7 +94,7 @@ def _prepare_request(
     allowed = set(run.input.get("ways") or [])
     unset: frozenset[tuple[str, str]] = frozenset()
     if newest is not None:
-        definitions.update_definitions(run, service.cluster, gateways, request)
+        definitions.update_definitions(run, service, gateways, request)
         volume_expansion.expand_volumes(run, gateways, access_of(service.cluster), rendered, service.namespace)
         before = applied_objects(gateways, newest.name, newest.namespace, newest.revision)
         unset = external_scaling.externally_scaled_workloads(run, gateways, service, rendered, before)

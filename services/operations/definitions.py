@@ -5,22 +5,27 @@ They belong to all who use the kind: nothing is taken over, and an uninstall lea
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cache
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.models import Cluster
+from anywhere.clusters.rules.grants import Right
+from anywhere.helm.errors import InvalidChart
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.helm.render import check_chart, has_definitions
 from anywhere.kubernetes.errors import Conflict, Forbidden, NotFound
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.operations.run import Run
-from services.operations import failures
+from services.models import Revision, Service
+from services.operations import desired_release, failures
 from services.operations.rendering import template
 from services.operations.volume_expansion import HELM_FIELD_MANAGER
 from services.rules import definitions as rules
 
 MAX_USERS = 500
+GROUP, RESOURCE = "apiextensions.k8s.io", "customresourcedefinitions"
 
 
 @dataclass(frozen=True)
@@ -32,25 +37,84 @@ class ChangedDefinition:
     would_be: Object
 
 
-def changed_definitions(cluster: Cluster, gateways: Gateways, request: ReleaseRequest) -> list[ChangedDefinition]:
-    """Return the definitions that an upgrade changes. Raise Forbidden when the credential may not change them."""
+def changed_definitions(service: Service, gateways: Gateways, request: ReleaseRequest) -> list[ChangedDefinition]:
+    """Return the definitions that an upgrade changes; raise Forbidden when the credential may not change one."""
+    found = []
+    before = cache(lambda: _applied_definitions(service, gateways))
+    for wanted in _definitions(service.cluster, gateways, request):
+        live = None
+        try:
+            live = gateways.kubernetes.find(Ref.of(wanted))
+            if live is not None and rules.lost_versions(live, wanted):
+                found.append(ChangedDefinition(live, wanted, wanted))
+                continue
+            would_be = gateways.kubernetes.apply(wanted, field_manager=HELM_FIELD_MANAGER, dry_run=True, force=True)
+        except Forbidden:
+            if _is_unchanged(live, wanted, before):
+                continue
+            raise
+        if live is None or would_be.get("spec") != live.get("spec"):
+            found.append(ChangedDefinition(live, wanted, would_be))
+    return found
+
+
+def missing_rights(service: Service, gateways: Gateways, request: ReleaseRequest) -> list[Right]:
+    """Return the rights that the credential lacks for the definitions that an upgrade changes."""
+    if not has_definitions(check_chart(request.chart)):
+        return []
+    kubernetes = gateways.kubernetes
+    lacking = [verb for verb in ("get", "patch", "create") if not kubernetes.can_i(verb, GROUP, RESOURCE)]
+    if not lacking:
+        return []
+    found = []
+    before = cache(lambda: _applied_definitions(service, gateways))
+    for wanted in _definitions(service.cluster, gateways, request):
+        name, live = wanted["metadata"]["name"], None
+        try:
+            live = kubernetes.find(Ref.of(wanted))
+            is_new = live is None
+        except Forbidden:
+            is_new = name not in before()
+        if _is_unchanged(live, wanted, before):
+            continue
+        for verb in lacking:
+            if verb == "create" and is_new:
+                found.append(Right(verb, GROUP, RESOURCE, "", ""))  # it cannot be limited to a name
+            elif verb != "create" and not kubernetes.can_i(verb, GROUP, RESOURCE, None, name):
+                found.append(Right(verb, GROUP, RESOURCE, "", name))
+    return list(dict.fromkeys(found))
+
+
+def _definitions(cluster: Cluster, gateways: Gateways, request: ReleaseRequest) -> list[Object]:
+    """Return the definitions in `crds/` of the chart and of the subcharts that are enabled."""
     if not has_definitions(check_chart(request.chart)):
         return []
     plain = template(cluster, gateways, request, upgrade=True)
     whole = template(cluster, gateways, request, upgrade=True, crds=True)
     of_templates = {obj["metadata"]["name"] for obj in plain if obj.get("kind") == rules.KIND}
-    found = []
-    for wanted in whole:
-        if wanted.get("kind") != rules.KIND or wanted["metadata"]["name"] in of_templates:
-            continue
-        live = gateways.kubernetes.find(Ref.of(wanted))
-        if live is not None and rules.lost_versions(live, wanted):
-            found.append(ChangedDefinition(live, wanted, wanted))
-            continue
-        would_be = gateways.kubernetes.apply(wanted, field_manager=HELM_FIELD_MANAGER, dry_run=True, force=True)
-        if live is None or would_be.get("spec") != live.get("spec"):
-            found.append(ChangedDefinition(live, wanted, would_be))
-    return found
+    return [obj for obj in whole if obj.get("kind") == rules.KIND and obj["metadata"]["name"] not in of_templates]
+
+
+def _applied_definitions(service: Service, gateways: Gateways) -> dict[str, Object]:
+    """Return the definitions of the revision that was applied last, by name; empty when they are not known."""
+    last = Revision.objects.select_related("version").filter(service=service).order_by("-number").first()
+    if last is None:
+        return {}
+    applied = desired_release.build(
+        name=service.name, namespace=service.namespace, version=last.version, plan=last.plan, values=last.values,
+        secrets=last.secrets or {},
+    )  # fmt: skip
+    try:
+        return {obj["metadata"]["name"]: obj for obj in _definitions(service.cluster, gateways, applied.request())}
+    except InvalidChart:
+        return {}
+
+
+def _is_unchanged(live: Object | None, wanted: Object, before: Callable[[], Mapping[str, Object]]) -> bool:
+    """Return whether a definition is known without a dry run to need no change: by the cluster, or by the chart."""
+    if live is not None and rules.is_current(live, wanted):
+        return True
+    return bool(before().get(wanted["metadata"]["name"], {}).get("spec") == wanted.get("spec"))
 
 
 def refusals(changed: Sequence[ChangedDefinition]) -> list[str]:
@@ -78,14 +142,14 @@ def shared(gateways: Gateways, changed: Sequence[ChangedDefinition], namespace: 
     return found
 
 
-def update_definitions(run: Run, cluster: Cluster, gateways: Gateways, request: ReleaseRequest) -> None:
-    """Apply what an upgrade changes; where the credential may not, the definitions stay and the log says so."""
+def update_definitions(run: Run, service: Service, gateways: Gateways, request: ReleaseRequest) -> None:
+    """Apply what an upgrade changes; raise Forbidden when a right that preflight found has been taken away since."""
     try:
-        changed = changed_definitions(cluster, gateways, request)
+        changed = changed_definitions(service, gateways, request)
         if refused := refusals(changed):
             raise failures.definition_would_lose_objects(" ".join(refused))
         for one in changed:
             gateways.kubernetes.apply(one.wanted, field_manager=HELM_FIELD_MANAGER, force=True)
             run.log(f"Brought {one.wanted['metadata']['name']} up to date.", step="apply")
-    except (Forbidden, Conflict) as error:
+    except Conflict as error:
         run.log(f"The definitions in crds/ stay as they are: {error.detail}", level="warning", step="apply")

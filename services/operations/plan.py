@@ -33,10 +33,12 @@ from services.operations import (
 )
 from services.operations.desired_release import DesiredRelease
 from services.operations.dry_run import MAX_CONNECTIONS, DryRunNamespace, in_namespace, is_object_error
-from services.operations.rendering import may_differ_each_time, render
+from services.operations.rendering import LookupForbidden, may_differ_each_time, render
 from services.operations.uninstall_scope import applied_objects
 from services.operations.volume_expansion import HELM_FIELD_MANAGER, check_storage_classes
-from services.rules import changes, demands, domains, preflight, remade
+from services.rules import admission, changes, demands, domains, preflight, remade
+
+UNKNOWN = "What changes in the cluster cannot be shown before the missing permission is granted."
 
 
 @dataclass(frozen=True)
@@ -46,6 +48,7 @@ class Comparison:
     changes: list[changes.Change]
     refusals: list[dict[str, str]]
     warnings: list[dict[str, str]] = field(default_factory=list)
+    is_known: bool = True  # False when the chart cannot be rendered before a right is granted
 
 
 @handler("plan", steps=(("compare", "Compare"),), deadline_seconds=90, is_question=True)
@@ -60,13 +63,14 @@ def plan(run: Run) -> None:
     found = [change for answer in answers for change in answer.changes]
     refused = [one for part, answer in zip(parts, answers, strict=True) for one in _of_member(part, answer.refusals)]
     warned = [one for part, answer in zip(parts, answers, strict=True) for one in _of_member(part, answer.warnings)]
+    summary = changes.summary(found) if all(answer.is_known for answer in answers) else UNKNOWN
     run.result = {
         "values": [one for part in parts for one in _with_member(part, "values_changed")],
         "sizes": [one for part in parts for one in _with_member(part, "sizes")],
         "changes": [redact.data(change.as_dict(), run.secrets) for change in found],
         "refusals": refused,
         "warnings": warned,
-        "summary": "This change is refused." if refused else changes.summary(found),
+        "summary": "This change is refused." if refused else summary,
     }
 
 
@@ -101,6 +105,11 @@ def _refusal(code: str, detail: str, way: str = "", path: str = "") -> dict[str,
     return {"code": code, "detail": detail, "way": way, "path": path}
 
 
+def _waits_for_rights(detail: str) -> dict[str, str]:
+    way = "The change shows a manifest that grants the permission, and waits until an administrator applies it."
+    return _refusal("preflight.forbidden", detail, way)
+
+
 def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comparison:
     """Return the changes from what is live to what would be, and what the cluster has against them."""
     ownership.check_owner(gateways.helm, service, installs=True)
@@ -109,6 +118,8 @@ def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comp
         if rendered.refusal:
             raise rendered.refusal
     except InvalidChart as exc:
+        if isinstance(exc, LookupForbidden) and admission.denied_right(exc.detail):
+            return Comparison([], [], [_waits_for_rights(exc.detail)], is_known=False)
         return Comparison([], [_refusal(exc.code, exc.detail)])
     objects = [obj for obj in rendered.objects if not demands.is_hook(obj)]
     wanted = [_with_namespace(gateways.kubernetes, obj, service.namespace) for obj in objects]
@@ -168,8 +179,10 @@ def _definitions(
 ) -> tuple[list[changes.Change], list[dict[str, str]]]:
     """Return the changes of definitions in `crds/` and warnings about them; what refuses them is added to `refused`."""
     try:
-        changed = definitions.changed_definitions(service.cluster, gateways, after.request())
-    except (Forbidden, Conflict) as error:
+        changed = definitions.changed_definitions(service, gateways, after.request())
+    except Forbidden as error:
+        return [], [_waits_for_rights(f"Definitions in crds/ change. {error.detail}")]
+    except Conflict as error:
         return [], [_refusal("definition.unchanged", f"The definitions in crds/ stay as they are: {error.detail}")]
     refused += [_refusal("definition.stored_version", why) for why in definitions.refusals(changed)]
     rows = [

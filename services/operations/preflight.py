@@ -29,6 +29,7 @@ from catalog.rules.misspelt import misspelt
 from services.models import Service
 from services.operations import (
     binding_copies,
+    definitions,
     desired_release,
     dry_run,
     fresh_inventory,
@@ -38,7 +39,7 @@ from services.operations import (
 )
 from services.operations.desired_release import DesiredRelease
 from services.operations.namespaces import NamespaceState
-from services.operations.rendering import RenderedRelease, render
+from services.operations.rendering import RenderedRelease, render, render_with_rights
 from services.rules import admission, demands, domains, preflight_findings
 from services.rules import preflight as rules
 from services.rules.admission import DryRunResult
@@ -78,13 +79,17 @@ def check(
         space = pool.submit(namespaces.inspect, cluster, kubernetes, namespace, there)
         begun = gateways.helm.begin_install(install) if install else None
         rendered = (
-            render(cluster, gateways, wanted, upgrade=upgrade, is_new=there is None)
+            render_with_rights(cluster, gateways, wanted, upgrade=upgrade, is_new=there is None)
             if begun is None
             else RenderedRelease(begun)
         )
+        denied = list(rendered.denied)
+        if upgrade and owner and rendered.objects:
+            denied += definitions.missing_rights(owner, gateways, wanted.request())
         found = findings(
-            cluster, gateways, rendered.objects, wanted, upgrade=upgrade, owner=owner, space=space.result()
-        )
+            cluster, gateways, rendered.objects, wanted, upgrade=upgrade, owner=owner, space=space.result(),
+            denied=denied,
+        )  # fmt: skip
     if rendered.refusal and "preflight.binding_missing" not in {finding.code for finding in found}:
         found.append(_chart_refused(rendered.refusal))
     return CheckedRelease(rendered.objects, found)
@@ -99,6 +104,7 @@ def findings(
     upgrade: bool = False,
     owner: Service | None = None,
     space: NamespaceState,
+    denied: Sequence[grants.Right] = (),
 ) -> list[Finding]:
     """Return all that stands against these objects on this cluster, looked up now."""
     answers = _dry_run_answers(gateways.kubernetes, objects, wanted, space, upgrade)
@@ -108,12 +114,13 @@ def findings(
         unbound=_missing_binding_secrets(cluster, gateways, objects, wanted),
         answers=answers,
         release=wanted.release,
+        denied=denied,
     )
     requires = wanted.version.definition.get("requires") or {}
     found = fresh_inventory.assess(
         cluster, gateways.kubernetes, facts, lambda known: rules.assess(objects, known, requires, upgrade)
     )
-    found = _with_manifest(cluster, wanted.release, found, answers)
+    found = _with_manifest(cluster, wanted.release, found, admission.missing_rights(answers, denied, wanted.namespace))
     found += ingress_checks.findings(gateways.kubernetes, objects, wanted.namespace)
     found += _remarks(wanted, objects, upgrade)
     return [*found, *binding_copies.findings(cluster, gateways, wanted), *_record_size_findings(wanted, objects)]
@@ -133,7 +140,7 @@ def _remarks(wanted: DesiredRelease, objects: Sequence[Object], upgrade: bool = 
 
 
 def _with_manifest(
-    cluster: Cluster, release: str, found: Sequence[Finding], answers: Iterable[DryRunResult]
+    cluster: Cluster, release: str, found: Sequence[Finding], lacking: grants.MissingRights
 ) -> list[Finding]:
     """Return the findings; that of missing rights has the manifest that grants them to the portal's account."""
     if all(finding.code != "preflight.forbidden" for finding in found):
@@ -142,7 +149,7 @@ def _with_manifest(
     if not account:
         return list(found)
     only = cluster.namespace if cluster.access_mode == "namespace" else ""
-    manifest = grants.manifest(release, account, namespace, admission.missing_rights(answers), only)
+    manifest = grants.manifest(release, account, namespace, lacking, only)
     return [
         preflight_findings.with_manifest(one, manifest) if one.code == "preflight.forbidden" else one for one in found
     ]
@@ -178,7 +185,7 @@ def findings_for_stack(
     found = fresh_inventory.assess(
         cluster, gateways.kubernetes, facts, lambda known: rules.assess_together(asked, known)
     )
-    found = _with_manifest(cluster, namespace, found, answers)
+    found = _with_manifest(cluster, namespace, found, admission.missing_rights(answers))
     together = [obj for _, _, objects in parts for obj in objects]
     published = ingress_checks.findings(gateways.kubernetes, together, namespace)
     remarks = [

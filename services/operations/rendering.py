@@ -13,21 +13,31 @@ from typing import Any
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.models import Cluster
+from anywhere.clusters.rules.grants import Right
 from anywhere.helm.errors import InvalidChart
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.helm.render import uses_lookup
 from anywhere.kubernetes.errors import Forbidden
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from catalog.references import PORTAL
 from catalog.rules.values import put
 from services.operations import binding_copies
 from services.operations.desired_release import DesiredRelease
-from services.rules import changes, conditions
+from services.rules import admission, changes, conditions
 
 _BY_CHANCE = re.compile(  # in a template, or a chart in the chart, which is packed once more
     rb"\{\{[^}]*\b(rand[A-Z]\w+|gen(PrivateKey|CA|SelfSigned|Signed)\w*|uuidv4|now|htpasswd|bcrypt|shuffle|encryptAES)\b"
     rb"|\.tgz\x00"
 )
 OLDEST_KUBERNETES = "v1.29.0"
+
+
+class LookupForbidden(InvalidChart):
+    """The chart looks up what the credential may not read."""
+
+    code = "chart.lookup_forbidden"
+    title = "The chart needs a permission that is missing"
+    whose = "cluster"
 
 
 def offline_options(cluster: Cluster) -> dict[str, Any]:
@@ -59,10 +69,7 @@ def _online(gateways: Gateways, request: ReleaseRequest, *, upgrade: bool, crds:
     try:
         return gateways.helm.template(request, include_crds=crds, is_upgrade=upgrade, server=True)
     except Forbidden as error:
-        raise InvalidChart(
-            f"It looks up what the credential may not read: {error.detail}", code="chart.lookup_forbidden",
-            title="The chart needs a permission that is missing", whose="cluster",
-        ) from error  # fmt: skip
+        raise LookupForbidden(f"It looks up what the credential may not read: {error.detail}") from error
 
 
 @lru_cache(maxsize=256)
@@ -77,6 +84,7 @@ class RenderedRelease:
 
     objects: list[Object]
     refusal: InvalidChart | None = None
+    denied: tuple[Right, ...] = ()  # what a `lookup` needs and does not get
 
 
 def render(
@@ -97,9 +105,9 @@ def render(
             return RenderedRelease(_offline(cluster, gateways, request, upgrade=upgrade, crds=not upgrade))
     try:
         return RenderedRelease(_online(gateways, request, upgrade=upgrade, crds=not upgrade))
+    except LookupForbidden:
+        raise
     except InvalidChart as refusal:
-        if refusal.code == "chart.lookup_forbidden":
-            raise
         try:
             objects = _offline(cluster, gateways, request, upgrade=upgrade, crds=not upgrade)
         except InvalidChart:
@@ -107,6 +115,32 @@ def render(
         is_met = upgrade and _expands_volumes(gateways.kubernetes, objects, wanted.namespace)
         is_met = is_met or binding_copies.explains_refusal(cluster, gateways, wanted, refusal.detail)
         return RenderedRelease(objects, None if is_met else refusal)
+
+
+def render_with_rights(
+    cluster: Cluster, gateways: Gateways, wanted: DesiredRelease, *, upgrade: bool, is_new: bool
+) -> RenderedRelease:
+    """Return what `render` does; for a forbidden `lookup`, its right and the objects that render without it.
+
+    Lookups are tried for a new namespace, too, since the install will make them. Those of the portal's own charts need
+    no further rights.
+    """
+    request = _with_scaling_confirmed(wanted).request()
+    try:
+        if is_new and uses_lookup(request) and wanted.version.package.provider.slug != PORTAL:
+            try:
+                return RenderedRelease(_online(gateways, request, upgrade=upgrade, crds=not upgrade))
+            except InvalidChart as refusal:
+                if isinstance(refusal, LookupForbidden):
+                    raise
+        return render(cluster, gateways, wanted, upgrade=upgrade, is_new=is_new)
+    except LookupForbidden as forbidden:
+        right = admission.denied_right(forbidden.detail)
+        if right is None:
+            raise
+    with suppress(InvalidChart):
+        return RenderedRelease(_offline(cluster, gateways, request, upgrade=upgrade, crds=not upgrade), denied=(right,))
+    return RenderedRelease([], denied=(right,))
 
 
 def _with_scaling_confirmed(wanted: DesiredRelease) -> DesiredRelease:

@@ -13,7 +13,7 @@ from typing import Any
 
 from anywhere.clusters.rules.access import WRITE
 from anywhere.clusters.rules.findings import Finding
-from anywhere.clusters.rules.grants import MissingRights
+from anywhere.clusters.rules.grants import MissingRights, Right
 from services.rules import preflight_findings
 
 Object = Mapping[str, Any]
@@ -23,6 +23,10 @@ _POD_SECURITY = re.compile(r'violates PodSecurity "([^":]+)[^"]*": (.*)', re.S)
 _QUOTA = re.compile(r"(?:exceeded|failed) quota: ([^,:]+)[,:] (.*)", re.S)
 _LIMIT_RANGE = re.compile(r"(?:minimum|maximum) \S+ usage per |limit to request ratio per ")
 _NO_RIGHT = re.compile(r"\bcannot (\w+) (?:resource|path)|attempting to grant RBAC permissions")
+_DENIED = re.compile(
+    r'(?:"(?P<name>[^"]+)" )?is forbidden: User "[^"]*" cannot (?P<verb>\w+) resource "(?P<resource>[^"]+)" '
+    r'in API group "(?P<group>[^"]*)"(?: in the namespace "(?P<namespace>[^"]+)")?'
+)
 _NOT_ASKED = re.compile(r"does not support dry ?run|error looking up service account [^ ]+/default:", re.I)
 
 
@@ -91,17 +95,25 @@ def finding_code(answer: DryRunResult) -> str:
 
 
 def findings(
-    answers: Iterable[DryRunResult], ignored: Iterable[str] = (), brought: Container[tuple[str, str]] = ()
+    answers: Iterable[DryRunResult],
+    ignored: Iterable[str] = (),
+    brought: Container[tuple[str, str]] = (),
+    denied: Sequence[Right] = (),
 ) -> list[Finding]:
     """Return one finding for each reason why objects are refused, without the codes that are ignored.
 
-    `brought` are the (apiVersion, kind) that the releases define themselves.
+    `brought` are the (apiVersion, kind) that the releases define themselves; `denied` the rights that are missing
+    for other things than the objects.
     """
-    refused: dict[str, list[DryRunResult]] = {}
+    refused: dict[str, list[DryRunResult]] = {"preflight.forbidden": []} if denied else {}
     for answer in answers:
         if answer.code != "cluster.unknown_kind" or (answer.question.obj.get("apiVersion"), answer.kind) not in brought:
             refused.setdefault(finding_code(answer), []).append(answer)
-    return [_FINDINGS[code](several) for code, several in refused.items() if code and code not in ignored]
+    return [
+        _forbidden(several, denied) if code == "preflight.forbidden" else _FINDINGS[code](several)
+        for code, several in refused.items()
+        if code and code not in ignored
+    ]
 
 
 def foreign(answers: Iterable[DryRunResult], release: str, namespace: str) -> list[Finding]:
@@ -162,14 +174,21 @@ def _quota(several: Sequence[DryRunResult]) -> Finding:
     return preflight_findings.quota_needs_limits(detail) if needs_limits else preflight_findings.quota_exceeded(detail)
 
 
-def _forbidden(several: Sequence[DryRunResult]) -> Finding:
-    return preflight_findings.permissions_missing(", ".join(dict.fromkeys(_right(one) for one in several)))
+def _forbidden(several: Sequence[DryRunResult], denied: Sequence[Right]) -> Finding:
+    named = [*map(_right, several), *(f"{one.verb} {one.resource}" for one in denied)]
+    return preflight_findings.permissions_missing(", ".join(dict.fromkeys(named)))
 
 
-def missing_rights(answers: Iterable[DryRunResult]) -> MissingRights:
-    """Return what the account needs to make the objects that it may not.
+def denied_right(message: str) -> Right | None:
+    """Return the right that a refusal of the RBAC authorizer names; None for other messages."""
+    found = _DENIED.search(message)
+    return Right(**found.groupdict("")) if found else None
 
-    Who makes a role needs the rights in it, and who binds one the right to bind it.
+
+def missing_rights(answers: Iterable[DryRunResult], denied: Iterable[Right] = (), namespace: str = "") -> MissingRights:
+    """Return what the account needs to make the objects that it may not, and the `denied` rights.
+
+    `namespace` is that of the release. Who makes a role needs the rights in it, and who binds one the right to bind it.
     """
     lacking = MissingRights()
     for answer in answers:
@@ -186,6 +205,13 @@ def missing_rights(answers: Iterable[DryRunResult]) -> MissingRights:
             )
         wanted = lacking.namespaced if answer.is_namespaced else lacking.cluster
         wanted += [policy for policy in policies if policy not in wanted]
+    for right in denied:
+        policy = {"apiGroups": [right.group], "resources": [right.resource], "verbs": [right.verb]}
+        if right.namespace in ("", namespace):
+            wanted = lacking.namespaced if right.namespace else lacking.cluster
+        else:
+            wanted = lacking.elsewhere.setdefault(right.namespace, [])
+        wanted.append(policy | ({"resourceNames": [right.name]} if right.name else {}))
     return lacking
 
 
@@ -201,7 +227,6 @@ _FINDINGS: Mapping[str, Callable[[Sequence[DryRunResult]], Finding]] = {
     "preflight.pod_security": _pod_security,
     "preflight.quota": _quota,
     "preflight.limit_range": lambda several: preflight_findings.limit_range_exceeded(_reasons(several)),
-    "preflight.forbidden": _forbidden,
     "preflight.invalid": lambda several: preflight_findings.objects_invalid(_reasons(several)),
     "preflight.admission": lambda several: preflight_findings.admission_refused(_reasons(several)),
 }

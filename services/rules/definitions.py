@@ -35,3 +35,14 @@ def others(definition: Object, namespaces: Iterable[str]) -> str:
     shown = sorted(set(namespaces))
     more = f" and {len(shown) - 5} more" if len(shown) > 5 else ""
     return f"{definition['metadata']['name']} changes for others, too: it is used in {', '.join(shown[:5])}{more}."
+
+
+def is_current(live: Object, wanted: Object) -> bool:
+    """Return whether the cluster has the definition already, apart from what the API server fills in."""
+    return _with_defaults(live["spec"]) == _with_defaults(wanted["spec"])
+
+
+def _with_defaults(spec: Mapping[str, Any]) -> dict[str, Any]:
+    kind = spec["names"]["kind"]
+    names = {"singular": kind.lower(), "listKind": f"{kind}List", **spec["names"]}
+    return {"conversion": {"strategy": "None"}, "preserveUnknownFields": False, **spec, "names": names}

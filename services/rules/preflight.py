@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from anywhere.clusters.rules.findings import Finding
+from anywhere.clusters.rules.grants import Right
 from anywhere.lib import quantities
 from services.rules import admission, demands, preflight_findings
 from services.rules.admission import DryRunResult
@@ -47,6 +48,7 @@ class Facts:
     release: str = ""
     unbound: Sequence[str] = ()
     brought: frozenset[tuple[str, str]] = frozenset()  # (apiVersion, kind) that come with services installed beside it
+    denied: Sequence[Right] = ()  # what the chart's lookups and the definitions in crds/ need and do not get
 
 
 def verdict(findings: Sequence[Finding]) -> str:
@@ -135,7 +137,7 @@ def _answers(facts: Facts, upgrade: bool) -> list[Finding]:
             found.append(preflight_findings.pod_security_of_new_namespaces(facts.pod_security, facts.namespace))
     if not upgrade:
         found += admission.foreign(facts.answers, facts.release, facts.namespace)
-    return found + admission.findings(facts.answers, ignored, facts.brought)
+    return found + admission.findings(facts.answers, ignored, facts.brought, facts.denied)
 
 
 def _items(answers: Sequence[DryRunResult]) -> list[Item]:

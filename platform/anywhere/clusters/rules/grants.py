@@ -18,10 +18,11 @@ RBAC = "rbac.authorization.k8s.io/v1"
 
 @dataclass(frozen=True)
 class MissingRights:
-    """The rights that an account lacks: for the whole cluster, and inside of one namespace."""
+    """The rights that an account lacks: for the whole cluster, inside of its own namespace, and in others by name."""
 
     cluster: list[Policy] = field(default_factory=list)
     namespaced: list[Policy] = field(default_factory=list)
+    elsewhere: dict[str, list[Policy]] = field(default_factory=dict)
 
 
 class Right(NamedTuple):
@@ -55,6 +56,8 @@ def manifest(release: str, account: str, account_namespace: str, lacking: Missin
     objects = _role(release, to, everywhere, "")
     if only_namespace:
         objects += _role(release, to, lacking.namespaced, only_namespace)
+    for namespace, policies in lacking.elsewhere.items():
+        objects += _role(release, to, policies, namespace)
     return yaml.safe_dump_all(objects, sort_keys=False, width=120)
 
 

@@ -84,7 +84,9 @@ export function PlanView({ plan }: { plan: PlanResult }): ReactElement {
           ))}
         </div>
       )}
-      {summary.kind === 'nothing' && <p className="dim">The service already matches these values.</p>}
+      {summary.kind === 'nothing' && !plan.warnings?.some((warning) => warning.code === 'preflight.forbidden') && (
+        <p className="dim">The service already matches these values.</p>
+      )}
     </div>
   )
 }
