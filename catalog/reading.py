@@ -28,10 +28,11 @@ from catalog.rules.archive import Archive
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.packing import pack
 from catalog.rules.requests import total_requests
+from catalog.rules.required_values import placeholders, required_by_schema, required_by_templates
 from catalog.rules.schema import likely_secret_paths, secret_paths
 from catalog.rules.validation import InvalidSchema, check_schema
 from catalog.rules.value_comments import with_commented_keys
-from catalog.rules.values import overlay, put
+from catalog.rules.values import overlay
 
 logger = logging.getLogger(__name__)
 NO_CLUSTER = ClusterAccess(server="https://127.0.0.1")  # rendering contacts no cluster
@@ -58,7 +59,7 @@ class Chart:
     release_notes: str = ""
     examples: list[dict[str, Any]] = field(default_factory=lambda: [{}])  # of what a person has to give
     findings: list[str] = field(default_factory=list)  # warnings for the publisher
-    required: dict[str, str] = field(default_factory=dict)  # {path: why} of values that templates may require
+    required: dict[str, str] = field(default_factory=dict)  # {path: why} of values that it may require
     reach: dict[str, Any] | None = None  # how a service is reached, as rendering shows
 
     @property
@@ -119,8 +120,12 @@ def _read(archive: Archive, definition: Mapping[str, Any] | None) -> Chart:
     is_ours = definition is not None or "package.yaml" in archive.files
     repeated: list[str] = []  # the publisher of a third-party chart cannot fix it
     values = documents.load_values(archive.files.get("values.yaml", b""), "values.yaml", None if is_ours else repeated)
-    required = {} if is_ours else derive.required_values(archive.files, values)
     schema, findings = _schema(archive, values, is_ours, metadata)
+    required: dict[str, str] = {}
+    if not is_ours:
+        required = required_by_schema(schema, values)
+        derived_form.ask_required(schema, required)  # rendering does not validate, so it cannot show these
+        required |= required_by_templates(archive.files, values)
     if definition is not None:
         definitions.check_shape(definition, package_schema())
         package = dict(definition)
@@ -305,7 +310,7 @@ def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:
         derived_form.ask_required(chart.schema, chart.required)
         chart.secret_paths = secret_paths(chart.schema)
         refusals = [refusal]
-        for example in [_with_placeholders(chart), *others]:
+        for example in [placeholders(chart.required, chart.schema), *others]:
             try:
                 render(path, example, chart.kubernetes)
                 return example
@@ -320,11 +325,3 @@ def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:
             advice = "If it needs a value that has no default, put an example into ci/default-values.yaml."
             refusal.detail = f"{refusal.detail.rstrip('. ')}. {advice}"
         raise
-
-
-def _with_placeholders(chart: Chart) -> dict[str, Any]:
-    """Return a text for each value that the templates may require."""
-    values: dict[str, Any] = {}
-    for path in chart.required:
-        values = put(values, path, "example")
-    return values

@@ -10,9 +10,7 @@ from urllib.parse import urlsplit
 from catalog.rules.definition import CATEGORIES
 from catalog.rules.derived_form import REPLICA_KEYS, is_count
 from catalog.rules.requests import HOOK, workload_kinds
-from catalog.rules.values import find
 
-MAX_REQUIRED = 10
 _CATEGORY_HINTS = {
     "databases": "database sql postgres mysql mariadb mongo couchdb cassandra db",
     "streaming": "kafka streaming queue broker messaging rabbitmq nats pulsar",
@@ -132,17 +130,3 @@ def _plural(kind: str) -> str:
 def _replicas(workload: Mapping[str, Any]) -> Any:
     """Return how many pods the workload asks for; a chart may have a number of replicas that it does not use yet."""
     return (workload.get("spec") or {}).get("replicas", 1)
-
-
-_REQUIRED = re.compile(r'required\s+(?:"([^"]{1,300})"|\(printf "([^"]{1,300})"[^)]*\))\s+\(?\$?\.Values\.([\w.]+)')
-
-
-def required_values(files: Mapping[str, bytes], values: Mapping[str, Any]) -> dict[str, str]:
-    """Return {path: what the template says} of the values that templates require and that have no default."""
-    found: dict[str, str] = {}
-    for path, content in files.items():
-        if path.startswith("templates/"):
-            for said, filled, value in _REQUIRED.findall(content.decode(errors="replace")):
-                if find(values, value) in (None, ""):
-                    found.setdefault(value, said or filled)
-    return dict(list(found.items())[:MAX_REQUIRED])

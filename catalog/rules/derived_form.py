@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from catalog.rules.schema import properties, resolve
+from catalog.rules.schema import likely_secret_paths, properties, resolve
 from catalog.rules.value_comments import MAX_TEXT, comments
 from catalog.rules.values import find, keys_of
 
@@ -191,9 +191,11 @@ def ask_required(schema: dict[str, Any], required: Mapping[str, str]) -> None:
 
     What the chart says of a value stays: the words of the template are shown anyway while there is none.
     """
-    for order, (path, words) in enumerate(required.items(), start=1):
+    for order, (path, message) in enumerate(required.items(), start=1):
         node = node_at(schema, keys_of(path))
-        node["description"] = node.get("description") or words[:MAX_TEXT]
+        node["description"] = node.get("description") or message[:MAX_TEXT]
+        if node.get("type", "string") == "string" and likely_secret_paths({keys_of(path)[-1]: ""}):
+            node["writeOnly"] = True  # values.yaml may not have it, which is where other secrets are found
         node["title"] = _title(keys_of(path))
         node["x-form"] = {"order": order, "group": "Basics", "level": "basic"}
         if node.get("writeOnly"):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
 from catalog.actions import publish_archive
@@ -59,3 +61,28 @@ def test_a_lookup_does_not_excuse_other_faults(fault):
     with pytest.raises(InvalidPackage) as refused:
         publish({"templates/a.yaml": CONFIG_MAP + fault + CLUSTER_ID})
     assert refused.value.code == "package.does_not_render"
+
+
+@pytest.mark.parametrize(
+    "expression",
+    [
+        '{{ .Values.token | required "Give a token." }}',
+        "{{- $token := $.Values.token | required `Give a token.` | quote }}",
+        '{{ required (printf "Give a token." ) .Values.token }}',
+    ],
+)
+def test_a_value_that_a_template_requires_is_a_field(expression):
+    version = publish({"templates/a.yaml": CONFIG_MAP + expression})
+    field = version.schema["properties"]["token"]
+    assert (field["x-form"]["order"], field["description"]) == (1, "Give a token.")
+    assert "token" in version.secret_paths and version.plans[0]["requests"]["pods"] == 2
+
+
+def test_values_that_the_schema_requires_are_fields():
+    store = {"type": "object", "required": ["port"], "properties": {"port": {"type": "integer"}, "zone": {}}}
+    schema = {"required": ["name", "store", "replicaCount"], "properties": {"name": {"type": "string"}, "store": store}}
+    version = publish({"values.schema.json": json.dumps(schema)})
+    fields = version.schema["properties"]
+    assert [one["x-form"]["order"] for one in (fields["name"], fields["store"]["properties"]["port"])] == [1, 2]
+    assert "x-form" not in fields["store"] and "x-form" not in fields["store"]["properties"]["zone"]
+    assert version.plans[0]["requests"]["pods"] == 2

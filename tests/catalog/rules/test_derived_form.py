@@ -6,8 +6,8 @@ from typing import Any
 
 import yaml
 
-from catalog.rules import derive
 from catalog.rules.derived_form import ask_required, schema_of, with_form
+from catalog.rules.required_values import required_by_templates
 from catalog.rules.schema import likely_secret_paths, properties, secret_paths
 from catalog.rules.validation import problems
 from catalog.rules.value_comments import comments, with_commented_keys
@@ -97,7 +97,7 @@ def test_what_a_schema_marks_for_a_form_of_onyxia_or_kubeapps_is_the_form():
 
 def test_values_that_templates_require_are_asked_for_first():
     template = b"""{{ required "A licence is needed" .Values.licence }} {{ required "b" .Values.given }}"""
-    required = derive.required_values({"templates/a.yaml": template, "README.md": template}, {"given": 1})
+    required = required_by_templates({"templates/a.yaml": template, "README.md": template}, {"given": 1})
     assert required == {"licence": "A licence is needed"}
     schema: dict[str, Any] = {}
     ask_required(schema, required)
