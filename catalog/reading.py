@@ -23,7 +23,18 @@ from catalog import cache
 from catalog.errors import InvalidPackage
 from catalog.rules import archive as archives
 from catalog.rules import definition as definitions
-from catalog.rules import derive, derived_form, documents, icon, kube_versions, monitoring, reach, release_notes, stack
+from catalog.rules import (
+    derive,
+    derived_domain,
+    derived_form,
+    documents,
+    icon,
+    kube_versions,
+    monitoring,
+    reach,
+    release_notes,
+    stack,
+)
 from catalog.rules.archive import Archive
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.packing import pack
@@ -291,7 +302,21 @@ def complete(chart: Chart, path: Path) -> Chart:
         plan["requests"] = total_requests(objects)
         if chart.definition.get("derived") and plan is chart.plans[0]:
             chart.definition = derive.complete(chart.definition, chart.values, objects)
+            if domain := _domain(chart, path, values):
+                chart.definition["domain"] = domain
     return chart
+
+
+def _domain(chart: Chart, path: Path, values: Mapping[str, Any]) -> dict[str, str]:
+    """Return the values that share a foreign chart under a domain; empty when rendering does not confirm any."""
+    paths = derived_domain.guess(chart.values)
+    if not paths:
+        return {}
+    try:
+        objects = render(path, overlay([values, derived_domain.trial_values(paths, chart.values)]), chart.kubernetes)
+    except InvalidPackage:
+        return {}
+    return derived_domain.confirmed(paths, objects)
 
 
 def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:

@@ -166,7 +166,7 @@ def _domain_patch(service: Service, asked: Mapping[str, Any] | None) -> dict[str
         raise errors.not_shareable(service.package.title)
     if asked and (lacking := domains.missing_part(paths, asked)):
         raise errors.no_certificates(service.package.title, lacking)
-    return domains.patch(paths, service.name, asked)
+    return domains.patch(paths, service.name, asked, effective_values.merged_values(service))
 
 
 def sizes_overriding_plan(

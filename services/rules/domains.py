@@ -7,25 +7,29 @@ from ipaddress import ip_address
 from typing import Any
 
 from anywhere.clusters.rules.findings import Finding
-from catalog.rules.values import find, overlay, put
+from catalog.rules.values import find, keys_of, overlay, path_of, put
 from services.rules import preflight_findings
 from services.rules.ingresses import ISSUER_ANNOTATIONS
 
 
-def patch(paths: Mapping[str, str], service: str, asked: Mapping[str, Any] | None) -> dict[str, Any]:
+def patch(
+    paths: Mapping[str, str], service: str, asked: Mapping[str, Any] | None, values: Mapping[str, Any] | None = None
+) -> dict[str, Any]:
     """Return the merge patch of values that shares a service as asked, or no longer (None).
 
     `paths` are those of the package's `domain`; `asked` has `host`, and `issuer` with `issuer_kind`, or `tls_secret`,
-    or the `gateway` that leads the domain in place of an Ingress.
+    or the `gateway` that leads the domain in place of an Ingress. `values` are those in effect now.
     """
     asked = asked or {}
     host, issuer = asked.get("host"), asked.get("issuer")
     secret = f"{service}-domain-tls" if issuer else asked.get("tls_secret")
-    changes: list[dict[str, Any]] = [put({}, paths["host"], host or None)]
+    changes: list[dict[str, Any]] = [_host_patch(paths, host, values or {})]
     if "enabled" in paths:
         changes.append(put({}, paths["enabled"], bool(host)))
     if "tls" in paths:
         changes.append(put({}, paths["tls"], secret or None))
+    if "tlsList" in paths:
+        changes.append(put({}, paths["tlsList"], [{"secretName": secret, "hosts": [host]}] if secret else None))
     if "gateway" in paths:
         changes.append(put({}, paths["gateway"], asked.get("gateway") or None))
     if "annotations" in paths:
@@ -35,13 +39,27 @@ def patch(paths: Mapping[str, str], service: str, asked: Mapping[str, Any] | Non
     return overlay(changes)
 
 
+def _host_patch(paths: Mapping[str, str], host: str | None, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the patch of the host. A list is replaced as a whole, so one that holds the host keeps all else in it."""
+    keys = keys_of(paths["host"])
+    if "0" not in keys:
+        return put({}, paths["host"], host or None)
+    place = path_of(keys[: keys.index("0")])
+    if not host:
+        return {} if "enabled" in paths else put({}, place, None)
+    entries = find(values, place)
+    is_usable = isinstance(entries, list) and entries and (keys[-1] == "0" or isinstance(entries[0], Mapping))
+    return put(put({}, place, entries if is_usable else [{}]), paths["host"], host)
+
+
 def missing_part(paths: Mapping[str, str], asked: Mapping[str, Any]) -> str:
     """Return the field that is asked for although the package has no value for it, "" when there is none."""
-    if asked.get("issuer") and not {"tls", "annotations"} <= set(paths):
+    has_tls = "tls" in paths or "tlsList" in paths
+    if asked.get("issuer") and not (has_tls and "annotations" in paths):
         return "issuer"
     if asked.get("gateway") and "gateway" not in paths:
         return "gateway"
-    return "tls_secret" if asked.get("tls_secret") and "tls" not in paths else ""
+    return "tls_secret" if asked.get("tls_secret") and not has_tls else ""
 
 
 def shared(paths: Mapping[str, str], values: Mapping[str, Any]) -> dict[str, str]:
@@ -57,7 +75,8 @@ def shared(paths: Mapping[str, str], values: Mapping[str, Any]) -> dict[str, str
     kind = next((one for one, key in ISSUER_ANNOTATIONS.items() if (given or {}).get(key)), "")
     if kind:
         return {**found, "issuer": str(given[ISSUER_ANNOTATIONS[kind]]), "issuer_kind": kind}
-    return {**found, "tls_secret": str(find(values, paths["tls"], "") or "") if "tls" in paths else ""}
+    place = f"{paths['tlsList']}.0.secretName" if "tlsList" in paths else paths.get("tls")
+    return {**found, "tls_secret": str(find(values, place, "") or "") if place else ""}
 
 
 def findings(definition: Mapping[str, Any], values: Mapping[str, Any]) -> list[Finding]:

@@ -3,12 +3,17 @@
 from __future__ import annotations
 
 import json
+import subprocess
 
 import pytest
 
+from catalog import bundled, reading, selectors
 from catalog.actions import publish_archive
 from catalog.errors import InvalidPackage
 from catalog.models import Version
+from services.actions.service_choices import choice_after_change
+from services.rules import domains
+from services.selectors.effective_values import merged
 from tests.catalog.archives import CHART, chart
 from tests.support import factories
 
@@ -86,3 +91,38 @@ def test_values_that_the_schema_requires_are_fields():
     assert [one["x-form"]["order"] for one in (fields["name"], fields["store"]["properties"]["port"])] == [1, 2]
     assert "x-form" not in fields["store"] and "x-form" not in fields["store"]["properties"]["zone"]
     assert version.plans[0]["requests"]["pods"] == 2
+
+
+def ingresses(version: Version, values: dict) -> list[dict]:
+    objects = reading.render(selectors.chart_path(version), values, reading.NEWEST_KUBERNETES)
+    return [obj for obj in objects if obj["kind"] == "Ingress"]
+
+
+def test_the_chart_of_helm_create_is_shared_under_a_domain(helm, tmp_path):
+    subprocess.run([helm, "create", "demo"], cwd=tmp_path, check=True, capture_output=True, timeout=30)
+    version = publish_archive(factories.provider(), bundled.pack_folder(tmp_path / "demo"))
+    service = factories.service(factories.organization(), "shop", version=version, plan="default")
+    service.values = choice_after_change(service, {"domain": {"host": "shop.example.org", "issuer": "acme"}}).values
+    (ingress,) = ingresses(version, service.values)
+    (rule,) = ingress["spec"]["rules"]
+    assert (rule["host"], rule["http"]["paths"][0]["path"]) == ("shop.example.org", "/")
+    assert ingress["spec"]["tls"] == [{"hosts": ["shop.example.org"], "secretName": "shop-domain-tls"}]
+    assert ingress["metadata"]["annotations"] == {"cert-manager.io/cluster-issuer": "acme"}
+
+    service.values = choice_after_change(service, {"domain": {"host": "b.example.org", "tls_secret": "own"}}).values
+    shared = domains.shared(version.definition["domain"], merged(version, "default", service.values))
+    assert (shared["host"], shared["issuer"], shared["tls_secret"]) == ("b.example.org", "", "own")
+    assert ingresses(version, choice_after_change(service, {"domain": None}).values) == []
+
+
+@pytest.mark.parametrize(
+    ("host", "domain"),
+    [("{{ .Values.ingress.hostname }}", {"host": "ingress.hostname", "enabled": "ingress.enabled"}), ("fixed", None)],
+)
+def test_a_domain_has_only_the_values_that_arrive_in_the_ingress(host, domain):
+    ingress = (
+        "{{ if .Values.ingress.enabled }}\napiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: x}\n"
+        f"spec: {{rules: [{{host: '{host}', http: {{paths: [{{path: /}}]}}}}]}}\n{{{{ end }}}}"
+    )
+    values = "replicaCount: 1\ningress: {enabled: false, hostname: a.example, tls: []}"
+    assert publish({"values.yaml": values, "templates/ingress.yaml": ingress}).definition.get("domain") == domain
