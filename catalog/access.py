@@ -27,6 +27,7 @@ from catalog.models import (
 )
 from catalog.models.packages import INSTALLABLE, UNLISTED
 from catalog.reach import found_by
+from catalog.repositories.verification import check_verified
 
 MAX_VERSIONS_NAMED = 10  # versions that a refusal names
 
@@ -153,11 +154,15 @@ def get_stack(user: User | None, name: str, version: str = "") -> Version:
 
 
 def get_offered(user: User | None, package: Package, version: str = "") -> Version:
-    """Return the version for a new install or an upgrade; raise VersionWithdrawn for one that nobody gets any more."""
+    """Return the version for a new install or an upgrade; raise VersionWithdrawn for one that nobody gets any more.
+
+    Where its repository has a key, raise NotFetched or WrongSignature unless that key has verified it.
+    """
     found = get_version(user, package, version)
     if found.state == VersionState.WITHDRAWN:
         newest = package.latest.version if package.latest and package.latest.state in INSTALLABLE else ""
         raise errors.version_withdrawn(package.name, found.version, found.state_reason, found.successor or newest)
+    check_verified(found)
     return found
 
 

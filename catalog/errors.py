@@ -60,12 +60,22 @@ class NotFetched(ConflictFault):
 
 def not_fetched(package: str, version: str) -> NotFetched:
     """Return the error with what to send to have the chart fetched."""
+    detail = f"{package} {version} is in its repository. Its chart is fetched when it is opened or installed."
+    return _to_fetch(package, version, detail)
+
+
+def not_verified(package: str, version: str) -> NotFetched:
+    """Return the error of a chart that was fetched before its repository got its present key."""
+    detail = f"{package} {version} has not been checked with its repository's present key. Refresh the repository."
+    return _to_fetch(package, version, detail)
+
+
+def _to_fetch(package: str, version: str, detail: str) -> NotFetched:
     way = {
         "action": "fetch",
         "title": "Fetch the chart",
         "detail": f'POST /api/v1/organizations/ORGANIZATION/fetch/ {{"package": "{package}", "version": "{version}"}}',
     }
-    detail = f"{package} {version} is in its repository. Its chart is fetched when it is opened or installed."
     return NotFetched(detail, next=[way], package=package, version=version)
 
 

@@ -95,7 +95,7 @@ class Package(Row):
     newest = models.CharField(max_length=100, blank=True, default="", db_default="")
     newest_app_version = models.CharField(max_length=100, blank=True, default="", db_default="")
     deprecated = models.BooleanField(default=False, db_default=False)
-    signed = models.BooleanField(default=False, db_default=False)
+    signed = models.BooleanField(default=False, db_default=False)  # `newest` was verified with its repository's key
     updated_at = models.DateTimeField(db_default=Now())  # when the newest version was published
     # What the publisher corrected of the card: an import of its repository keeps it.
     corrected = models.JSONField(default=dict, db_default={})
@@ -189,6 +189,9 @@ class Version(Row):
     published = models.JSONField(null=True)  # definition, schema and icon without them; null while there are none
     # Whether a rollout decides who is offered it. Everybody else gets the newest version that is not staged.
     is_staged = models.BooleanField(default=False, db_default=False)
+    # The last check of its signature: the digest of the repository's key, and why it failed ("" when it passed).
+    key_digest = models.CharField(max_length=64, blank=True, default="", db_default="")
+    signature_refusal = models.TextField(blank=True, default="", db_default="")
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["package", "version"], name="version_once_a_package")]

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import hashlib
+
 from django.db import models
 from django.utils import timezone
 
@@ -52,6 +54,12 @@ class Repository(Row):
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def key_digest(self) -> str:
+        """Return the digest of the verification key, "" without one."""
+        key = self.verification_key.strip()
+        return hashlib.sha256(key.encode()).hexdigest() if key else ""
 
 
 class ListedVersion(models.Model):

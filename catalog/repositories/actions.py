@@ -18,7 +18,7 @@ from anywhere.lib.api.faults import InvalidRequest
 from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
 from catalog.models import Listing, Package, Provider, Repository, RepositoryKind
-from catalog.repositories import errors, leaving, signatures
+from catalog.repositories import errors, leaving, signatures, verification
 from catalog.repositories.sources import OCI
 
 MAX_REPOSITORIES = 100
@@ -67,12 +67,14 @@ def change(row: Repository, actor: User, **given: Any) -> Repository:
     """
     is_switched = given.get("is_public", row.is_public) != row.is_public
     was_public, origin = row.is_public, [getattr(row, name) for name in ORIGIN]
+    key_before = row.key_digest
     _fill(row, given)
     if is_switched or (was_public and origin != [getattr(row, name) for name in ORIGIN]):
         check_administrator(actor)
     with transaction.atomic():
         if ASKS_ANEW & set(given):
             row.validators = {}
+        if ASKS_ANEW & set(given) or row.key_digest != key_before:
             _request_refresh(row, actor)
         row.save()
         if is_switched:
@@ -87,6 +89,7 @@ def request_refresh(row: Repository, actor: User, *, accept_removals: bool = Fal
     """Return the operation that asks the repository now."""
     with transaction.atomic():
         write_audit(row.organization, actor, "repository.refresh", row, {"accept_removals": accept_removals})
+        verification.forget_refusals(row)
         return _request_refresh(row, actor, accept_removals=accept_removals)
 
 

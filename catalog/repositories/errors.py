@@ -147,6 +147,14 @@ def wrong_signature(name: str, why: str) -> WrongSignature:
     return WrongSignature(f"{name} was not signed with the repository's key, or changed since: {why}")
 
 
+def signature_unavailable(name: str) -> WrongSignature:
+    """Return the error of a fetched chart that its repository has dropped or replaced, and its signature with it."""
+    return WrongSignature(
+        f"The repository no longer has the archive of {name} that was fetched, so its key cannot verify it. "
+        "Choose another version."
+    )
+
+
 class DigestDiffers(UserFault):
     """An archive is not what its repository lists."""
 

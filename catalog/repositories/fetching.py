@@ -5,18 +5,21 @@ from __future__ import annotations
 from anywhere.lib.errors import AppError
 from catalog import actions, errors, reading
 from catalog.models import ListedVersion, Listing, Package, Repository, Version
-from catalog.repositories import downloads
+from catalog.repositories import downloads, verification
 from catalog.repositories.errors import another_chart
 
 
 def fetch(package: Package, version: str) -> Version:
     """Return the version of a repository's package with its chart, made now unless it is there.
 
+    One that is there is checked with the repository's key, if that has not verified it.
     Raise RepositoryFault, DigestDiffers, WrongSignature, InvalidPackage.
     """
-    if known := package.versions.filter(version=version).first():
-        return known
     repository = Repository.objects.filter(provider=package.provider_id).first()
+    if known := package.versions.filter(version=version).first():
+        if repository:
+            verification.verify(repository, known)
+        return known
     rows = ListedVersion.objects.filter(repository=repository, name=package.name, version=version, refusal="")
     listed = rows.first() if repository else None
     if repository is None or listed is None:
@@ -26,7 +29,10 @@ def fetch(package: Package, version: str) -> Version:
     if (chart.name, chart.version) != (package.name, version):
         raise another_chart(str(listed), f"{chart.name} {chart.version}")
     listing = Listing.PUBLIC if repository.is_public else Listing.ORGANIZATION
-    return actions.publish_archive(package.provider, data, listing=listing)
+    fetched = actions.publish_archive(package.provider, data, listing=listing)
+    if repository.key_digest:
+        verification.record(repository, fetched)
+    return fetched
 
 
 def fetch_upgrades(repository: Repository) -> list[dict[str, str]]:

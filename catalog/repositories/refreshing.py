@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from anywhere.lib.errors import AppError
 from catalog.models import Repository
-from catalog.repositories import errors, fetching, importing, sources
+from catalog.repositories import errors, fetching, importing, sources, verification
 from catalog.repositories.importing import Report
 from catalog.repositories.sources import Unchanged
 
@@ -41,6 +41,7 @@ def refresh(repository: Repository, *, accept_removals: bool = False) -> Report:
             else:
                 report = importing.import_versions(repository, found.items, accept_removals=accept_removals)
         validators = {} if report.kept else found.validators
+        verification.verify_fetched(repository)
         unfit = fetching.fetch_upgrades(repository)
         report.refusals, report.refused = unfit + report.refusals, report.refused + len(unfit)
     except importing.AskedOtherwise:

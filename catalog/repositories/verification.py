@@ -1,0 +1,70 @@
+"""Fetched versions and the present key of their repository: only those that it verifies are installed anew."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+from django.db.models import QuerySet
+
+from anywhere.lib.errors import AppError
+from catalog.errors import not_verified
+from catalog.models import ListedVersion, Repository, Version
+from catalog.repositories import downloads, errors
+from catalog.rules.packing import digest
+
+
+def check_verified(version: Version) -> None:
+    """Raise WrongSignature when the repository's key refused the version, NotFetched when it has not checked it yet."""
+    if not version.package.provider.is_repository:
+        return
+    repository = Repository.objects.filter(provider=version.package.provider_id).first()
+    if repository is None or not repository.key_digest:
+        return
+    if version.key_digest != repository.key_digest:
+        raise not_verified(version.package.reference, version.version)
+    if version.signature_refusal:
+        raise errors.WrongSignature(version.signature_refusal)
+
+
+def verify(repository: Repository, version: Version) -> None:
+    """Check a fetched version with the repository's key unless it has passed that; raise WrongSignature.
+
+    Raise RepositoryFault or DigestDiffers when it cannot be checked now; nothing is recorded then.
+    """
+    if not repository.key_digest or (version.key_digest, version.signature_refusal) == (repository.key_digest, ""):
+        return
+    name = f"{version.package.name} {version.version}"
+    rows = ListedVersion.objects.filter(repository=repository, gone=False, refusal="")
+    listed = rows.filter(name=version.package.name, version=version.version).first()
+    try:
+        if listed is None or digest(downloads.download(repository, listed)) != version.digest:
+            raise errors.signature_unavailable(name)
+    except errors.WrongSignature as refusal:
+        record(repository, version, refusal.detail)
+        raise
+    record(repository, version)
+
+
+def record(repository: Repository, version: Version, refusal: str = "") -> None:
+    """Save the result of a check with the key that `repository` has in memory, which is the one that was used."""
+    version.key_digest, version.signature_refusal = repository.key_digest, refusal
+    version.save(update_fields=["key_digest", "signature_refusal"])
+
+
+def verify_fetched(repository: Repository) -> None:
+    """Check the fetched versions that the present key has not checked yet."""
+    if not repository.key_digest:
+        return
+    rows = _fetched(repository).exclude(key_digest=repository.key_digest).select_related("package")
+    for version in rows.only("version", "digest", "key_digest", "signature_refusal", "package__name"):
+        with suppress(AppError):  # a refusal is recorded; what could not be checked is tried by the next refresh
+            verify(repository, version)
+
+
+def forget_refusals(repository: Repository) -> None:
+    """Have refused versions checked again: their publisher may have signed them since."""
+    _fetched(repository).exclude(signature_refusal="").update(key_digest="", signature_refusal="")
+
+
+def _fetched(repository: Repository) -> QuerySet[Version]:
+    return Version.objects.filter(package__provider=repository.provider_id)
