@@ -79,7 +79,6 @@ class ListedVersion(models.Model):
     url = models.CharField(max_length=2000, blank=True)
     created_at = models.DateTimeField()  # as the repository says, else when it was first seen
     deprecated = models.BooleanField(default=False)
-    signed = models.BooleanField(default=False)
     position = models.CharField(max_length=200, blank=True, db_collation="C")  # sorts the versions of a package
     gone = models.BooleanField(default=False)
 

@@ -77,6 +77,7 @@ def change(row: Repository, actor: User, **given: Any) -> Repository:
         if ASKS_ANEW & set(given) or row.key_digest != key_before:
             _request_refresh(row, actor)
         row.save()
+        verification.update_badges(row)
         if is_switched:
             listing = Listing.PUBLIC if row.is_public else Listing.ORGANIZATION
             packages = Package.objects.filter(provider=row.provider_id)

@@ -159,7 +159,7 @@ class _Import:
         self.writer.writerow(
             (
                 found.name, found.version, f"\\x{mark.hex()}", found.refusal, found.app_version, found.digest,
-                found.url, found.created or r"\N", found.deprecated, found.signed, found.order, found.summary,
+                found.url, found.created or r"\N", found.deprecated, found.order, found.summary,
                 found.category, json.dumps(found.keywords),
             )
         )  # fmt: skip

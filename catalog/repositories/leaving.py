@@ -14,4 +14,4 @@ def let_go(packages: QuerySet[Package]) -> int:
     """
     packages.filter(services__isnull=True, stacks__isnull=True).delete()
     newest = Version.objects.filter(pk=OuterRef("latest"))
-    return packages.update(newest=Subquery(newest.values("version")), listing=Listing.ORGANIZATION)
+    return packages.update(newest=Subquery(newest.values("version")), listing=Listing.ORGANIZATION, signed=False)

@@ -42,6 +42,7 @@ def refresh(repository: Repository, *, accept_removals: bool = False) -> Report:
                 report = importing.import_versions(repository, found.items, accept_removals=accept_removals)
         validators = {} if report.kept else found.validators
         verification.verify_fetched(repository)
+        verification.update_badges(repository)
         unfit = fetching.fetch_upgrades(repository)
         report.refusals, report.refused = unfit + report.refusals, report.refused + len(unfit)
     except importing.AskedOtherwise:

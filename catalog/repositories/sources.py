@@ -15,7 +15,7 @@ from catalog.models import ListedVersion, Repository, RepositoryKind, Version
 from catalog.repositories import errors
 from catalog.repositories.client import Client
 from catalog.repositories.importing import Item
-from catalog.repositories.registry import PROVENANCE, Artifact, Registry
+from catalog.repositories.registry import Artifact, Registry
 from catalog.rules import index, listed, versions
 from catalog.rules.listed import Listed
 
@@ -202,8 +202,6 @@ def _tags(repository: Repository, registry: Registry, address: str, full_name: s
 
 def _described(registry: Registry, full_name: str, tag: Tag, artifact: Artifact) -> Tag:
     data = registry.metadata(full_name, artifact)
-    if artifact.layer(PROVENANCE):
-        data["annotations"] = {**(data.get("annotations") or {}), listed.SIGNED[0]: "provenance"}
     chart = artifact.chart()
     return Tag(tag.name, tag.version, tag.url, data, str(chart.get("digest", "")))
 

@@ -9,7 +9,7 @@ LISTED, PACKAGE = ListedVersion._meta.db_table, Package._meta.db_table
 FRESH = """
 CREATE TEMPORARY TABLE fresh (
     name text, version text, mark bytea, refusal text, app_version text, digest text, url text, created_at timestamptz,
-    deprecated boolean, signed boolean, position text COLLATE "C", summary text, category text, keywords jsonb
+    deprecated boolean, position text COLLATE "C", summary text, category text, keywords jsonb
 ) ON COMMIT DROP
 """
 COPY = r"""
@@ -42,15 +42,15 @@ WHERE provider_id = %(provider)s AND name IN (SELECT name FROM fresh WHERE refus
 
 STORE = f"""
 INSERT INTO {LISTED} (repository_id, name, version, mark, refusal, app_version, digest, url, created_at, deprecated,
-                      signed, position, gone)
+                      position, gone)
 SELECT %(repository)s, fresh.name, fresh.version, fresh.mark, fresh.refusal, fresh.app_version, fresh.digest, fresh.url,
-       coalesce(fresh.created_at, known.created_at, now()), fresh.deprecated, fresh.signed, fresh.position, false
+       coalesce(fresh.created_at, known.created_at, now()), fresh.deprecated, fresh.position, false
 FROM fresh LEFT JOIN {LISTED} AS known
   ON known.repository_id = %(repository)s AND known.name = fresh.name AND known.version = fresh.version
 ON CONFLICT (repository_id, name, version) DO UPDATE SET
-    (mark, refusal, app_version, digest, url, created_at, deprecated, signed, position, gone)
+    (mark, refusal, app_version, digest, url, created_at, deprecated, position, gone)
     = (excluded.mark, excluded.refusal, excluded.app_version, excluded.digest, excluded.url, excluded.created_at,
-       excluded.deprecated, excluded.signed, excluded.position, false)
+       excluded.deprecated, excluded.position, false)
 """
 
 MARK_GONE = f"""
@@ -63,11 +63,11 @@ WHERE id = ANY (%(missing)s::bigint[])
 # and what its publisher corrected stays, as does who finds it: an administrator may have decided that.
 PACKAGES = f"""
 INSERT INTO {PACKAGE} (id, kind, provider_id, name, title, summary, category, keywords, search_text, listing, newest,
-                       newest_app_version, deprecated, signed, updated_at)
+                       newest_app_version, deprecated, updated_at)
 SELECT gen_random_uuid(), 'package', %(provider)s, newest.name, initcap(replace(newest.name, '-', ' ')),
        coalesce(fresh.summary, ''), coalesce(fresh.category, ''), coalesce(fresh.keywords, '[]'), '',
        CASE WHEN newest.name = ANY (%(declined)s::text[]) THEN '{Listing.ORGANIZATION.value}' ELSE %(listing)s END,
-       newest.version, newest.app_version, newest.deprecated, newest.signed, newest.created_at
+       newest.version, newest.app_version, newest.deprecated, newest.created_at
 FROM (SELECT DISTINCT ON (name) * FROM {LISTED}
       WHERE repository_id = %(repository)s AND NOT gone AND refusal = ''
         AND name IN (SELECT name FROM fresh UNION SELECT name FROM {LISTED} WHERE id = ANY (%(missing)s::bigint[]))
@@ -79,8 +79,9 @@ ON CONFLICT (provider_id, name) DO UPDATE SET
     keywords = coalesce({PACKAGE}.corrected->'keywords',
                         CASE WHEN excluded.summary = '' THEN {PACKAGE}.keywords ELSE excluded.keywords END),
     listing = CASE WHEN {PACKAGE}.name = ANY (%(returned)s) THEN excluded.listing ELSE {PACKAGE}.listing END,
-    (newest, newest_app_version, deprecated, signed, updated_at)
-    = (excluded.newest, excluded.newest_app_version, excluded.deprecated, excluded.signed, excluded.updated_at)
+    signed = {PACKAGE}.signed AND {PACKAGE}.newest = excluded.newest,
+    (newest, newest_app_version, deprecated, updated_at)
+    = (excluded.newest, excluded.newest_app_version, excluded.deprecated, excluded.updated_at)
 """
 
 IN_ORDER = (STORE, MARK_GONE, PACKAGES, "DROP TABLE fresh")  # what an import writes

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 
 from anywhere.lib.errors import AppError
 from catalog.errors import not_verified
-from catalog.models import ListedVersion, Repository, Version
+from catalog.models import ListedVersion, Package, Repository, Version
 from catalog.repositories import downloads, errors
 from catalog.rules.packing import digest
 
@@ -49,6 +49,20 @@ def record(repository: Repository, version: Version, refusal: str = "") -> None:
     """Save the result of a check with the key that `repository` has in memory, which is the one that was used."""
     version.key_digest, version.signature_refusal = repository.key_digest, refusal
     version.save(update_fields=["key_digest", "signature_refusal"])
+    update_badges(repository)
+
+
+def update_badges(repository: Repository) -> None:
+    """Mark as signed exactly those packages whose newest version the repository's present key has verified."""
+    current = Repository.objects.filter(pk=repository.pk).only("verification_key").first()
+    packages = Package.objects.filter(provider=repository.provider_id)
+    if current is None or not current.key_digest:
+        packages.filter(signed=True).update(signed=False)
+        return
+    newest = Version.objects.filter(package=OuterRef("pk"), version=OuterRef("newest"))
+    is_verified = Exists(newest.filter(key_digest=current.key_digest, signature_refusal=""))
+    packages.filter(~is_verified, signed=True).update(signed=False)
+    packages.filter(is_verified, signed=False).update(signed=True)
 
 
 def verify_fetched(repository: Repository) -> None:

@@ -13,7 +13,6 @@ from catalog.rules.definition import NAME
 from catalog.rules.versions import is_stable, is_version, key
 
 MAX_NAME, MAX_VERSION, MAX_URL = 100, 100, 2000
-SIGNED = ("artifacthub.io/signKey",)
 LIBRARY = "library"
 REFUSALS = {
     "unreadable": "Its entry in the index cannot be read.",
@@ -41,7 +40,6 @@ class Listed:
     url: str = ""
     created: str | None = None
     deprecated: bool = False
-    signed: bool = False
     summary: str = ""
     category: str = "other"
     keywords: list[str] = field(default_factory=list)
@@ -74,7 +72,6 @@ def read(name: str, data: Mapping[str, Any]) -> Listed:
     found.digest = digest[1] if digest else ""
     found.created = _time(text(data.get("created"), 40))
     found.deprecated = data.get("deprecated") in (True, "true", "True")
-    found.signed = any(key in (notes or {}) for key in SIGNED)
     found.summary = text(data.get("description"), 300) or f"The chart {name}."
     found.category = derive.category({**data, "name": name}, dict(notes or {}))
     found.keywords = [text(word, 40) for word in words[:20]] if isinstance(words, list) else []

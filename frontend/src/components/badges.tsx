@@ -5,7 +5,7 @@ import type { PackageCard } from '../api/types'
 const badges: Record<PackageCard['badges'][number], { label: string; look: string; title: string }> = {
   curated: { label: 'Curated', look: 'brand', title: 'It comes with this portal, which tests it.' },
   verified: { label: 'Verified publisher', look: '', title: 'An administrator of the portal knows who publishes it.' },
-  signed: { label: 'Signed', look: '', title: 'Its publisher signs it.' },
+  signed: { label: 'Signed', look: '', title: 'Its newest version was verified with its repository’s key.' },
   deprecated: { label: 'Deprecated', look: 'warn', title: 'Its publisher advises against new installs.' },
 }
 

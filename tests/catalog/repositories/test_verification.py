@@ -100,3 +100,28 @@ def test_a_chart_that_is_signed_later_passes_a_requested_refresh(fetched, regist
     actions.request_refresh(fetched.row, fetched.owner)
     refresh(fetched.row)
     assert fetched.install("1.0.0") == 202
+
+
+def test_the_badge_is_for_a_newest_version_that_the_present_key_verified(fetched, registry):
+    def is_signed() -> bool:
+        return Package.objects.get().signed
+
+    assert not is_signed()
+    fetched.set_key(KEY)
+    refresh(fetched.row)
+    assert is_signed()
+    newer = registry.push("team/web", at("1.2.0"))
+    refresh(fetched.row)
+    assert not is_signed()
+    sign(registry, "team/web", newer, KEY)
+    fetching.fetch(Package.objects.get(), "1.2.0")
+    refresh(fetched.row)
+    assert is_signed()
+    fetched.set_key(OTHER_KEY)
+    assert not is_signed()
+
+
+def test_an_annotation_gives_no_badge(charts, repository):
+    charts.publish(at("1.0.0"), annotations={"artifacthub.io/signKey": "fingerprint: 0"})
+    refresh(repository(charts.url))
+    assert not Package.objects.get().signed
