@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+import logging
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
 from anywhere.accounts.models import Organization, User
+from anywhere.lib.errors import AppError
 from catalog import access, actions, bundled, cache, errors, references
-from catalog.models import PackageKind, Provider, Version
+from catalog.models import ListedVersion, Package, PackageKind, Provider, Version
 from catalog.models.packages import INSTALLABLE
+from catalog.repositories import fetching
 from catalog.rules import archive, documents
 from catalog.rules.packing import pack
 
+logger = logging.getLogger(__name__)
 MAX_COMPARED = 10  # versions of the same name and number whose templates are compared
 
 
@@ -47,16 +52,34 @@ def version_of(
 def _known(
     actor: User | None, name: str, number: str, files: Mapping[str, bytes], subcharts: Sequence[str]
 ) -> Version | None:
-    """Return the version that the actor may install and that gives the same objects, or None."""
+    """Return the version that the actor may install and that gives the same objects, or None.
+
+    Versions that repositories only list are fetched when none of the others fits.
+    """
     packages = access.visible_packages(actor).filter(kind=PackageKind.PACKAGE, name=name)
     is_number = Q(version=number) | Q(version__startswith=f"{number}+")
     rows = Version.objects.filter(is_number, package__in=packages, state__in=INSTALLABLE).select_related("package")
     values = documents.load_values(files["values.yaml"], "values.yaml")
-    for row in rows.order_by("-position")[:MAX_COMPARED]:
+    for row in chain(rows.order_by("-position")[:MAX_COMPARED], _fetch_listed(packages, name, is_number)):
         has_values = bool(subcharts) or row.values == values  # Helm adds the values of subcharts to those it keeps
         if has_values and _templates(archive.scan(cache.fetch(row.digest).read_bytes()).files) == _templates(files):
             return row
     return None
+
+
+def _fetch_listed(packages: QuerySet[Package], name: str, is_number: Q) -> Iterator[Version]:
+    """Yield the versions of this number that nobody has opened yet, each fetched when its turn comes."""
+    rows = ListedVersion.objects.filter(
+        is_number, repository__provider__in=packages.values("provider"), name=name, gone=False, refusal=""
+    )
+    for provider, number in rows.order_by("id").values_list("repository__provider", "version")[:MAX_COMPARED]:
+        package = packages.select_related("provider__organization").get(provider=provider)
+        if package.versions.filter(version=number).exists():
+            continue
+        try:
+            yield fetching.fetch(package, number)
+        except AppError as fault:  # it may be another chart of this name, which must not prevent the adoption
+            logger.warning("package.not_compared", extra={"package": package.reference, "code": fault.code})
 
 
 def _templates(files: Mapping[str, bytes]) -> dict[str, bytes]:

@@ -1,0 +1,49 @@
+"""The chart of an adopted release is found in repositories, also when nobody has opened it."""
+
+from __future__ import annotations
+
+import pytest
+
+from catalog import taken_over
+from catalog.models import Package, Repository, Version
+from catalog.rules import archive
+from tests.catalog.archives import CHART, chart
+from tests.catalog.repositories.test_refreshing import refresh
+from tests.support import factories
+
+pytestmark = pytest.mark.django_db
+WITH_SUBCHART = chart(
+    {"charts/sub/Chart.yaml": "apiVersion: v2\nname: sub\nversion: 1.0.0\n"},
+    metadata=CHART + "dependencies:\n- {name: sub, version: 1.0.0}\n",
+)
+
+
+def adopt(row: Repository, data: bytes, subcharts: list[str], is_member: bool = True) -> Version:
+    owner = factories.user()
+    organization = row.organization if is_member else factories.organization()
+    organization.memberships.create(user=owner, role=30)
+    files = {path: content for path, content in archive.scan(data).files.items() if not path.startswith("charts/")}
+    return taken_over.version_of(organization, owner, "web", "1.0.0", files, subcharts, {})
+
+
+@pytest.mark.parametrize(("data", "subcharts"), [(chart(), []), (WITH_SUBCHART, ["sub"])], ids=["plain", "subchart"])
+def test_a_listed_version_with_the_same_templates_is_taken(charts, repository, data, subcharts):
+    charts.publish(data)
+    refresh(row := repository(charts.url))
+    assert adopt(row, data, subcharts).package.reference == "charts/web"
+
+
+@pytest.mark.parametrize("is_missing", [False, True])
+def test_a_listed_version_that_differs_or_cannot_be_fetched_is_passed_over(charts, repository, is_missing):
+    charts.publish(chart({"templates/more.yaml": "# more"}))
+    refresh(row := repository(charts.url))
+    if is_missing:
+        del charts.files["/web-1.0.0.tgz"]
+    assert not adopt(row, chart(), []).package.provider.is_repository
+
+
+def test_repositories_of_other_organizations_are_not_fetched_from(charts, repository):
+    charts.publish(chart())
+    refresh(row := repository(charts.url))
+    assert not adopt(row, chart(), [], is_member=False).package.provider.is_repository
+    assert not Package.objects.get(provider=row.provider).versions.exists()
