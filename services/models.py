@@ -309,7 +309,7 @@ class PageVisit(Row):
 
     page = models.ForeignKey(ServicePage, on_delete=models.CASCADE, related_name="visits")
     user = models.ForeignKey("accounts.User", on_delete=models.CASCADE, related_name="+")
-    session_key = models.CharField(max_length=40)
+    session_key = models.CharField(max_length=40)  # as the session is stored: a digest, not its cookie
     digest = models.CharField(max_length=64, unique=True)
     is_entered = models.BooleanField(default=False)
     expires_at = models.DateTimeField(db_index=True)

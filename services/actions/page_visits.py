@@ -6,11 +6,11 @@ import secrets
 from datetime import timedelta
 
 from django.contrib.auth import get_user
-from django.contrib.sessions.backends.db import SessionStore
 from django.db import IntegrityError, transaction
 from django.http import HttpRequest
 from django.utils import timezone
 
+from anywhere.accounts import sessions
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
 from anywhere.accounts.tokens import digest
@@ -54,9 +54,10 @@ def page_for(user: User | None, label: str) -> ServicePage:
     return page
 
 
-def begin(page: ServicePage, user: User, session_key: str) -> str:
+def begin(page: ServicePage, user: User, session_cookie: str) -> str:
     """Return a code that opens the page once, within 30 seconds, for as long as the session lasts."""
     now, code = timezone.now(), secrets.token_urlsafe(32)
+    session_key = sessions.stored_key(session_cookie)
     PageVisit.objects.filter(expires_at__lt=now).delete()
     PageVisit.objects.create(
         page=page, user=user, session_key=session_key, digest=digest(code), expires_at=now + CODE_LIFE
@@ -93,6 +94,6 @@ def visited_page(label: str, cookie: str) -> ServicePage:
 def _signed_in(session_key: str) -> User | None:
     """Return who is signed in with a session; None once it is over, also by a new password."""
     request = HttpRequest()
-    request.session = SessionStore(session_key)
+    request.session = sessions.by_stored_key(session_key)
     user = get_user(request)
     return user if isinstance(user, User) else None

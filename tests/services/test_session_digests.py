@@ -1,0 +1,69 @@
+"""A copy of the database signs nobody in, neither at the portal nor on a page."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+from django.conf import settings as django_settings
+from django.contrib.sessions.models import Session
+from django.db import connection
+from django.db.migrations.executor import MigrationExecutor
+from django.utils import timezone
+from rest_framework.test import APIClient
+
+from anywhere.accounts.tokens import digest
+from services.actions import page_visits
+from services.models import PageVisit, ServicePage
+from tests.support import factories
+
+SESSION = "/api/v1/auth/session/"
+
+
+@pytest.fixture
+def page() -> ServicePage:
+    service = factories.service(factories.organization(owner=factories.user("alice@example.com")))
+    return page_visits.pages_of(service, ["web"])["web"]
+
+
+def sign_in() -> str:
+    """Return the cookie of a new session."""
+    client = APIClient()
+    client.post(SESSION, {"email": "alice@example.com", "password": factories.PASSWORD})
+    return str(client.cookies[django_settings.SESSION_COOKIE_NAME].value)
+
+
+def is_signed_in(cookie: str) -> bool:
+    client = APIClient()
+    client.cookies[django_settings.SESSION_COOKIE_NAME] = cookie
+    return client.get(SESSION).json()["user"] is not None
+
+
+@pytest.mark.django_db
+def test_what_is_stored_is_no_cookie(page):
+    cookie = sign_in()
+    code = page_visits.begin(page, page.service.organization.memberships.get().user, cookie)
+    assert page_visits.visited_page(page.label, page_visits.enter(page.label, code)) == page
+    stored = [Session.objects.get().session_key, PageVisit.objects.get().session_key]
+    assert [is_signed_in(one) for one in (*stored, cookie)] == [False, False, True]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_people_stay_signed_in_when_the_portal_is_upgraded(page, settings):
+    executor = MigrationExecutor(connection)
+    newest, engine = executor.loader.graph.leaf_nodes(), settings.SESSION_ENGINE
+    try:
+        executor.migrate([("accounts", "0003_consoles")])
+        settings.SESSION_ENGINE = "django.contrib.sessions.backends.db"
+        cookie = sign_in()
+        assert Session.objects.get().session_key == cookie
+        PageVisit.objects.create(
+            page=page, user=page.service.organization.memberships.get().user, session_key=cookie,
+            digest=digest("of-the-page"), is_entered=True, expires_at=timezone.now() + timedelta(hours=1),
+        )  # fmt: skip
+    finally:
+        MigrationExecutor(connection).migrate(newest)
+    settings.SESSION_ENGINE = engine
+    assert cookie not in (Session.objects.get().session_key, PageVisit.objects.get().session_key)
+    assert is_signed_in(cookie)
+    assert page_visits.visited_page(page.label, "of-the-page") == page
