@@ -44,6 +44,11 @@ def charts_in(folder: Path) -> list[Chart]:
     return [Chart(*key, rows[0][1], rows[1][1]) for key, rows in pairs.items() if len(rows) == 2]
 
 
+def missing_in(folder: Path) -> list[str]:
+    """Return the charts of CASES of which the folder does not have two versions."""
+    return sorted(set(CASES) - {chart.reference for chart in charts_in(folder)})
+
+
 class Client:
     """Speaks to a service with the login that a person was shown; `port` is the one of its address."""
 

@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.cluster.path.others import CASES, TEXT, Chart, Client, Login, charts_in
+from tests.cluster.path.others import CASES, TEXT, Chart, Client, Login, charts_in, missing_in
 from tests.support.browser import Seat, chromium, seat, sign_in
 from tests.support.chart_repository import HttpRepository, served
 from tests.support.command_line import CommandLine
@@ -146,6 +146,11 @@ def uninstall(page: Page, name: str) -> None:
     page.get_by_role("menuitem", name="Uninstall").click()
     page.get_by_role("dialog").get_by_role("button", name="Uninstall", exact=True).click(timeout=MINUTE)
     ends(page, f"{name} is uninstalled")
+
+
+@pytest.mark.skipif(not FOLDER, reason="ANYWHERE_FOREIGN_CHARTS names no folder with charts of others")
+def test_the_folder_has_two_versions_of_every_chart() -> None:
+    assert not missing_in(Path(FOLDER)), "docs/how-to/develop.md has the commands that pull them"
 
 
 @pytest.mark.skipif(not CHARTS, reason="ANYWHERE_FOREIGN_CHARTS names no folder with charts of others")
