@@ -21,7 +21,7 @@ from services.models import Service
 from services.operations import failures
 from services.operations.live_objects import LiveObjects, read_live_objects
 from services.operations.settle import CONFIRM_SECONDS, LOG_LINES
-from services.rules.refused_apply import hook_failed
+from services.rules.refused_apply import hook_failed, hook_timed_out
 
 DEFAULT_SECONDS = 30 * 60
 FIRST_POLL_SECONDS, POLL_SECONDS = 1.0, 2.0
@@ -143,11 +143,13 @@ def failure(run: Run, watch: HookWatcher, message: str) -> OperationFailed | Non
     shown = [redact.text(line, run.secrets, 400) for line in lines]
     cause_document: dict[str, Any] = {"kind": "Pod", "name": pod, "reason": "helm.hook_failed", "message": message}
     title = f"The hook {hook} failed"
+    ways = [hook_failed(hook or "it")]
     if why is not None:
         cause_document |= {"kind": why.kind, "name": why.name, "reason": why.code, "message": why.detail}
         title = f"The hook cannot run: {why.title}"
     elif "timed out" in message or "deadline exceeded" in message:
         title = f"The hook {hook} did not end in time"
+        ways.insert(0, hook_timed_out())
     return OperationFailed(
         f"{title}. {shown[-1] if shown and why is None else message}",
         code="helm.hook_failed",
@@ -155,5 +157,5 @@ def failure(run: Run, watch: HookWatcher, message: str) -> OperationFailed | Non
         whose=why.whose if why else "package",
         cause={**cause_document, "log_tail": shown},
         kept=failures.KEEP_APPLIED,
-        next=failures.next_actions(run.operation.kind, [hook_failed(hook or "it")]),
+        next=failures.next_actions(run.operation.kind, ways),
     )

@@ -98,3 +98,12 @@ def hook_failed(name: str) -> Action:
         "title": "Continue without hooks",
         "detail": f"Applies the rest, and runs neither {name} nor any other hook this time.",
     }
+
+
+def hook_timed_out() -> Action:
+    """Return the way on that gives a slow hook more time."""
+    return {
+        "action": "hook_timeout",
+        "title": "Retry with more time",
+        "detail": "Sets how long each hook of this service may run, and applies again.",
+    }

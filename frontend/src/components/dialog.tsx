@@ -104,6 +104,7 @@ export function ConfirmDialog({
   keep = 'Cancel',
   danger = false,
   busy = false,
+  disabled = false,
   typeName,
   problem,
   onTop,
@@ -117,6 +118,8 @@ export function ConfirmDialog({
   keep?: string
   danger?: boolean
   busy?: boolean
+  /** While a field among the children says what is wrong with it. */
+  disabled?: boolean
   typeName?: string
   problem?: unknown
   /** Goes by a newer state of the service, when the problem is that somebody has changed it. */
@@ -126,7 +129,7 @@ export function ConfirmDialog({
 }): ReactElement {
   const [typed, setTyped] = useState('')
   const id = useId()
-  const ready = !typeName || typed === typeName
+  const ready = !disabled && (!typeName || typed === typeName)
   const close = () => {
     setTyped('')
     onClose()

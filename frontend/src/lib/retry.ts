@@ -2,6 +2,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { Operation } from '../api/types'
+import { hookTimeoutBody } from './hook-timeout'
 import { refreshAround } from './subjects'
 
 /** Ways out that a retry of a service can be allowed to go. */
@@ -16,18 +17,24 @@ export interface RetryChoice {
   way?: RetryWay
   /** The generation to go by in place of the operation's own. */
   newer?: number
+  /** Seconds that each hook may run from now on, as typed. */
+  hookTimeout?: string
 }
 
 /** It is refused when somebody has changed the service after the operation, until told to go by a newer generation. */
 export function useRetry({ subject: { type, id }, generation }: Pick<Operation, 'subject' | 'generation'>) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: ({ way, newer }: RetryChoice) =>
+    mutationFn: ({ way, newer, hookTimeout = '' }: RetryChoice) =>
       type === 'stack'
         ? api.post<Operation>(`stacks/${id ?? ''}/retry/`)
-        : api.post<Operation>(`services/${id ?? ''}/retry/`, way ? { ways: [way] } : {}, {
-            seen: newer ?? (generation || null),
-          }),
+        : api.post<Operation>(
+            `services/${id ?? ''}/retry/`,
+            { ...(way && { ways: [way] }), ...hookTimeoutBody(hookTimeout) },
+            {
+              seen: newer ?? (generation || null),
+            },
+          ),
     onSuccess: (operation) => refreshAround(queryClient, operation),
   })
 }

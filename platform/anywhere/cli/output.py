@@ -86,7 +86,10 @@ def table(columns: Sequence[str], rows: Iterable[Sequence[Any]], empty: str) -> 
     Console(highlight=False, width=width).print(shown)  # elsewhere a row is one line, for grep and awk
 
 
-RETRIES = {"grant": "--wait", "adopt": "--adopt", "recreate_jobs": "--recreate-jobs", "skip_hooks": "--skip-hooks"}
+RETRIES = {
+    "grant": "--wait", "adopt": "--adopt", "recreate_jobs": "--recreate-jobs", "skip_hooks": "--skip-hooks",
+    "hook_timeout": "--hook-timeout SECONDS",
+}  # fmt: skip
 
 
 def verdict(service: dict[str, Any]) -> Text:

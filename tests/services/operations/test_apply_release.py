@@ -118,6 +118,12 @@ def test_a_failed_hook_is_shown_with_its_last_output_and_can_be_left_out(world, 
     assert world.cell.requests[-1].no_hooks is True
 
 
+def test_a_hook_that_does_not_end_in_time_is_offered_more(world, monkeypatch):
+    _, operation = world.install()
+    failing_hook(world, monkeypatch, "failed post-install: context deadline exceeded")
+    assert ways(finish(operation))[:2] == ["hook_timeout", "skip_hooks"]
+
+
 def test_a_hook_whose_image_is_not_there_ends_the_wait_with_the_reason(world, monkeypatch):
     monkeypatch.setattr(hooks, "CONFIRM_SECONDS", 0.1)
     monkeypatch.setattr(hooks, "FIRST_POLL_SECONDS", 0.05)

@@ -17,6 +17,7 @@ import { serviceValuesQuery } from '../../lib/service-values'
 import { useMayChange, useOrg } from '../../lib/session'
 import { CheckCard } from './components/check-card'
 import { ClusterBlock } from './components/cluster-block'
+import { HooksFold } from './components/hooks-fold'
 import { MembersBlock } from './components/members-block'
 import { NameBlock } from './components/name-block'
 import { PlanBlock } from './components/plan-block'
@@ -191,6 +192,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
                     onUnreadable={state.onUnreadable}
                   />
                 </Suspense>
+                <HooksFold timeout={state.hookTimeout} onTimeout={state.setHookTimeout} />
               </div>
             )}
           </div>

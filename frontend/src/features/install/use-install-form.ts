@@ -21,6 +21,7 @@ import { type SecretValues, withSecrets } from '../../lib/form/secrets'
 import { type ReportUnreadable, useUnreadable } from '../../lib/form/unreadable'
 import { type FieldErrors, validateValues } from '../../lib/form/validate'
 import { mergeValues, prune } from '../../lib/form/values'
+import { hookTimeoutBody, hookTimeoutError } from '../../lib/hook-timeout'
 import { referenceOf } from '../../lib/packages'
 import { preflightQuery, valuesRefusal } from '../../lib/preflight'
 import { useInstall } from './api/install'
@@ -40,6 +41,7 @@ export interface InstallFormState {
   values: Values
   /** Members of a stack that are left out. */
   without: string[]
+  hookTimeout: string
   secrets: SecretValues
   clusters: Checked[] | undefined
   checked: Checked | null
@@ -72,6 +74,7 @@ export interface InstallFormState {
   setCluster: (cluster: string) => void
   setValues: (values: Values, secrets: SecretValues) => void
   setWithout: (members: string[]) => void
+  setHookTimeout: (text: string) => void
   checkAgain: () => void
   submit: () => void
 }
@@ -177,6 +180,7 @@ export function useInstallForm({
   const blocked = ((): string | null => {
     if (unreadable) return unreadable
     if (!valid) return 'Some values are invalid. Correct them first.'
+    if (hookTimeoutError(draft.hookTimeout)) return 'The hook timeout is invalid. Correct it first.'
     if (name === '') return draft.name === '' ? 'Enter a name.' : 'A name is being suggested…'
     if (!nameFree) return names.data?.name.reason ?? 'This name cannot be used.'
     if (names.data?.namespace.reason) return names.data.namespace.reason
@@ -195,7 +199,9 @@ export function useInstallForm({
       {
         key: key.current,
         request: {
-          ...(isStack ? { stack: referenceOf(item), without } : { package: referenceOf(item) }),
+          ...(isStack
+            ? { stack: referenceOf(item), without }
+            : { package: referenceOf(item), ...hookTimeoutBody(draft.hookTimeout) }),
           version,
           plan: plan.name,
           name,
@@ -222,6 +228,7 @@ export function useInstallForm({
     base,
     values,
     without,
+    hookTimeout: draft.hookTimeout,
     secrets,
     clusters,
     checked: meant,
@@ -260,6 +267,7 @@ export function useInstallForm({
       changed({ values: next })
     },
     setWithout: (next) => changed({ without: next }),
+    setHookTimeout: (next) => changed({ hookTimeout: next }),
     // A first question that is still being answered is asked anew only once it is given up.
     checkAgain: () => {
       void queryClient.cancelQueries({ queryKey: preflight.queryKey }).then(() => check.refetch())

@@ -4,7 +4,7 @@ import { api } from '../../../api/client'
 import type { Operation, Values } from '../../../api/types'
 
 /** What is installed is named by its kind: one service is of a package, several are of a stack. */
-export type InstallRequest = ({ package: string } | { stack: string; without?: string[] }) & {
+export type InstallRequest = ({ package: string; hook_seconds?: number } | { stack: string; without?: string[] }) & {
   version: string
   plan: string
   name: string

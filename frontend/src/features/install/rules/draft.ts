@@ -12,6 +12,8 @@ export interface Draft {
   values: Values
   /** Members of a stack that are left out. */
   without: string[]
+  /** Seconds that each hook may run, as typed. */
+  hookTimeout: string
 }
 
 export const emptyDraft: Draft = {
@@ -22,6 +24,7 @@ export const emptyDraft: Draft = {
   cluster: null,
   values: {},
   without: [],
+  hookTimeout: '',
 }
 
 /** The draft a stored text holds; an empty one when it holds none. */
@@ -41,6 +44,7 @@ export function readDraft(text: string | null): Draft {
       without: Array.isArray(stored.without)
         ? stored.without.filter((each): each is string => typeof each === 'string')
         : [],
+      hookTimeout: word('hookTimeout') ?? '',
     }
   } catch {
     return emptyDraft

@@ -69,6 +69,12 @@ function Way({
         </Button>
       )
     }
+    if (way.action === 'hook_timeout')
+      return operation.subject.type === 'service' ? (
+        <ButtonLink look={look} to="/o/$org/services/$id" params={{ org, id }} search={{ do: 'retry' }}>
+          Set the timeout
+        </ButtonLink>
+      ) : null
     const { action } = way
     if (isRetryWay(action)) {
       return operation.subject.type === 'service' ? (

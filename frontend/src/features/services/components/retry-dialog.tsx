@@ -1,8 +1,10 @@
 /** Asks before the present version, plan and values are applied once more. */
-import type { ReactElement } from 'react'
+import { type ReactElement, useState } from 'react'
 import type { Service } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'
+import { HookTimeoutField } from '../../../components/hook-timeout-field'
 import { useFollow } from '../../../lib/follow'
+import { hookTimeoutError } from '../../../lib/hook-timeout'
 import { useRetry } from '../../../lib/retry'
 import { useMayChange } from '../../../lib/session'
 
@@ -19,6 +21,7 @@ export function RetryDialog({
 }): ReactElement | null {
   const mayChange = useMayChange()
   const follow = useFollow(org)
+  const [hookTimeout, setHookTimeout] = useState('')
   const retry = useRetry({
     subject: { type: 'service', id: service.id, name: service.name },
     generation: service.desired.generation,
@@ -26,6 +29,7 @@ export function RetryDialog({
   if (!mayChange || service.state !== 'present') return null
   const close = () => {
     retry.reset()
+    setHookTimeout('')
     onClose()
   }
   return (
@@ -36,9 +40,17 @@ export function RetryDialog({
       verb="Retry"
       busy={retry.isPending}
       problem={retry.error}
-      onConfirm={() => follow(retry.mutateAsync({}))}
+      disabled={hookTimeoutError(hookTimeout) !== null}
+      onConfirm={() => follow(retry.mutateAsync({ hookTimeout }))}
     >
-      <p>The current version, plan and values are applied again. Anything that already matches is not changed.</p>
+      <div className="stack">
+        <p>The current version, plan and values are applied again. Anything that already matches is not changed.</p>
+        <HookTimeoutField
+          value={hookTimeout}
+          whenEmpty="It holds for later changes, too. Empty keeps the current limit."
+          onChange={setHookTimeout}
+        />
+      </div>
     </ConfirmDialog>
   )
 }

@@ -1,0 +1,31 @@
+/** The time limit of the chart's hooks, folded like the groups of its values. */
+import type { ReactElement } from 'react'
+import { HookTimeoutField } from '../../../components/hook-timeout-field'
+import { Icon } from '../../../components/icon'
+import { hookTimeoutError } from '../../../lib/hook-timeout'
+
+export function HooksFold({
+  timeout,
+  onTimeout,
+}: {
+  timeout: string
+  onTimeout: (text: string) => void
+}): ReactElement {
+  const summary = timeout.trim() ? `${timeout.trim()} seconds each` : 'default timeout'
+  return (
+    <details className="more" style={{ marginTop: 'var(--aw-2)' }}>
+      <summary>
+        <Icon name="right" className="chev" />
+        Hooks
+        <span className="end">{hookTimeoutError(timeout) ? <b className="danger-text">has errors</b> : summary}</span>
+      </summary>
+      <div className="fields">
+        <HookTimeoutField
+          value={timeout}
+          whenEmpty="Empty takes the package’s limit, or 30 minutes."
+          onChange={onTimeout}
+        />
+      </div>
+    </details>
+  )
+}

@@ -1,0 +1,36 @@
+"""The time limit of hooks, set on the install page and for a retry."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from playwright.sync_api import Locator, Page, expect
+
+from tests.support.browser import Seat
+
+PATIENT = 60_000
+FIELD = "Hook timeout in seconds"
+
+
+def send(page: Page, button: Locator, path: str, seconds: int) -> Any:
+    """Return the operation that the button starts with this limit, after it has refused one that is none."""
+    page.get_by_label(FIELD).fill("soon")
+    expect(button).to_be_disabled()
+    page.get_by_label(FIELD).fill(str(seconds))
+    expect(button).to_be_enabled(timeout=PATIENT)
+    with page.expect_response(lambda one: one.request.method == "POST" and one.url.endswith(path)) as answer:
+        button.click()
+    assert (answer.value.status, answer.value.request.post_data_json["hook_seconds"]) == (202, seconds)
+    return answer.value.json()
+
+
+def test_the_limit_is_set_for_an_install_and_for_a_retry(sit: Callable[..., Seat], api: Any) -> None:
+    org = api.organization("hooks")
+    api.practice(org, "rehearsal")
+    seat = sit()
+    page = seat.open(f"/o/{org}/catalogue/valkey/install")
+    page.locator("summary", has_text="Hooks").click(timeout=PATIENT)
+    installed = api.finished(send(page, page.get_by_role("button", name="Install", exact=True), "/services/", 3600))
+    page = seat.open(f"/o/{org}/services/{installed['subject']['id']}?do=retry")
+    send(page, page.get_by_role("dialog").get_by_role("button", name="Retry"), "/retry/", 7200)
