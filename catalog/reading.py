@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import logging
+import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -15,27 +16,42 @@ from anywhere.clusters.gateways import open_cluster
 from anywhere.helm import release_size
 from anywhere.helm.errors import InvalidChart, RefusedByChart
 from anywhere.helm.gateway import Explanation, HelmGateway, ReleaseRequest
+from anywhere.helm.render import uses_lookup
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import GatewayError
 from catalog import cache
 from catalog.errors import InvalidPackage
 from catalog.rules import archive as archives
 from catalog.rules import definition as definitions
-from catalog.rules import derive, derived_form, documents, icon, monitoring, reach, release_notes, stack
+from catalog.rules import (
+    derive,
+    derived_domain,
+    derived_form,
+    documents,
+    icon,
+    kube_versions,
+    monitoring,
+    reach,
+    release_notes,
+    stack,
+)
 from catalog.rules.archive import Archive
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.packing import pack
 from catalog.rules.requests import total_requests
+from catalog.rules.required_values import placeholders, required_by_schema, required_by_templates
 from catalog.rules.schema import likely_secret_paths, secret_paths
 from catalog.rules.validation import InvalidSchema, check_schema
 from catalog.rules.value_comments import with_commented_keys
-from catalog.rules.values import overlay, put
+from catalog.rules.values import overlay
 
 logger = logging.getLogger(__name__)
 NO_CLUSTER = ClusterAccess(server="https://127.0.0.1")  # rendering contacts no cluster
 NEWEST_KUBERNETES = "v1.36.0"  # a plan may need it; preflight checks which a cluster has
 README_LIMIT = 512 * 1024
 MAX_EXAMPLES = 5
+_FAILED_EXPRESSION = re.compile(r'executing "[^"]*" at <(.*?)>:')
+_MISSING_DATA = re.compile(r"\bnil\b|invalid value; expected|wrong type for value")
 
 
 @dataclass
@@ -54,7 +70,7 @@ class Chart:
     release_notes: str = ""
     examples: list[dict[str, Any]] = field(default_factory=lambda: [{}])  # of what a person has to give
     findings: list[str] = field(default_factory=list)  # warnings for the publisher
-    required: dict[str, str] = field(default_factory=dict)  # {path: why} of values that templates may require
+    required: dict[str, str] = field(default_factory=dict)  # {path: why} of values that it may require
     reach: dict[str, Any] | None = None  # how a service is reached, as rendering shows
 
     @property
@@ -66,6 +82,11 @@ class Chart:
     def version(self) -> str:
         """Return the chart's version."""
         return str(self.metadata["version"])
+
+    @property
+    def kubernetes(self) -> str:
+        """Return the version of Kubernetes to render it for while no cluster is chosen."""
+        return kube_versions.nearest_allowed(NEWEST_KUBERNETES, str(self.metadata.get("kubeVersion") or ""))
 
 
 @lru_cache(maxsize=1)
@@ -110,8 +131,12 @@ def _read(archive: Archive, definition: Mapping[str, Any] | None) -> Chart:
     is_ours = definition is not None or "package.yaml" in archive.files
     repeated: list[str] = []  # the publisher of a third-party chart cannot fix it
     values = documents.load_values(archive.files.get("values.yaml", b""), "values.yaml", None if is_ours else repeated)
-    required = {} if is_ours else derive.required_values(archive.files, values)
     schema, findings = _schema(archive, values, is_ours, metadata)
+    required: dict[str, str] = {}
+    if not is_ours:
+        required = required_by_schema(schema, values)
+        derived_form.ask_required(schema, required)  # rendering does not validate, so it cannot show these
+        required |= required_by_templates(archive.files, values)
     if definition is not None:
         definitions.check_shape(definition, package_schema())
         package = dict(definition)
@@ -194,10 +219,21 @@ def _questions(archive: Archive) -> list[dict[str, Any]]:
     return [entry for entry in asked or [] if isinstance(entry, dict)] if isinstance(asked, list) else []
 
 
-def render(path: Path, values: Mapping[str, Any], kubernetes: str = NEWEST_KUBERNETES) -> list[dict[str, Any]]:
+def render(path: Path, values: Mapping[str, Any], kubernetes: str) -> list[dict[str, Any]]:
     """Return the objects of a chart in the cache, rendered without a cluster; raise InvalidPackage when that fails."""
     with _rendering(path, values) as (helm, request):
         return [dict(obj) for obj in helm.template(request, kubernetes)]
+
+
+def needs_cluster(path: Path, refusal: InvalidPackage) -> bool:
+    """Return whether a rendering may have failed only because `lookup` finds nothing without a cluster."""
+    cause = refusal.__cause__
+    if not isinstance(cause, InvalidChart) or not uses_lookup(ReleaseRequest(reach.RELEASE, "default", path)):
+        return False
+    expressions = _FAILED_EXPRESSION.findall(cause.detail)  # of nested templates, the innermost is the last
+    if not expressions or not _MISSING_DATA.search(cause.detail):
+        return False
+    return re.match(r"(index |len )?\$?\.Values\b", expressions[-1]) is None
 
 
 @contextmanager
@@ -214,34 +250,37 @@ def _rendering(path: Path, values: Mapping[str, Any]) -> Iterator[tuple[HelmGate
         ) from exc
 
 
-def explain(path: Path, values: Mapping[str, Any]) -> Explanation:
+def explain(path: Path, values: Mapping[str, Any], kubernetes: str) -> Explanation:
     """Return what a chart in the cache tells about its use, with its notes where they can be rendered."""
     archive = archives.scan(path.read_bytes())
     if reach.NOTES_FILE in archive.files:
         template = {f"templates/{reach.NOTES_OBJECT}.yaml": reach.NOTES_TEMPLATE.encode()}
         try:
             with cache.beside(pack(archive.name, archive.files | template)) as copy:
-                told = _explained(copy, values)
+                explanation = _explained(copy, values, kubernetes)
         except (InvalidPackage, ValueError):  # notes that only an install can render, a path too long to be packed
-            return _explained(path, values)
-        own, notes = reach.notes_of(told.own)
-        return Explanation(own, told.of_subcharts, notes)
-    return _explained(path, values)
+            return _explained(path, values, kubernetes)
+        own, notes = reach.notes_of(explanation.own)
+        return Explanation(own, explanation.of_subcharts, notes)
+    return _explained(path, values, kubernetes)
 
 
-def _explained(path: Path, values: Mapping[str, Any]) -> Explanation:
+def _explained(path: Path, values: Mapping[str, Any], kubernetes: str) -> Explanation:
     with _rendering(path, values) as (helm, request):
-        return helm.explain(request, NEWEST_KUBERNETES)
+        return helm.explain(request, kubernetes)
 
 
 def _first_objects(chart: Chart, path: Path, values: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the objects of the first plan, and keep how a service is reached by them."""
-    told = explain(path, values) if chart.definition.get("derived") else Explanation(render(path, values))
+    if chart.definition.get("derived"):
+        explanation = explain(path, values, chart.kubernetes)
+    else:
+        explanation = Explanation(render(path, values, chart.kubernetes))
     try:
-        chart.reach = reach.of_objects(told.own, told.of_subcharts, told.notes)
+        chart.reach = reach.of_objects(explanation.own, explanation.of_subcharts, explanation.notes)
     except (AttributeError, KeyError, TypeError, ValueError):
         chart.reach = {}  # an object that Kubernetes will refuse
-    return [dict(obj) for obj in (*told.own, *told.of_subcharts)]
+    return [dict(obj) for obj in (*explanation.own, *explanation.of_subcharts)]
 
 
 def complete(chart: Chart, path: Path) -> Chart:
@@ -251,35 +290,59 @@ def complete(chart: Chart, path: Path) -> Chart:
         return chart
     for plan in chart.plans:
         values = overlay([example, plan["values"]])
-        objects = _first_objects(chart, path, values) if chart.reach is None else render(path, values)
+        try:
+            is_first = chart.reach is None
+            objects = _first_objects(chart, path, values) if is_first else render(path, values, chart.kubernetes)
+        except InvalidPackage as refusal:
+            if needs_cluster(path, refusal):
+                continue
+            raise
         if why := release_size.too_large(path, values, objects):
             raise InvalidPackage(f"{why} Take large files out of the chart.", code="package.too_large")
         plan["requests"] = total_requests(objects)
         if chart.definition.get("derived") and plan is chart.plans[0]:
             chart.definition = derive.complete(chart.definition, chart.values, objects)
+            if domain := _domain(chart, path, values):
+                chart.definition["domain"] = domain
     return chart
+
+
+def _domain(chart: Chart, path: Path, values: Mapping[str, Any]) -> dict[str, str]:
+    """Return the values that share a foreign chart under a domain; empty when rendering does not confirm any."""
+    paths = derived_domain.guess(chart.values)
+    if not paths:
+        return {}
+    try:
+        objects = render(path, overlay([values, derived_domain.trial_values(paths, chart.values)]), chart.kubernetes)
+    except InvalidPackage:
+        return {}
+    return derived_domain.confirmed(paths, objects)
 
 
 def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:
     """Return the first example that the chart renders with; raise InvalidPackage for why it does not without any.
 
     None for a chart of others that says by itself what it lacks: that is for the person who installs it to give.
+    None, too, for one that renders only with what it looks up in a cluster.
     """
     first, *others = chart.examples
     if not chart.definition.get("derived"):
         return first
     try:
-        render(path, first)
+        render(path, first, chart.kubernetes)
         return first
     except InvalidPackage as refusal:
         derived_form.ask_required(chart.schema, chart.required)
         chart.secret_paths = secret_paths(chart.schema)
-        for example in [_with_placeholders(chart), *others]:
+        refusals = [refusal]
+        for example in [placeholders(chart.required, chart.schema), *others]:
             try:
-                render(path, example)
+                render(path, example, chart.kubernetes)
                 return example
-            except InvalidPackage:
-                continue
+            except InvalidPackage as other:
+                refusals.append(other)
+        if any(needs_cluster(path, one) for one in refusals):
+            return None
         if isinstance(refusal.__cause__, RefusedByChart):
             chart.findings.append(f"It needs values that have no default. {refusal.__cause__.detail[:500]}")
             return None
@@ -287,11 +350,3 @@ def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:
             advice = "If it needs a value that has no default, put an example into ci/default-values.yaml."
             refusal.detail = f"{refusal.detail.rstrip('. ')}. {advice}"
         raise
-
-
-def _with_placeholders(chart: Chart) -> dict[str, Any]:
-    """Return a text for each value that the templates may require."""
-    values: dict[str, Any] = {}
-    for path in chart.required:
-        values = put(values, path, "example")
-    return values

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import hashlib
+
 from django.db import models
 from django.utils import timezone
 
@@ -53,6 +55,12 @@ class Repository(Row):
     def __str__(self) -> str:
         return self.name
 
+    @property
+    def key_digest(self) -> str:
+        """Return the digest of the verification key, "" without one."""
+        key = self.verification_key.strip()
+        return hashlib.sha256(key.encode()).hexdigest() if key else ""
+
 
 class ListedVersion(models.Model):
     """A version as its repository lists it. A `Version` with the chart is made when somebody opens or installs it.
@@ -71,7 +79,6 @@ class ListedVersion(models.Model):
     url = models.CharField(max_length=2000, blank=True)
     created_at = models.DateTimeField()  # as the repository says, else when it was first seen
     deprecated = models.BooleanField(default=False)
-    signed = models.BooleanField(default=False)
     position = models.CharField(max_length=200, blank=True, db_collation="C")  # sorts the versions of a package
     gone = models.BooleanField(default=False)
 
