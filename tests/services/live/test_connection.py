@@ -86,7 +86,7 @@ def test_a_login_that_was_found_is_read_when_asked_for_and_never_that_of_another
         cluster.put(obj)
     cluster.releases["default", "db"] = [Release("db", "default", 1, "deployed", "db-1.0.0", "1", "", "")]
     cluster.manifests["default", "db", 1] = manifest
-    service.binding = binding.read(service, gateways, manifest)
+    service.binding = binding.read(service, gateways, manifest, 1)
     shown = connection.describe(service)
     assert shown["is_found"] and "canary" not in str(shown) and "canary" not in str(service.binding)
     assert shown["credential_keys"] == keys
@@ -119,9 +119,9 @@ def test_what_the_publisher_corrected_is_shown_and_revealed_also_for_a_service_f
     credential.secret = {"token": "t"}
     credential.save(force_insert=True)
     service.release = "unmarked"
-    before = binding.read(service, gateways, manifest)
+    before = binding.read(service, gateways, manifest, 1)
     service.version.definition = {**definition, "connect": CONNECT}
-    for seen in (before, binding.read(service, gateways, manifest)):
+    for seen in (before, binding.read(service, gateways, manifest, 1)):
         service.binding = seen
         shown = connection.describe(service)
         main = shown["endpoints"][0]
