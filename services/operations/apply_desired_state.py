@@ -87,12 +87,11 @@ def _apply(run: Run, service: Service) -> None:
             with run.step("settle"):
                 if run.operation.kind == "retry" and not run.checkpoint.get("started_again"):
                     run.save_checkpoint(started_again=True)
-                    restart_broken_pods(
-                        run, gateways, read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False)
-                    )
-                settle(run, gateways, manifest, service.namespace)
+                    seen = read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False)
+                    restart_broken_pods(run, gateways, service, seen)
+                settle(run, gateways, service, manifest)
             for one in guided_scaling.rounds_after_settle(run):
-                guided_scaling.run_commands_after(run, gateways, service.namespace, one)
+                guided_scaling.run_commands_after(run, gateways, service, one)
             with run.step("binding"):
                 found = binding.read(service, gateways, manifest, release.revision)
                 if _save_applied_state(run, service, release, found).number > 1:
@@ -129,9 +128,9 @@ def _run_rounds_before_apply(
             with run.step(step):
                 if one.applies:
                     revision = newest.revision if newest else None
-                    settle(run, gateways, gateways.helm.manifest(service.name, name, revision), name, step)
+                    settle(run, gateways, service, gateways.helm.manifest(service.name, name, revision), step)
                 guided_scaling.wait_for_pods_to_leave(run, gateways, name, one)
-        guided_scaling.run_commands_after(run, gateways, name, one)
+        guided_scaling.run_commands_after(run, gateways, service, one)
     return newest
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways
@@ -20,16 +21,15 @@ from services.operations import (
     external_scaling,
     failures,
     hooks,
+    ownership,
     recovery,
     volume_expansion,
     volumes,
 )
 from services.operations.desired_release import DesiredRelease
 from services.operations.rendering import offline_options
-from services.operations.uninstall_scope import RELEASE_NAME_ANNOTATION, applied_objects
+from services.operations.uninstall_scope import applied_objects
 from services.rules.refused_apply import ADOPT, RECREATE_JOBS, SKIP_HOOKS, explain
-
-RELEASE_NAMESPACE_ANNOTATION = "meta.helm.sh/release-namespace"
 
 
 def apply_release(
@@ -95,13 +95,14 @@ def _prepare_request(
     unset: frozenset[tuple[str, str]] = frozenset()
     if newest is not None:
         definitions.update_definitions(run, service.cluster, gateways, request)
-        volume_expansion.expand_volumes(run, gateways, access_of(service.cluster), rendered, service.namespace)
+        check = partial(ownership.check_object, gateways, service, operation_kind=run.operation.kind)
+        volume_expansion.expand_volumes(run, gateways, access_of(service.cluster), rendered, service.namespace, check)
         before = applied_objects(gateways, newest.name, newest.namespace, newest.revision)
         unset = external_scaling.externally_scaled_workloads(run, gateways, service, rendered, before)
     if ADOPT in allowed:
         _check_ownership(run, gateways, service, rendered)
     if RECREATE_JOBS in allowed:
-        _delete_finished_jobs(run, gateways, service.namespace, rendered)
+        _delete_finished_jobs(run, gateways, service, rendered)
     run.extend_deadline(request.timeout_seconds * len(hooks.awaited_hooks(rendered)), "hooks")
     return replace(request, unset_replicas=unset)
 
@@ -155,26 +156,25 @@ def _check_ownership(run: Run, gateways: Gateways, service: Service, rendered: S
             live = gateways.kubernetes.find(Ref.of(obj, service.namespace))
         except Forbidden:
             continue
-        annotations = ((live or {}).get("metadata") or {}).get("annotations") or {}
-        owner = annotations.get(RELEASE_NAME_ANNOTATION)
-        if owner and (owner, annotations.get(RELEASE_NAMESPACE_ANNOTATION)) != (service.name, service.namespace):
+        if owner := ownership.other_release(live, service):
             name = f"{obj.get('kind')} {obj['metadata']['name']}"
             raise failures.object_of_other_release(name, owner, run.operation.kind)
 
 
-def _delete_finished_jobs(run: Run, gateways: Gateways, namespace: str, rendered: Sequence[Object]) -> None:
+def _delete_finished_jobs(run: Run, gateways: Gateways, service: Service, rendered: Sequence[Object]) -> None:
     """Delete the jobs of the release that have ended, so that Helm recreates them; running ones are kept."""
     hooked = {id(obj) for obj in hooks.awaited_hooks(rendered)}
     for obj in rendered:
         if obj.get("kind") != "Job" or id(obj) in hooked:
             continue
-        ref = Ref.of(obj, namespace)
+        ref = Ref.of(obj, service.namespace)
         live = gateways.kubernetes.find(ref)
         conditions = ((live or {}).get("status") or {}).get("conditions") or []
         if live is None or not any(
             c.get("type") in ("Complete", "Failed") and c.get("status") == "True" for c in conditions
         ):
             continue
+        ownership.check_object(gateways, service, live, run.operation.kind)
         gateways.kubernetes.delete(ref, uid=live["metadata"]["uid"])
         run.log(f"Deleted the finished job {ref.name}; it is recreated.", step="apply")
         while (there := gateways.kubernetes.find(ref)) and there["metadata"]["uid"] == live["metadata"]["uid"]:

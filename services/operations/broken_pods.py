@@ -10,6 +10,8 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.objects import is_condition_true
 from anywhere.operations.run import Run
+from services.models import Service
+from services.operations import ownership
 from services.operations.live_objects import LiveObjects
 
 WAITING_REASONS = {
@@ -18,7 +20,7 @@ WAITING_REASONS = {
 }  # fmt: skip
 
 
-def delete_blocking_pods(run: Run, gateways: Gateways, seen: LiveObjects) -> None:
+def delete_blocking_pods(run: Run, gateways: Gateways, service: Service, seen: LiveObjects) -> None:
     """Delete pods that are broken, of a former revision, and so in the way of the new one; their volumes stay."""
     for one in seen.objects:
         if one.get("kind") != "StatefulSet" or not _is_ordered(one):
@@ -29,19 +31,26 @@ def delete_blocking_pods(run: Run, gateways: Gateways, seen: LiveObjects) -> Non
             continue
         for pod in seen.pods:
             if _is_owned_by(pod, one) and _revision(pod) not in ("", wanted) and _is_broken(pod):
-                meta = pod["metadata"]
-                ref = Ref("v1", "Pod", meta["name"], meta["namespace"])
-                if gateways.kubernetes.delete(ref, uid=meta["uid"]):
-                    run.log(f"Pod {meta['name']} of the former revision is broken; a new one takes its place.")
+                name = pod["metadata"]["name"]
+                if delete_pod(gateways, service, pod):
+                    run.log(f"Pod {name} of the former revision is broken; a new one takes its place.")
 
 
-def restart_broken_pods(run: Run, gateways: Gateways, seen: LiveObjects) -> None:
+def restart_broken_pods(run: Run, gateways: Gateways, service: Service, seen: LiveObjects) -> None:
     """Delete broken pods, so that they are recreated at once instead of after their back-off."""
     for pod in seen.pods:
         meta = pod["metadata"]
         if meta.get("ownerReferences") and "deletionTimestamp" not in meta and _is_broken(pod):
-            if gateways.kubernetes.delete(Ref("v1", "Pod", meta["name"], meta["namespace"]), uid=meta["uid"]):
+            if delete_pod(gateways, service, pod):
                 run.log(f"Pod {meta['name']} starts again.")
+
+
+def delete_pod(gateways: Gateways, service: Service, pod: Object) -> bool:
+    """Return whether this very pod is being deleted; raise ReleaseNotOwned when its release has another owner now."""
+    meta = pod["metadata"]
+    ref = Ref("v1", "Pod", meta["name"], meta["namespace"])
+    has_release = ownership.check_owner(gateways.helm, service, installs=True)
+    return has_release and ownership.delete_exactly(gateways.kubernetes, ref, meta["uid"])
 
 
 def _is_ordered(stateful_set: Object) -> bool:

@@ -103,9 +103,9 @@ def findings_failure(errors: Sequence[Finding], kept: str, actions: Sequence[Act
 
 
 def object_of_other_release(obj: str, owner: str, kind: str) -> OperationFailed:
-    """Return the failure of an object, such as "ConfigMap settings", that may not be adopted."""
+    """Return the failure of an object, such as "ConfigMap settings", that may not be adopted, changed or deleted."""
     return OperationFailed(
-        f"It belongs to the release {owner}, so it is not adopted. Install under another name.",
+        f"It belongs to the release {owner}, so it is left as it is. Install under another name.",
         code="release.owned_by_other",
         title=f"{obj} belongs to another release",
         kept=UNCHANGED,

@@ -14,13 +14,14 @@ from typing import Any
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.gateway import Release
+from anywhere.helm.storage import CLAIM
 from anywhere.kubernetes.errors import NotFound
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.kinds import ROLLED_OUT
 from anywhere.operations.run import Run
 from catalog.rules.values import find, put
 from services.models import Service
-from services.operations import commands, failures, recovery
+from services.operations import commands, failures, ownership, recovery
 from services.operations.desired_release import DesiredRelease
 from services.rules import conditions, upgrades
 from services.rules import rounds as rules
@@ -46,13 +47,19 @@ def plan_rounds(
     if "rounds" in run.checkpoint or newest is None:
         return
     now, goal = _current_and_desired_sizes(service, wanted, gateways, rendered)
-    sized = [*_unfinished_rounds(run, now, goal), *_rounds_for_sizes(service, wanted, now, goal)]
+    planned = [_with_claim_uids(gateways, service, one) for one in _rounds_for_sizes(service, wanted, now, goal)]
+    sized = [*_unfinished_rounds(run, now, goal), *planned]
     found = [*sized, *_upgrade_rounds(service, wanted, gateways, changes_size=bool(sized))]
     if not found:
         return
     if any(one.first or one.then for one in found):
         commands.check_exec_permission(run, gateways, service.namespace)
     run.save_checkpoint(rounds=[one.as_dict() for one in found])
+
+
+def _with_claim_uids(gateways: Gateways, service: Service, one: Round) -> Round:
+    found = [gateways.kubernetes.find(Ref("v1", CLAIM, name, service.namespace)) for name in one.claims]
+    return replace(one, claim_uids={claim["metadata"]["name"]: claim["metadata"]["uid"] for claim in found if claim})
 
 
 def claims_to_delete(
@@ -198,27 +205,34 @@ def wait_for_pods_to_leave(run: Run, gateways: Gateways, namespace: str, one: Ro
         run.sleep(0.5)
 
 
-def run_commands_after(run: Run, gateways: Gateways, namespace: str, one: Round) -> None:
+def run_commands_after(run: Run, gateways: Gateways, service: Service, one: Round) -> None:
     """Run what follows when nodes came or went, then delete the volumes that must not be found again."""
     kept = f"The change itself is done: {_size_text(one.after, one)}." if one.workload else "The new version runs."
     run.left_behind = (
         f"{kept} The commands after it did not run; retry to run them." if one.then or one.claims else run.left_behind
     )
-    commands.run_tasks(run, gateways, namespace, one.then, kept, _next_actions(run))
+    commands.run_tasks(run, gateways, service.namespace, one.then, kept, _next_actions(run))
     if one.claims and not run.is_done(f"{one.name}-claims"):
         with run.step(f"{one.name}-claims"):
-            _delete_claims(run, gateways, namespace, one)
+            _delete_claims(run, gateways, service, one)
 
 
-def _delete_claims(run: Run, gateways: Gateways, namespace: str, one: Round) -> None:
+def _delete_claims(run: Run, gateways: Gateways, service: Service, one: Round) -> None:
+    namespace, step = service.namespace, f"{one.name}-claims"
     for pod in one.leaving:
         if gateways.kubernetes.find(Ref("v1", "Pod", pod, namespace)) is not None:
-            run.log(f"{pod} exists again, so its volumes are kept.", level="warning", step=f"{one.name}-claims")
+            run.log(f"{pod} exists again, so its volumes are kept.", level="warning", step=step)
             return
-    refs = [Ref("v1", "PersistentVolumeClaim", name, namespace) for name in one.claims]
-    for ref in refs:
-        if gateways.kubernetes.delete(ref):
-            run.log(f"Deleted the volume {ref.name}: its data had been moved before.", step=f"{one.name}-claims")
+    refs = []
+    for ref in (Ref("v1", CLAIM, name, namespace) for name in one.claims):
+        if (claim := gateways.kubernetes.find(ref)) is None:
+            continue
+        ownership.check_object(gateways, service, claim, run.operation.kind)
+        if ownership.delete_exactly(gateways.kubernetes, ref, one.claim_uids.get(ref.name, claim["metadata"]["uid"])):
+            refs.append(ref)
+            run.log(f"Deleted the volume {ref.name}: its data had been moved before.", step=step)
+        else:
+            run.log(f"The volume {ref.name} was recreated meanwhile, so it is kept.", level="warning", step=step)
     end = time.monotonic() + CLAIM_DELETION_SECONDS
     while [ref for ref in refs if gateways.kubernetes.find(ref) is not None] and time.monotonic() < end:
         run.sleep(0.5)

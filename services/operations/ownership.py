@@ -5,14 +5,21 @@ from __future__ import annotations
 from collections.abc import Collection
 from uuid import UUID
 
+from anywhere.clusters.gateways import Gateways
 from anywhere.helm.gateway import HelmGateway, Release
+from anywhere.kubernetes.errors import Conflict
+from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from anywhere.kubernetes.objects import mapping_at
 from anywhere.lib.ids import uuid_of
 from anywhere.operations.models import Operation
 from services import errors
 from services.models import ReleaseState, Service, ServiceState
+from services.operations import failures
+from services.operations.uninstall_scope import RELEASE_NAME_ANNOTATION
 from services.selectors import free_names
 
 DESCRIPTION_PREFIX = "anywhere"  # the first word of the description of a revision that an operation made
+RELEASE_NAMESPACE_ANNOTATION = "meta.helm.sh/release-namespace"
 
 
 def operation_id_of(release: Release) -> str | None:
@@ -91,6 +98,32 @@ def check_owner(helm: HelmGateway, service: Service, *, installs: bool = False) 
     if not (may_install if installs else owns)(helm, service, owner):
         raise _ownership_error(helm, service, owner)
     return True
+
+
+def other_release(obj: Object | None, service: Service) -> str:
+    """Return the release that Helm's annotations give an object to, "" when it is the service's or none."""
+    annotations = mapping_at(obj, "metadata", "annotations")
+    name = str(annotations.get(RELEASE_NAME_ANNOTATION) or "")
+    namespace = annotations.get(RELEASE_NAMESPACE_ANNOTATION, service.namespace)
+    return "" if (name, namespace) == (service.name, service.namespace) else name
+
+
+def check_object(gateways: Gateways, service: Service, obj: Object, operation_kind: str) -> None:
+    """Raise unless both the release of the service's name and a live object are the service's.
+
+    To be called right before the object is changed or deleted beside Helm.
+    """
+    if other := other_release(obj, service):
+        raise failures.object_of_other_release(f"{obj['kind']} {obj['metadata']['name']}", other, operation_kind)
+    check_owner(gateways.helm, service, installs=True)
+
+
+def delete_exactly(kubernetes: KubernetesGateway, ref: Ref, uid: str) -> bool:
+    """Return whether the object of this uid is being deleted; another one of its name is left alone."""
+    try:
+        return kubernetes.delete(ref, uid=uid)
+    except Conflict:
+        return False
 
 
 def name_conflict(helm: HelmGateway, service: Service, *, waiting: bool = True) -> str:

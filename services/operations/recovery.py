@@ -143,6 +143,7 @@ def _delete_install_without_objects(run: Run, gateways: Gateways, service: Servi
         except Forbidden:
             return first
     run.log("The first install had not come further than its hooks; it begins again.")
+    ownership.check_owner(gateways.helm, service, installs=True)
     gateways.helm.delete_record(name, namespace, first.revision)
     return None
 

@@ -13,6 +13,7 @@ from anywhere.kubernetes.health import Cause
 from anywhere.kubernetes.release_health import cause, service_health, waits_for_work, workload_rows
 from anywhere.lib import redact
 from anywhere.operations.run import Run
+from services.models import Service
 from services.operations import failures
 from services.operations.broken_pods import delete_blocking_pods
 from services.operations.live_objects import LiveObjects, read_live_objects
@@ -27,13 +28,13 @@ LOG_LINES = 20
 
 
 def settle(
-    run: Run, gateways: Gateways, manifest: Sequence[Mapping[str, Any]], namespace: str, step: str = "settle"
+    run: Run, gateways: Gateways, service: Service, manifest: Sequence[Mapping[str, Any]], step: str = "settle"
 ) -> LiveObjects:
     """Return what is seen once everything works; raise OperationFailed with the one cause when it will not.
 
     Jobs are waited for as long as others; one that still works then has begun well, and may take hours.
     """
-    end = time.monotonic() + TIMEOUT_SECONDS
+    namespace, end = service.namespace, time.monotonic() + TIMEOUT_SECONDS
     pause, blamed, blamed_since = MIN_POLL_SECONDS, "", 0.0
     while True:
         run.raise_if_cancelled()
@@ -45,7 +46,7 @@ def settle(
             run.detail(step, "")
             return seen
         run.detail(step, health.reason)
-        delete_blocking_pods(run, gateways, seen)
+        delete_blocking_pods(run, gateways, service, seen)
         why = cause(seen.objects, seen.pods, seen.events, seen.claims, now)
         if why is None:
             blamed = ""

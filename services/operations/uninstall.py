@@ -127,10 +127,14 @@ def _save_scope(run: Run, gateways: Gateways, service: Service) -> None:
     if "claims" in run.checkpoint:
         return
     found = uninstall_scope.read(gateways, service.name, service.namespace)
+    kept = [item for item in found.data if item.kind != CLAIM]
+    kept_uids = {f"{i.kind}/{i.name}": uninstall_scope.uid_of(gateways, i, service.namespace) for i in kept}
+    ownership.check_owner(gateways.helm, service)  # what was read is the service's only if the release still is
     run.save_checkpoint(
         claims=[item.as_dict() for item in found.volumes],
         workloads=[[i.api_version, i.kind, i.name] for i in found.deleted if i.kind in POD_KINDS],
-        kept=[[i.api_version, i.kind, i.name] for i in found.data if i.kind != CLAIM],
+        kept=[[i.api_version, i.kind, i.name] for i in kept],
+        kept_uids=kept_uids,
     )
 
 
@@ -151,11 +155,19 @@ def _save_earlier_scope(run: Run, gateways: Gateways, service: Service) -> None:
     memory = before.values_list("memory", flat=True).first()
     if memory is None:
         memory = {"claims": [item.as_dict() for item in volumes.find_remaining(gateways, service)]}
-    run.save_checkpoint(**{key: memory[key] for key in ("claims", "workloads", "kept") if key in memory})
+    run.save_checkpoint(**{key: memory[key] for key in ("claims", "workloads", "kept", "kept_uids") if key in memory})
 
 
 def _saved_volumes(run: Run) -> list[ReleaseObject]:
     return [ReleaseObject(**{"kind": CLAIM, **claim}) for claim in run.checkpoint.get("claims", [])]
+
+
+def _saved_kept_objects(run: Run) -> list[ReleaseObject]:
+    uids = run.checkpoint.get("kept_uids", {})
+    return [
+        ReleaseObject(kind, name, version, uids.get(f"{kind}/{name}", ""))
+        for version, kind, name in run.checkpoint.get("kept", [])
+    ]
 
 
 def _saved_workloads(run: Run, service: Service) -> list[Ref]:
@@ -195,18 +207,26 @@ def _keep_or_delete_volumes(
 
 
 def _delete_data(run: Run, gateways: Gateways, service: Service, noted: Sequence[ReleaseObject]) -> list[ReleaseObject]:
-    """Return the volumes that are still there in the end."""
-    if noted and gateways.helm.owner(service.name, service.namespace) is not None:
-        run.log("A new release of the name has the volumes now; they are left alone.", level="warning", step="data")
+    """Return the volumes that are still there in the end, and still the service's."""
+    data = (*noted, *_saved_kept_objects(run))
+    deleted = [item for item in data if _delete_unless_taken(run, gateways, service, item)]
+    claims = [item for item in deleted if item.kind == CLAIM]
+    # A claim that lingers would be found by the next install of the name.
+    _wait_until_deleted(run, gateways, [claim.ref(service.namespace) for claim in claims], "data")
+    return [claim for claim in claims if volumes.exists(gateways, claim, service.namespace)]
+
+
+def _delete_unless_taken(run: Run, gateways: Gateways, service: Service, item: ReleaseObject) -> bool:
+    """Return whether an object is being deleted. One that was recreated, or that another release has now, stays."""
+    ref = item.ref(service.namespace)
+    live = gateways.kubernetes.find(ref)
+    if live is None or item.uid not in ("", live["metadata"]["uid"]):
+        return False
+    if ownership.other_release(live, service) or gateways.helm.owner(service.name, service.namespace) is not None:
+        run.log(f"Another release has {item.kind} {item.name} now; it is left alone.", level="warning", step="data")
         run.save_checkpoint(somebody_elses=True)
-        return []
-    for volume in noted:
-        if volumes.delete_claim(gateways, volume, service.namespace):
-            run.log(f"Deleted the volume {volume.name}.", step="data")
-    for version, kind, name in run.checkpoint.get("kept", []):
-        gateways.kubernetes.delete(Ref(version, kind, name, service.namespace))
-    refs = [volume.ref(service.namespace) for volume in noted]
-    _wait_until_deleted(
-        run, gateways, refs, "data"
-    )  # a claim that lingers would be found by the next install of the name
-    return [volume for volume in noted if volumes.exists(gateways, volume, service.namespace)]
+        return False
+    is_deleted = ownership.delete_exactly(gateways.kubernetes, ref, live["metadata"]["uid"])
+    if is_deleted and item.kind == CLAIM:
+        run.log(f"Deleted the volume {item.name}.", step="data")
+    return is_deleted

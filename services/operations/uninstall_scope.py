@@ -14,6 +14,7 @@ from services.operations import live_objects
 
 RELEASE_NAME_ANNOTATION = "meta.helm.sh/release-name"
 CLAIM_RETENTION_POLICY = "persistentVolumeClaimRetentionPolicy"
+ABSENT = "absent"  # the uid of an object that was not there: none that is created later has it
 CUSTOM_KIND_NOTE = "With every object of this kind in the whole cluster."
 SHARED_OBJECT_NOTE = "It is not in the service's namespace, so others may use it."
 
@@ -147,6 +148,15 @@ def _is_in_namespace(gateways: Gateways, obj: Object, namespace: str) -> bool:
     except NotFound:  # the cluster does not know its kind any more
         return False
     return is_namespaced and (obj["metadata"].get("namespace") or namespace) == namespace
+
+
+def uid_of(gateways: Gateways, item: ReleaseObject, namespace: str) -> str:
+    """Return the uid that an object has now: ABSENT when it is not there, "" when it may not be read."""
+    try:
+        live = gateways.kubernetes.find(item.ref(namespace))
+    except Forbidden:
+        return ""
+    return str(live["metadata"]["uid"]) if live else ABSENT
 
 
 def _exists(gateways: Gateways, obj: Object, namespace: str) -> bool:

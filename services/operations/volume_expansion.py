@@ -7,7 +7,7 @@ never cancelled in between; all other changes are left to Helm.
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from anywhere.clusters.gateways import Gateways, open_cluster
@@ -27,9 +27,17 @@ POLL_SECONDS = 0.2
 
 
 def expand_volumes(
-    run: Run, gateways: Gateways, access: ClusterAccess, objects: Sequence[Object], namespace: str
+    run: Run,
+    gateways: Gateways,
+    access: ClusterAccess,
+    objects: Sequence[Object],
+    namespace: str,
+    check_owner: Callable[[Object], None],
 ) -> None:
-    """Grow what has to grow before Helm applies the rest. Repeatable: sizes reached already are left alone."""
+    """Grow what has to grow before Helm applies the rest. Repeatable: sizes reached already are left alone.
+
+    `check_owner` raises for a StatefulSet that may not be touched.
+    """
     sets = {changes.key_of(obj, namespace): obj for obj in objects if obj.get("kind") == "StatefulSet"}
     live = {}
     for key, obj in sets.items():
@@ -40,12 +48,13 @@ def expand_volumes(
         raise failures.volume_cannot_shrink(" ".join(refused))
     check_storage_classes(gateways, growing)
     for one in growing:
+        key = ("StatefulSet", one.namespace, one.statefulset)
+        check_owner(live[key])
         if one.sizes:
             run.left_behind = "Some volumes had started to expand; nothing else was changed."
         for template, size in one.sizes.items():
             for number in range(one.replicas):
                 _expand_claim(run, gateways, one, f"{template}-{one.statefulset}-{number}", size)
-        key = ("StatefulSet", one.namespace, one.statefulset)
         with open_cluster(access) as certain:
             _recreate_stateful_set(certain, live[key], changes.recreated_object(live[key], sets[key]))
         what = "Volumes of {} are growing" if one.sizes else "The labels of the volume claims of {} have changed"

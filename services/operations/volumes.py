@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from django.db.models import QuerySet
@@ -12,15 +13,14 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.storage import CLAIM, RESOURCE_POLICY, is_kept
 from anywhere.kubernetes import kinds
-from anywhere.kubernetes.errors import Conflict
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.release_health.workload_pods import mounted_claims
 from anywhere.lib.times import parse_time
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.models import Service, ServiceState, Volume
-from services.operations import failures, live_objects
-from services.operations.uninstall_scope import RELEASE_NAME_ANNOTATION, ReleaseObject, claim_summary
+from services.operations import failures, live_objects, ownership
+from services.operations.uninstall_scope import ABSENT, RELEASE_NAME_ANNOTATION, ReleaseObject, claim_summary
 from services.selectors.kept_volumes import registration_for
 
 DELETION_SECONDS = 120
@@ -102,7 +102,7 @@ def find_remaining(gateways: Gateways, service: Service) -> list[ReleaseObject]:
     for item in items:
         claim = gateways.kubernetes.find(item.ref(service.namespace))
         if claim is None:
-            found.append(item)
+            found.append(replace(item, uid=ABSENT))
         elif _was_created_for(service, claim, is_known=item.name in known):
             found.append(claim_summary(claim))
     return found
@@ -124,20 +124,27 @@ def exists(gateways: Gateways, volume: ReleaseObject, namespace: str, *, stays: 
     return not volume.uid or claim["metadata"].get("uid") == volume.uid
 
 
-def delete_claim(gateways: Gateways, volume: ReleaseObject, namespace: str) -> bool:
-    """Return whether the claim is being deleted; another one of the name is left alone."""
-    try:
-        return gateways.kubernetes.delete(volume.ref(namespace), uid=volume.uid or None)
-    except Conflict:
-        return False
+def _find_claim(gateways: Gateways, volume: Volume) -> Object | None:
+    """Return the claim of a kept volume, never a later one of its name.
+
+    A row of an earlier portal has no uid: its claim is the one that was there when the volume was left.
+    """
+    claim = gateways.kubernetes.find(Ref("v1", CLAIM, volume.name, volume.namespace))
+    if claim is None:
+        return None
+    if volume.uid:
+        return claim if claim["metadata"]["uid"] == volume.uid else None
+    return claim if datetime.fromisoformat(claim["metadata"]["creationTimestamp"]) <= volume.created_at else None
 
 
-def _find_user(gateways: Gateways, volume: Volume) -> str:
-    """Return what uses a volume or is about to, "" for nothing: a pod, or a new release of the old name.
+def _find_user(gateways: Gateways, volume: Volume, claim: Object | None) -> str:
+    """Return what uses a volume or is about to, "" for nothing: a pod, a release that adopted it or has the old name.
 
     Pods being removed do not count: the cluster deletes a claim only once none of them mounts it.
     """
     former = volume.service
+    if other := ownership.other_release(claim, former):
+        return f"release {other}"
     if former.state != ServiceState.PRESENT and gateways.helm.owner(former.name, volume.namespace) is not None:
         return f"release {former.name}"
     for pod in gateways.kubernetes.list("v1/pods", volume.namespace):
@@ -160,14 +167,15 @@ def delete_volume(run: Run) -> None:
     if volume is None:  # taken off the list by a worker that was lost right after
         run.confirm()
         return
-    item = ReleaseObject(CLAIM, volume.name, uid=volume.uid)
     with run.connect(access_of(registration_for(volume))) as gateways:
         run.confirm()
         with run.step("check"):
-            if user := _find_user(gateways, volume):
+            claim = _find_claim(gateways, volume)
+            if user := _find_user(gateways, volume, claim):
                 raise failures.volume_in_use(volume.name, user)
         with run.step("delete"):
-            if delete_claim(gateways, item, volume.namespace):
+            item = ReleaseObject(CLAIM, volume.name, uid=claim["metadata"]["uid"] if claim else ABSENT)
+            if claim and ownership.delete_exactly(gateways.kubernetes, item.ref(volume.namespace), item.uid):
                 run.log(f"Deleted the volume {volume.name}.", step="delete")
             waited = 0.0
             while exists(gateways, item, volume.namespace) and waited < DELETION_SECONDS:

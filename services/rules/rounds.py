@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
 from services.rules import commands
@@ -48,6 +48,7 @@ class Round:
     claims: tuple[str, ...]
     applies: bool = True
     late: bool = False
+    claim_uids: dict[str, str] = field(default_factory=dict)  # by name, as they were when it was planned
 
     @property
     def shrinks(self) -> bool:

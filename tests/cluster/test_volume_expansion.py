@@ -80,7 +80,8 @@ def test_pods_run_on_while_their_set_is_made_anew(
     old, before = gateways.kubernetes.get(ref), pods()
 
     run: Any = SimpleNamespace(log=lambda *_, **__: None, raise_if_cancelled=lambda: None, left="")
-    volume_expansion.expand_volumes(run, gateways, access, gateways.helm.template(request("2Gi")), namespace)
+    larger = gateways.helm.template(request("2Gi"))
+    volume_expansion.expand_volumes(run, gateways, access, larger, namespace, lambda stateful_set: None)
     new = gateways.kubernetes.get(ref)
     assert new["metadata"]["uid"] != old["metadata"]["uid"]
     assert new["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] == "2Gi"
