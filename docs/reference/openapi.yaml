@@ -7726,6 +7726,12 @@ paths:
               schema:
                 $ref: '#/components/schemas/Operation'
           description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
         default:
           content:
             application/problem+json:
@@ -7790,6 +7796,13 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the stack as you saw it, or its generation in quotes.
+          When one of its services was changed since, the response is 412 and lists
+          the changes. Without the header no state is required.
       - in: path
         name: id
         schema:
@@ -7812,6 +7825,12 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
           description: ''
         default:
           content:
@@ -7862,6 +7881,13 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the stack as you saw it, or its generation in quotes.
+          When one of its services was changed since, the response is 412 and lists
+          the changes. Without the header no state is required.
       - in: path
         name: id
         schema:
@@ -7884,6 +7910,12 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
           description: ''
         default:
           content:
@@ -14108,13 +14140,17 @@ components:
       additionalProperties: false
     Replicas:
       type: object
-      description: How many replicas were asked for, by component.
+      description: How many replicas were asked for, by component, and in which generation.
       properties:
+        generation:
+          type: integer
+          description: For the next If-Match.
         replicas:
           type: object
           additionalProperties:
             type: integer
       required:
+      - generation
       - replicas
     Repository:
       type: object

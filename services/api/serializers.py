@@ -252,8 +252,9 @@ class ClusterNameOut(Out):
 
 
 class ReplicasOut(Out):
-    """How many replicas were asked for, by component."""
+    """How many replicas were asked for, by component, and in which generation."""
 
+    generation = serializers.IntegerField(help_text="For the next If-Match.")
     replicas = serializers.DictField(child=serializers.IntegerField())
 
 

@@ -9,6 +9,7 @@ from rest_framework.response import Response
 
 from anywhere.accounts import access as organizations
 from anywhere.clusters import access as clusters
+from anywhere.lib.api.faults import CONTENT_TYPE
 from anywhere.lib.api.parsers import MergePatchParser, StrictJSONParser
 from anywhere.lib.api.serializers import EmptyIn, page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
@@ -18,7 +19,7 @@ from services import access
 from services.actions import stack_requests
 from services.actions.preconditions import require_stack_unchanged
 from services.api import stack_serializers as shapes
-from services.api.serializers import RemovalOut
+from services.api.serializers import ChangedMeanwhileOut, RemovalOut
 from services.live import uninstall_preview
 from services.models import ServiceState, StackState
 from services.selectors import name_suggestions, stack_details
@@ -30,6 +31,7 @@ IF_MATCH = OpenApiParameter(
     description="The ETag of the stack as you saw it, or its generation in quotes. When one of its services was "
     "changed since, the response is 412 and lists the changes. Without the header no state is required.",
 )
+ACCEPTED = {202: OperationOut, (412, CONTENT_TYPE): ChangedMeanwhileOut}
 PARAMETERS = [
     OpenApiParameter("cluster", str, description="An id or a name."),
     OpenApiParameter("q", str, description="Words in the name or the package."),
@@ -80,9 +82,7 @@ class StackDetail(ApiView):
         self.generation = stack_details.generation(stack.services.all())
         return self.show(shapes.StackOut, stack)
 
-    @extend_schema(
-        operation_id="stacks_patch", request=shapes.StackPatchIn, parameters=[IF_MATCH], responses={202: OperationOut}
-    )
+    @extend_schema(operation_id="stacks_patch", request=shapes.StackPatchIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def patch(self, request: ApiRequest, id: UUID) -> Response:
         """Return the one operation that changes what the body names of the stack's services."""
         stack = access.get_stack(request.user, id, to="change")
@@ -107,12 +107,14 @@ class StackPlan(ApiView):
 class StackRetry(ApiView):
     """Going on with a stack."""
 
-    @extend_schema(operation_id="stacks_retry", request=EmptyIn, responses={202: OperationOut})
+    @extend_schema(operation_id="stacks_retry", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that installs what is not installed."""
         stack = access.get_stack(request.user, id, to="change")
         self.read(EmptyIn)
-        return self.accepted(OperationOut(stack_requests.request_retry(stack, request.user)).data)
+        with require_stack_unchanged(stack, request.headers.get("If-Match")):
+            operation = stack_requests.request_retry(stack, request.user)
+        return self.accepted(OperationOut(operation).data)
 
 
 class StackUninstall(ApiView):
@@ -125,9 +127,13 @@ class StackUninstall(ApiView):
         members = [service for service in stack_details.members(stack) if service.state == ServiceState.PRESENT]
         return self.show(RemovalOut, uninstall_preview.preview_uninstall(members))
 
-    @extend_schema(operation_id="stacks_uninstall", request=shapes.StackUninstallIn, responses={202: OperationOut})
+    @extend_schema(
+        operation_id="stacks_uninstall", request=shapes.StackUninstallIn, parameters=[IF_MATCH], responses=ACCEPTED
+    )
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that uninstalls all services of the stack."""
         stack = access.get_stack(request.user, id, to="change")
-        operation = stack_requests.request_uninstall(stack, request.user, **self.read(shapes.StackUninstallIn))
+        body = self.read(shapes.StackUninstallIn)
+        with require_stack_unchanged(stack, request.headers.get("If-Match")):
+            operation = stack_requests.request_uninstall(stack, request.user, **body)
         return self.accepted(OperationOut(operation).data)

@@ -85,7 +85,7 @@ COLUMNS = (
     "channel__version__state", "channel__version__is_staged", "staged__version", "staged__position", "staged__state",
     "version_id", "version__version", "version__state",
     "version__position", "version__digest", "operation__id", "operation__kind", "operation__state",
-    "operation__summary", "labels", "stack__id", "stack__name", "release", "applied_generation",
+    "operation__summary", "labels", "stack__id", "stack__name", "release", "generation", "applied_generation",
 )  # fmt: skip
 
 
@@ -114,7 +114,7 @@ def _summary(row: Mapping[str, Any], now: datetime, server_version: str, replica
         "server_version": server_version,
         "update": {"version": newer} if newer else None,
         "plan": row["plan"],
-        "desired": {"replicas": replicas},
+        "desired": {"generation": row["generation"], "replicas": replicas},
         "health": {
             "verdict": row["verdict"], "reason": row["reason"], "since": row["health_since"], "stale": stale
         },

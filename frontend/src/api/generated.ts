@@ -5113,8 +5113,10 @@ export interface components {
             name?: string;
             log_link?: string;
         };
-        /** @description How many replicas were asked for, by component. */
+        /** @description How many replicas were asked for, by component, and in which generation. */
         Replicas: {
+            /** @description For the next If-Match. */
+            generation: number;
             replicas: {
                 [key: string]: number;
             };
@@ -12877,6 +12879,14 @@ export interface operations {
                     "application/json": components["schemas"]["Operation"];
                 };
             };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
             /** @description A refusal, with a stable code. */
             default: {
                 headers: {
@@ -12931,6 +12941,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -12949,6 +12961,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Operation"];
+                };
+            };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -12998,6 +13018,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -13016,6 +13038,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Operation"];
+                };
+            };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
                 };
             };
             /** @description A refusal, with a stable code. */

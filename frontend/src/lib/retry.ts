@@ -18,16 +18,18 @@ export interface RetryChoice {
   newer?: number
 }
 
-/** It is refused when somebody has changed the service after the operation, until told to go by a newer generation. */
+/** It is refused when somebody has changed its subject after the operation, until told to go by a newer generation. */
 export function useRetry({ subject: { type, id }, generation }: Pick<Operation, 'subject' | 'generation'>) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: ({ way, newer }: RetryChoice) =>
-      type === 'stack'
-        ? api.post<Operation>(`stacks/${id ?? ''}/retry/`)
-        : api.post<Operation>(`services/${id ?? ''}/retry/`, way ? { ways: [way] } : {}, {
-            seen: newer ?? (generation || null),
-          }),
+      api.post<Operation>(
+        `${type === 'stack' ? 'stacks' : 'services'}/${id ?? ''}/retry/`,
+        way ? { ways: [way] } : {},
+        {
+          seen: newer ?? (generation || null),
+        },
+      ),
     onSuccess: (operation) => refreshAround(queryClient, operation),
   })
 }

@@ -123,9 +123,9 @@ def retry(
 ) -> int:
     """Go on with the services that are not installed."""
     client = connected()
-    return output.follow(
-        client, client.post(f"stacks/{client.stack(name, cluster, namespace)['id']}/retry/"), wait, timeout
-    )
+    stack = client.stack(name, cluster, namespace)
+    operation = client.post(f"stacks/{stack['id']}/retry/", seen=stack.get("generation"))
+    return output.follow(client, operation, wait, timeout)
 
 
 @app.command("uninstall")
@@ -147,4 +147,5 @@ def uninstall(
     if dry_run:
         return DONE
     body = {"delete_data": delete_data, "confirm": confirm} if delete_data else {}
-    return output.follow(client, client.post(f"stacks/{stack['id']}/uninstall/", body), wait, timeout)
+    operation = client.post(f"stacks/{stack['id']}/uninstall/", body, seen=stack.get("generation"))
+    return output.follow(client, operation, wait, timeout)

@@ -38,6 +38,7 @@ class Server:
         seen = self.seen = []
         last_ids = self.last_ids = []
         changes = self.changes = []
+        preconditions = self.preconditions = []
 
         class Handler(BaseHTTPRequestHandler):
             def do_GET(self) -> None:
@@ -59,6 +60,7 @@ class Server:
             def do_POST(self) -> None:
                 body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
                 changes.append((self.command, json.loads(body or "null")))
+                preconditions.append(self.headers.get("If-Match"))
                 self.do_GET()
 
             do_DELETE = do_POST  # noqa: N815
@@ -351,3 +353,12 @@ def test_monitoring_is_shown_installed_named_and_forgotten(serve, options, code,
     shown, said = command.communicate(timeout=30)
     assert (command.returncode, server.changes) == (code, changes), said
     assert options or "anywhere clusters monitoring home --use watch/numbers:9090" in shown
+
+
+@pytest.mark.parametrize("verb", ["retry", "uninstall"])
+def test_an_action_on_a_stack_names_the_generation_that_was_read(serve, verb):
+    stacks = {"results": [{"id": "k1", "name": "data", "namespace": "data", "generation": 5}], "next": None}
+    server = serve(lambda path: (202, OPERATION) if path.endswith(f"/k1/{verb}/") else (200, stacks))
+    command = start(server, "stacks", verb, "data", "--json")
+    _, stderr = command.communicate(timeout=30)
+    assert (command.returncode, server.preconditions) == (0, ['"5"']), stderr

@@ -237,3 +237,23 @@ def test_the_plan_of_a_stacks_change_asks_about_each_member_and_changes_none(cli
         ("first", []), ("second", ["a"]),
     ]  # fmt: skip
     assert "a" not in Service.objects.get(name="data-second").values
+
+
+@pytest.mark.parametrize(("verb", "body"), [("uninstall", {"delete_data": True, "confirm": "data"}), ("retry", {})])
+def test_a_retry_and_an_uninstall_of_a_stack_go_by_the_state_that_was_seen(client, acme, verb, body):
+    row = factories.stack(acme, "data", package=factories.stack_package("pair"))
+    address = f"/api/v1/stacks/{row.pk}/"
+    stale = client.get(address).headers["ETag"]
+    changed = client.patch(address, {"values": {"second": {"a": 1}}}).json()
+    refused = client.post(f"{address}{verb}/", body, headers={"If-Match": stale})
+    assert (refused.status_code, refused.json().get("code")) == (412, "service.changed_meanwhile")
+    assert Operation.objects.count() == 1
+    assert changed["generation"] == refused.json()["generation"]
+    assert client.post(f"{address}{verb}/", body, headers={"If-Match": f'"{changed["generation"]}"'}).status_code == 202
+
+
+def test_a_list_has_the_generation_that_actions_on_its_rows_go_by(client, acme):
+    factories.stack(acme, "data", package=factories.stack_package("pair"))
+    Service.objects.update(generation=7)
+    rows = client.get("/api/v1/organizations/acme/services/summaries/").json()["results"]
+    assert {row["desired"]["generation"] for row in rows} == {7}

@@ -453,7 +453,7 @@ test('a failed member is retried with its stack', async () => {
     ],
   }
   const steps = ofStack.steps.map((step) => (step.name === 'kafka' ? { ...step, state: 'failed' } : step))
-  answer('get', 'operations/o1/', { ...ofStack, steps, state: 'failed', error: failure })
+  answer('get', 'operations/o1/', { ...ofStack, steps, state: 'failed', error: failure, generation: 6 })
   answer('get', 'operations/o1/events/', listOf([]))
   answer('get', 'operations/o3/', { ...ofStack, id: 'o3' })
   answer('get', 'stacks/k1/', stack)
@@ -467,5 +467,5 @@ test('a failed member is retried with its stack', async () => {
   )
   await user.click(screen.getByRole('button', { name: 'Retry' }))
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o3'))
-  expect(retried).toHaveLength(1)
+  expect(retried.map((call) => call.headers.get('If-Match'))).toEqual(['"6"'])
 })

@@ -24,7 +24,7 @@ const service = (
   server_version: '4.3.1',
   update: null,
   plan: 'standard',
-  desired: { replicas: { broker: 3 } },
+  desired: { generation: 4, replicas: { broker: 3 } },
   operation: null,
   stack: null,
   labels: {},
@@ -198,6 +198,7 @@ describe('several services', () => {
     expect(within(dialog).getByText('Left out: another operation is in progress')).toBeInTheDocument()
     await user.click(within(dialog).getByRole('button', { name: 'Retry 1 service' }))
     await waitFor(() => expect(retried).toHaveLength(1))
+    expect(retried[0]?.headers.get('If-Match')).toBe('"4"')
   })
   test('cannot be selected by who may only look', async () => {
     answer('get', 'auth/session/', {

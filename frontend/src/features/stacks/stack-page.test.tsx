@@ -149,6 +149,7 @@ test('uninstalling keeps the data, or wants the name typed', async () => {
   await user.click(within(dialog).getByRole('button', { name: 'Uninstall and delete the data' }))
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o2'))
   expect(calls[0]?.body).toEqual({ delete_data: true, confirm: 'data' })
+  expect(calls[0]?.headers.get('If-Match')).toBe('"3"')
 })
 
 const scaling = [

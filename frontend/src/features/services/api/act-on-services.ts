@@ -19,9 +19,9 @@ export function useActOnServices(verb: BulkVerb): {
   const queryClient = useQueryClient()
   const [outcomes, setOutcomes] = useState<ReadonlyMap<string, Outcome>>(new Map())
   const [busy, setBusy] = useState(false)
-  const ask = async (id: string): Promise<Outcome> => {
+  const ask = async ({ id, desired }: ServiceSummary): Promise<Outcome> => {
     try {
-      const operation = await api.post<Operation>(`services/${id}/${verb}/`, bodies[verb])
+      const operation = await api.post<Operation>(`services/${id}/${verb}/`, bodies[verb], { seen: desired.generation })
       refreshAround(queryClient, operation)
       return { operation: operation.id }
     } catch (error) {
@@ -30,12 +30,13 @@ export function useActOnServices(verb: BulkVerb): {
   }
   const run = async (services: ServiceSummary[]) => {
     setBusy(true)
-    const waiting = services.map((service) => service.id)
+    const waiting = [...services]
     await Promise.all(
       Array.from({ length: atOnce }, async () => {
-        for (let id = waiting.shift(); id !== undefined; id = waiting.shift()) {
-          const outcome = await ask(id)
-          setOutcomes((known) => new Map(known).set(id as string, outcome))
+        for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+          const { id } = next
+          const outcome = await ask(next)
+          setOutcomes((known) => new Map(known).set(id, outcome))
         }
       }),
     )

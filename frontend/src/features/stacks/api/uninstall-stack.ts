@@ -7,8 +7,8 @@ import { refreshAround } from '../../../lib/subjects'
 export function useUninstallStack(stack: string) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: (body: { delete_data: boolean; confirm?: string }) =>
-      api.post<Operation>(`stacks/${stack}/uninstall/`, body),
+    mutationFn: ({ seen, ...body }: { delete_data: boolean; confirm?: string; seen: number }) =>
+      api.post<Operation>(`stacks/${stack}/uninstall/`, body, { seen }),
     onSuccess: (operation) => refreshAround(queryClient, operation),
   })
 }

@@ -5,6 +5,7 @@ import { ConfirmDialog } from '../../../components/dialog'
 import { RemovalList } from '../../../components/removal-list'
 import { useFollow } from '../../../lib/follow'
 import { listed } from '../../../lib/format'
+import { useSeen } from '../../../lib/seen'
 import { useUninstallStack } from '../api/uninstall-stack'
 
 export function UninstallDialog({
@@ -21,6 +22,8 @@ export function UninstallDialog({
   const [deleteData, setDeleteData] = useState(false)
   const follow = useFollow(org)
   const uninstall = useUninstallStack(stack.id)
+  const [seen, setSeen] = useSeen(opened, stack.generation)
+  const body = deleteData ? { delete_data: true, confirm: stack.name } : { delete_data: false }
   const close = () => {
     setDeleteData(false)
     uninstall.reset()
@@ -40,9 +43,11 @@ export function UninstallDialog({
       typeName={deleteData ? stack.name : undefined}
       busy={uninstall.isPending}
       problem={uninstall.error}
-      onConfirm={() =>
-        follow(uninstall.mutateAsync(deleteData ? { delete_data: true, confirm: stack.name } : { delete_data: false }))
-      }
+      onTop={(generation) => {
+        uninstall.reset()
+        setSeen(generation)
+      }}
+      onConfirm={() => follow(uninstall.mutateAsync({ ...body, seen }))}
     >
       <p>
         {names.length > 0
