@@ -19,6 +19,7 @@ class ServicesConfig(AppConfig):
             plan,
             preflight,
             procedure,
+            restart,
             stack,
             uninstall,
             volumes,

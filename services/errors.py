@@ -274,7 +274,7 @@ def service_uninstalled(name: str) -> ServiceUninstalled:
 
 
 def service_not_installed(name: str) -> ServiceUninstalled:
-    """Return the error of a member of a stack whose install has not started."""
+    """Return the error of a service without a release: its install has not started, or was refused."""
     return ServiceUninstalled(f"{name} is not installed yet.", title="This service is not installed yet")
 
 

@@ -3039,6 +3039,7 @@ paths:
           - register
           - remove
           - replace_credential
+          - restart
           - retry
           - rollback
           - scale
@@ -3134,6 +3135,7 @@ paths:
           - register
           - remove
           - replace_credential
+          - restart
           - retry
           - rollback
           - scale
@@ -7067,6 +7069,63 @@ paths:
         name: name
         schema:
           type: string
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/restart/:
+    post:
+      operationId: services_restart
+      description: Return the operation that replaces its pods and waits until it
+        works.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body gives the first answer again,
+          for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header no state is required.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
         required: true
       tags:
       - services

@@ -211,6 +211,15 @@ def request_procedure(service: Service, user: User, name: str) -> Operation:
 
 
 @transaction.atomic
+def request_restart(service: Service, user: User) -> Operation:
+    """Return the operation that replaces the service's pods; OperationInProgress while another is under way."""
+    row = _lock_present(service)
+    if not row.is_installed:
+        raise errors.service_not_installed(row.name)
+    return start_operation(row, user, "restart", "Restart", supersede=False)
+
+
+@transaction.atomic
 def request_retry(service: Service, user: User, ways: Sequence[str] = (), hook_seconds: int | None = None) -> Operation:
     """Return the operation that applies the present desired state again.
 

@@ -316,6 +316,19 @@ class ServiceRetry(ApiView):
         return self.accepted(OperationOut(operation).data)
 
 
+class ServiceRestart(ApiView):
+    """A rolling restart."""
+
+    @extend_schema(operation_id="services_restart", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that replaces its pods and waits until it works."""
+        service = access.get_service(request.user, id, to="change")
+        self.read(EmptyIn)
+        with require_unchanged(service, request.headers.get("If-Match")):
+            operation = service_requests.request_restart(service, request.user)
+        return self.accepted(OperationOut(operation).data)
+
+
 class ServiceProcedures(ApiView):
     """What can be done with a service beside changing it."""
 

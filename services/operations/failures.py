@@ -16,6 +16,7 @@ NOTHING_APPLIED = "Nothing was applied."
 KEEP_VOLUMES = "What was applied stays in the cluster, volumes too."
 KEEP_APPLIED = "What was applied before stays as it is."
 KEEP_COMMANDS = "The commands that succeeded are not undone."
+RESTART_BEGUN = "The cluster finishes a rolling update that has begun. The other pods are not restarted."
 
 ACTIONS: Mapping[str, Action] = {
     "change": {
@@ -36,11 +37,14 @@ _GRANT = {
     "action": "grant", "title": "Grant the rights",
     "detail": "Have an administrator of the cluster apply this manifest, then retry.",
 }  # fmt: skip
+_RESTART = {"action": "restart", "title": "Restart again", "detail": "Replace its pods once more."}
 _KEEP_SIZE = {"action": "change", "title": "Change the values", "detail": "Keep the present size."}
 
 
 def next_actions(kind: str, first: Sequence[Action] = ()) -> list[dict[str, Any]]:
     """Return what can be done after a failed operation of a kind, best first; `first` goes before the usual actions."""
+    if kind == "restart":  # it applied nothing, so there is nothing to apply again or to roll back
+        return [dict(_RESTART), dict(ACTIONS["change"])]
     actions: dict[str, dict[str, Any]] = {}
     for item in first:
         known = ACTIONS.get(item["action"], {})
@@ -157,6 +161,18 @@ def not_ready_in_time(reason: str, missing: Sequence[str], minutes: int, kind: s
         whose="cluster",
         kept=KEEP_VOLUMES,
         next=next_actions(kind),
+    )
+
+
+def nothing_to_restart(service: str) -> OperationFailed:
+    """Return the failure of a restart of a service without a workload that runs."""
+    return OperationFailed(
+        f"{service} has no Deployment, StatefulSet or DaemonSet that runs. Jobs and the pods of operators are not "
+        "restarted.",
+        code="restart.no_workloads",
+        title="There is nothing to restart",
+        whose="package",
+        kept=UNCHANGED,
     )
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
@@ -28,11 +28,18 @@ LOG_LINES = 20
 
 
 def settle(
-    run: Run, gateways: Gateways, service: Service, manifest: Sequence[Mapping[str, Any]], step: str = "settle"
+    run: Run,
+    gateways: Gateways,
+    service: Service,
+    manifest: Sequence[Mapping[str, Any]],
+    step: str = "settle",
+    *,
+    until: Callable[[LiveObjects], bool] = lambda seen: True,
 ) -> LiveObjects:
     """Return what is seen once everything works; raise OperationFailed with the one cause when it will not.
 
-    Jobs are waited for as long as others; one that still works then has begun well, and may take hours.
+    Jobs are waited for as long as others; one that still works then has begun well, and may take hours. `until` is
+    what has to hold beside their health.
     """
     namespace, end = service.namespace, time.monotonic() + TIMEOUT_SECONDS
     pause, blamed, blamed_since = MIN_POLL_SECONDS, "", 0.0
@@ -42,7 +49,7 @@ def settle(
         run.show_workloads(workload_rows(seen.objects, seen.pods))
         now = datetime.now(UTC)
         health = service_health(seen.objects, seen.pods, seen.claims, seen.events, now)
-        if not seen.missing and health.verdict in {"healthy", "suspended"}:
+        if not seen.missing and health.verdict in {"healthy", "suspended"} and until(seen):
             run.detail(step, "")
             return seen
         run.detail(step, health.reason)

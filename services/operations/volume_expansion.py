@@ -18,10 +18,11 @@ from anywhere.lib import quantities
 from anywhere.operations.errors import TryAgainLater
 from anywhere.operations.run import Run
 from services.operations import failures
-from services.rules import changes
+from services.rules import changes, restarts
 from services.rules.changes import Growth
 
 HELM_FIELD_MANAGER = "helm"  # what Helm calls itself: so that it owns what is made here, and may take it away again
+RESTART_FIELD_MANAGER = "anywhere-restart"
 DELETION_SECONDS = 30.0
 POLL_SECONDS = 0.2
 
@@ -57,6 +58,7 @@ def expand_volumes(
                 _expand_claim(run, gateways, one, f"{template}-{one.statefulset}-{number}", size)
         with open_cluster(access) as certain:
             _recreate_stateful_set(certain, live[key], changes.recreated_object(live[key], sets[key]))
+            _share_restart_annotations(certain, live[key], sets[key])
         what = "Volumes of {} are growing" if one.sizes else "The labels of the volume claims of {} have changed"
         run.log(f"{what.format(one.statefulset)}; its pods run on.", step="apply")
     run.raise_if_cancelled()
@@ -73,6 +75,15 @@ def _recreate_stateful_set(gateways: Gateways, old: Object, new: Object) -> None
         time.sleep(POLL_SECONDS)
     if there is None:
         gateways.kubernetes.apply(new, field_manager=HELM_FIELD_MANAGER, force=True)
+
+
+def _share_restart_annotations(gateways: Gateways, old: Object, rendered: Object) -> None:
+    """Give the annotations of restarts a second owner: Helm owns all of the new set, and would remove them."""
+    if annotations := restarts.annotations_to_keep(old, rendered):
+        ref = Ref.of(old)
+        metadata = {"name": ref.name, "namespace": ref.namespace}
+        part = {"apiVersion": ref.api_version, "kind": ref.kind, "metadata": metadata}
+        gateways.kubernetes.apply(part | restarts.template_patch(annotations), field_manager=RESTART_FIELD_MANAGER)
 
 
 def _find_claim(gateways: Gateways, namespace: str, name: str) -> Mapping[str, Any] | None:

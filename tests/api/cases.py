@@ -186,6 +186,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/rollback/", "post"): CHANGE,
     ("services/<uuid:service>/scale/", "post"): CHANGE,
     ("services/<uuid:service>/retry/", "post"): CHANGE,
+    ("services/<uuid:service>/restart/", "post"): CHANGE,
     ("services/<uuid:service>/uninstall/", "get"): VIEW,
     ("services/<uuid:service>/uninstall/", "post"): CHANGE,
     ("services/<uuid:service>/procedures/", "get"): VIEW,

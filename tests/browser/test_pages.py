@@ -28,6 +28,7 @@ PAGES = {
     "history": "/o/{org}/services/{service}/history",
     "metrics": "/o/{org}/services/{kafka}/metrics",
     "uninstall": "/o/{org}/services/{service}?do=uninstall",
+    "restart": "/o/{org}/services/{service}?do=restart",
     "labels of a service": "/o/{org}/services/{service}?do=label",
     "operations": "/o/{org}/operations",
     "operation that is done": "/o/{org}/operations/{done}",

@@ -9,9 +9,11 @@ import '@mantine/core/styles/Overlay.css'
 import '@mantine/core/styles/Paper.css'
 import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from 'react'
 import { Icon } from '../components/icon'
+import { connectionQuery } from '../features/services/api/get-connection'
 import { proceduresQuery } from '../features/services/api/procedures'
 import { useGiveBack } from '../lib/give-back'
 import { isActive } from '../lib/operations'
+import { pagesQuery } from '../lib/service-pages'
 import { useMayChange } from '../lib/session'
 import { serviceQuery } from '../lib/subjects'
 import { useColorScheme } from './color-scheme'
@@ -27,7 +29,11 @@ function useOpenService(org: string): Command[] {
   const { data: service } = useQuery({ ...serviceQuery(id), enabled: false })
   const runs = Boolean(mayChange && service?.state === 'present' && !isActive(service.operation))
   const { data: procedures } = useQuery({ ...proceduresQuery(id), enabled: runs })
-  return service ? serviceCommands(org, service, mayChange, runs ? procedures?.results : []) : []
+  // The head of the service's page has asked for these two.
+  const { data: pages } = useQuery({ ...pagesQuery(id), enabled: false })
+  const { data: connection } = useQuery({ ...connectionQuery(id), enabled: false })
+  const offered = { procedures: runs ? procedures?.results : [], pages, canShare: Boolean(connection?.domain) }
+  return service ? serviceCommands(org, service, mayChange, offered) : []
 }
 
 export default function CommandPalette({ org, onClose }: { org: string; onClose: () => void }): ReactElement {

@@ -129,6 +129,10 @@ test('the palette knows every action of the open service, and people', async () 
     created_by: null,
   }
   answer('get', 'services/s1/', service)
+  const lab = { name: 'lab', title: 'JupyterLab', found: false, url: '', open_path: '/open/lab-x' }
+  answer('get', 'services/s1/pages/', { results: [lab], refusal: '' })
+  const domain = { host: '', issuer: '', issuer_kind: '', tls_secret: '', gateway: '', records: [] }
+  answer('get', 'services/s1/connect/', { endpoints: [], credential_keys: [], snippets: [], domain })
   answer('get', 'services/s1/procedures/', {
     results: [{ name: 'backup', title: 'Back up now', summary: 'Copy all topics', danger: '' }],
   })
@@ -159,6 +163,10 @@ test('the palette knows every action of the open service, and people', async () 
     await first('logs'),
     await first('metrics'),
     await first('console'),
+    await first('export'),
+    await first('share'),
+    await first('open page'),
+    await first('restart'),
   ]).toEqual([
     expect.stringMatching(/^Retry orders/),
     expect.stringMatching(/^Uninstall orders/),
@@ -169,9 +177,11 @@ test('the palette knows every action of the open service, and people', async () 
     expect.stringMatching(/^Logs of orders/),
     expect.stringMatching(/^Metrics of orders/),
     expect.stringMatching(/^Console of orders/),
+    expect.stringMatching(/^Export orders/),
+    expect.stringMatching(/^Share orders/),
+    expect.stringMatching(/^Open JupyterLab/),
+    expect.stringMatching(/^Restart orders/),
   ])
-  await user.clear(box)
-  await user.type(box, 'restart')
   expect(screen.queryByRole('option', { name: /Retry/ })).not.toBeInTheDocument()
   await user.clear(box)
   await user.type(box, 'berg')

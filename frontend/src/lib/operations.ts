@@ -29,6 +29,7 @@ const verbs: Record<string, Verb> = {
     noun: 'Replace credential',
   },
   retry: { doing: 'Retrying', done: 'is applied again', undone: 'was not applied again', noun: 'Retry' },
+  restart: { doing: 'Restarting', done: 'is restarted', undone: 'did not finish its restart', noun: 'Restart' },
   finish: { doing: 'Publishing the address of', done: 'works now', undone: 'does not work yet', noun: 'Late start' },
   procedure: {
     doing: 'Running a procedure of',

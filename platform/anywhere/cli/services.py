@@ -233,6 +233,15 @@ def retry(
     return output.follow(client, client.act(service, "retry", body), wait, timeout)
 
 
+@app.command("restart")
+def restart(
+    name: ServiceName, cluster: Cluster = "", namespace: Namespace = "", wait: Wait = False, timeout: Timeout = 1800
+) -> int:
+    """Replace the pods of a service in a rolling restart; its values and volumes stay."""
+    client = connected()
+    return output.follow(client, client.act(client.service(name, cluster, namespace), "restart"), wait, timeout)
+
+
 @app.command("run")
 def run(
     name: ServiceName,

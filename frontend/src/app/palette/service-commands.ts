@@ -1,5 +1,5 @@
 /** Everything that can be done with a service, as commands. */
-import type { Procedure, Scaling, ServiceSummary } from '../../api/types'
+import type { Procedure, Scaling, ServicePages, ServiceSummary } from '../../api/types'
 import { isActive, operationTitle } from '../../lib/operations'
 import type { Command } from './command'
 
@@ -7,14 +7,21 @@ import type { Command } from './command'
 type Subject = Pick<ServiceSummary, 'id' | 'name' | 'package' | 'state' | 'operation' | 'update' | 'desired'> & {
   cluster: { name: string }
   scaling?: Scaling[]
+  installed?: boolean
 }
 
-/** `procedures` are what the package offers beside the actions every service has. */
+/** What the package offers beside the actions every service has; known on the service's page. */
+interface Offered {
+  procedures?: Procedure[]
+  pages?: ServicePages
+  canShare?: boolean
+}
+
 export function serviceCommands(
   org: string,
   service: Subject,
   mayChange: boolean,
-  procedures: Procedure[] = [],
+  { procedures = [], pages, canShare = false }: Offered = {},
 ): Command[] {
   const { id, name } = service
   const sizes =
@@ -55,6 +62,26 @@ export function serviceCommands(
       params,
     }),
   ]
+  const isInstalled = service.state === 'present' && service.installed !== false
+  if (isInstalled)
+    looks.push(
+      one(
+        'export',
+        `Export ${name}`,
+        'down-load',
+        ['export'],
+        { to: '/o/$org/services/$id', params, search: { do: 'export' } },
+        'For Helm, Argo CD, Flux or Terraform',
+      ),
+    )
+  const opens = (pages && !pages.refusal ? pages.results : []).map(
+    (page): Command => ({
+      ...one(`open-${page.name}`, `Open ${page.title}`, 'external', ['open', 'open page'], undefined),
+      hint: `A web page of ${name}`,
+      run: () => void window.open(page.open_path, '_blank', 'noopener'),
+    }),
+  )
+  looks.unshift(...opens)
   const { operation } = service
   if (isActive(operation) && operation)
     looks.unshift(
@@ -114,6 +141,30 @@ export function serviceCommands(
       { to: '/o/$org/services/$id', params, search: { do: 'retry' } },
       'Apply the same version, plan and values again',
     ),
+    ...(isInstalled
+      ? [
+          one(
+            'restart',
+            `Restart ${name}`,
+            'restart',
+            ['restart', 'rolling restart'],
+            { to: '/o/$org/services/$id', params, search: { do: 'restart' } },
+            'Replace its pods in a rolling restart',
+          ),
+        ]
+      : []),
+    ...(canShare
+      ? [
+          one(
+            'share',
+            `Share ${name}`,
+            'external',
+            ['share', 'share the address', 'domain'],
+            { to: '/o/$org/services/$id', params, search: { do: 'share' } },
+            'Under a domain of your own',
+          ),
+        ]
+      : []),
     ...procedures.map((each) =>
       one(
         `run-${each.name}`,

@@ -177,7 +177,14 @@ function Cancelled({ operation, org }: { operation: Operation; org: string }): R
             <b>Kept:</b> {problem.kept}
           </p>
         )}
-        {goesOn && (
+        {goesOn && operation.kind === 'restart' && (
+          <div className="row">
+            <ButtonLink small to="/o/$org/services/$id" params={{ org, id }} search={{ do: 'restart' }}>
+              Restart
+            </ButtonLink>
+          </div>
+        )}
+        {goesOn && operation.kind !== 'restart' && (
           <div className="row">
             <Button small busy={retry.isPending} onClick={() => follow(retry.mutateAsync({}))}>
               Retry

@@ -15,7 +15,7 @@ export const servicesRoute = createRoute({
 })
 
 /** What a link to a service can open at once. */
-const asked = ['uninstall', 'change', 'retry', 'mute', 'label', 'export'] as const
+const asked = ['uninstall', 'change', 'retry', 'restart', 'mute', 'label', 'export', 'share'] as const
 type Asked = (typeof asked)[number]
 
 export const serviceRoute = createRoute({

@@ -25,6 +25,7 @@ import { ExportDialog } from './components/export-dialog'
 import { LabelTags } from './components/label-tags'
 import { LabelsDialog } from './components/labels-dialog'
 import { ProcedureDialog } from './components/procedure-dialog'
+import { RestartDialog } from './components/restart-dialog'
 import { RetryDialog } from './components/retry-dialog'
 import { ShareButton } from './components/share-button'
 import { UninstallDialog } from './components/uninstall-dialog'
@@ -54,6 +55,7 @@ function Acts({ service, org }: { service: Service; org: string }): ReactElement
     void navigate({ to: '.', search: name ? { run: name } : {}, replace: name === undefined })
   const procedure = mayChange ? (procedures?.results.find((one) => one.name === run) ?? null) : null
   const refused = mayChange ? undefined : 'Owners and members can do this'
+  const busy = isActive(service.operation) ? 'Another operation is in progress' : undefined
   const items: MenuItem[] = [
     {
       label: service.update ? `Upgrade to ${service.update.version}` : 'Change values or plan',
@@ -68,16 +70,22 @@ function Acts({ service, org }: { service: Service; org: string }): ReactElement
       onSelect: () => void navigate({ to: '/o/$org/services/$id/history', params }),
     },
     {
+      label: 'Restart',
+      icon: 'restart',
+      disabled: refused ?? busy ?? (isNotInstalled(service) ? 'It is not installed' : undefined),
+      onSelect: () => void navigate({ to: '/o/$org/services/$id', params, search: { do: 'restart' } }),
+    },
+    {
       label: 'Retry',
       icon: 'restart',
-      disabled: refused ?? (isActive(service.operation) ? 'Another operation is in progress' : undefined),
+      disabled: refused ?? busy,
       onSelect: () => void navigate({ to: '/o/$org/services/$id', params, search: { do: 'retry' } }),
     },
     ...(procedures?.results ?? []).map(
       (one): MenuItem => ({
         label: one.title,
         icon: 'play',
-        disabled: refused ?? (isActive(service.operation) ? 'Another operation is in progress' : undefined),
+        disabled: refused ?? busy,
         onSelect: () => ask(one.name),
       }),
     ),
@@ -296,6 +304,7 @@ export function ServiceLayout(): ReactElement {
           </Tabs>
           <Outlet />
           <RetryDialog service={service} org={org} opened={search.do === 'retry'} onClose={close} />
+          <RestartDialog service={service} org={org} opened={search.do === 'restart'} onClose={close} />
           {search.do === 'mute' && (
             <MuteDialog org={org} name={service.name} target={{ service: service.id }} onClose={close} />
           )}

@@ -940,6 +940,18 @@ describe('the web pages of a service', () => {
     await waitFor(() => expect(changed[0]?.body).toEqual({ domain: asked }))
   })
 
+  test('is shared from a link, such as that of the palette', async () => {
+    given()
+    const domain = { host: '', issuer: '', issuer_kind: '', tls_secret: '', gateway: '', records: [] }
+    answer('get', 'services/s1/connect/', { endpoints: [], credential_keys: [], snippets: [], domain })
+    answer('get', 'services/s1/issuers/', { results: [] })
+    answer('get', 'services/s1/gateways/', { results: [], preferred: '' })
+    const { user } = renderAt('/o/tern/services/s1?do=share')
+    await screen.findByLabelText('Domain')
+    await user.click(screen.getByRole('button', { name: 'Cancel' }))
+    await waitFor(() => expect(screen.queryByLabelText('Domain')).toBeNull())
+  })
+
   test('opens the only one in a new tab', async () => {
     given()
     answer('get', 'services/s1/pages/', { results: [page('lab')], refusal: '' })
@@ -958,4 +970,16 @@ describe('the web pages of a service', () => {
     expect(item).toHaveTextContent('Switched off.')
     expect(item).toBeDisabled()
   })
+})
+
+test('a restart is confirmed first, and goes by the generation that was seen', async () => {
+  given()
+  const subject = { type: 'service', id: 's1', name: 'orders' }
+  const calls = answer('post', 'services/s1/restart/', { id: 'o9', kind: 'restart', state: 'queued', subject }, 202)
+  const { user, path } = renderAt('/o/tern/services/s1')
+  await user.click(await within(await screen.findByRole('main')).findByRole('button', { name: 'More' }))
+  await user.click(await screen.findByRole('menuitem', { name: 'Restart' }))
+  await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Restart' }))
+  await waitFor(() => expect(path()).toBe('/o/tern/operations/o9'))
+  expect(calls.map((call) => call.headers.get('If-Match'))).toEqual(['"1"'])
 })

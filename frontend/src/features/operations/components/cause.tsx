@@ -100,6 +100,12 @@ function Way({
           Change values
         </ButtonLink>
       )
+    if (way.action === 'restart')
+      return (
+        <ButtonLink look={look} to="/o/$org/services/$id" params={{ org, id }} search={{ do: 'restart' }}>
+          Restart
+        </ButtonLink>
+      )
     if (way.action === 'procedure')
       return (
         <ButtonLink look={look} to="/o/$org/services/$id" params={{ org, id }}>

@@ -1,5 +1,6 @@
 /** Shares a service under a domain: asks for it, shows the plan, and then changes the service. */
 import { useQuery } from '@tanstack/react-query'
+import { useNavigate, useSearch } from '@tanstack/react-router'
 import { type FormEvent, type ReactElement, useId, useState } from 'react'
 import type { DomainRequest, Gateways, Service, ServiceDomain } from '../../../api/types'
 import { Button } from '../../../components/button'
@@ -182,7 +183,10 @@ function ShareForm({
 
 export function ShareButton({ service, org }: { service: Service; org: string }): ReactElement | null {
   const { data } = useQuery(connectionQuery(service.id))
-  const [opened, setOpened] = useState(false)
+  const navigate = useNavigate()
+  const opened = useSearch({ from: '/app/o/$org/services/$id' }).do === 'share'
+  const setOpened = (open: boolean) =>
+    void navigate({ to: '.', search: (others) => ({ ...others, do: open ? 'share' : undefined }), replace: !open })
   const [asked, setAsked] = useState<DomainRequest | null>()
   const [seen, setSeen] = useSeen(opened, service.desired.generation)
   const follow = useFollow(org)
@@ -193,7 +197,7 @@ export function ShareButton({ service, org }: { service: Service; org: string })
     setAsked(undefined)
     change.reset()
   }
-  const request = asked === undefined ? null : { domain: asked, merge: true }
+  const request = !opened || asked === undefined ? null : { domain: asked, merge: true }
   return (
     <>
       <Button onClick={() => setOpened(true)}>

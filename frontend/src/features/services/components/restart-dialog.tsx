@@ -1,0 +1,51 @@
+/** Asks before the pods of a service are replaced. */
+import type { ReactElement } from 'react'
+import type { Service } from '../../../api/types'
+import { ConfirmDialog } from '../../../components/dialog'
+import { useFollow } from '../../../lib/follow'
+import { useSeen } from '../../../lib/seen'
+import { useMayChange } from '../../../lib/session'
+import { useRestartService } from '../api/restart-service'
+
+export function RestartDialog({
+  service,
+  org,
+  opened,
+  onClose,
+}: {
+  service: Service
+  org: string
+  opened: boolean
+  onClose: () => void
+}): ReactElement | null {
+  const mayChange = useMayChange()
+  const follow = useFollow(org)
+  const restart = useRestartService(service.id)
+  const [seen, setSeen] = useSeen(opened, service.desired.generation)
+  if (!mayChange || service.state !== 'present') return null
+  const close = () => {
+    restart.reset()
+    onClose()
+  }
+  return (
+    <ConfirmDialog
+      title={`Restart ${service.name}?`}
+      opened={opened}
+      onClose={close}
+      verb="Restart"
+      busy={restart.isPending}
+      problem={restart.error}
+      onTop={(generation) => {
+        restart.reset()
+        setSeen(generation)
+      }}
+      onConfirm={() => follow(restart.mutateAsync(seen))}
+    >
+      <p>Its pods are replaced in a rolling restart. Values and volumes stay as they are.</p>
+      <p className="gap-top">
+        Clients of a pod lose their connection when it stops. A service with a single pod may be unavailable until the
+        new one is ready.
+      </p>
+    </ConfirmDialog>
+  )
+}

@@ -1,0 +1,106 @@
+"""A rolling restart of a service, one workload after the other, without a new revision.
+
+An annotation of the pod template starts it, as with `kubectl rollout restart`. Helm does not own that field, so its
+next apply leaves it there and restarts nothing. Pods that their controller does not replace (the strategy OnDelete, a
+partition) are deleted one by one.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from anywhere.clusters.connection import access_of
+from anywhere.clusters.gateways import Gateways
+from anywhere.kubernetes.gateway import Object, Ref
+from anywhere.kubernetes.health.workloads import counts
+from anywhere.kubernetes.kinds import ROLLED_OUT
+from anywhere.kubernetes.objects import is_condition_true
+from anywhere.operations.registry import handler
+from anywhere.operations.run import Run
+from services.errors import service_uninstalled
+from services.models import Service, ServiceState
+from services.operations import failures, ownership, recovery
+from services.operations.broken_pods import delete_pod
+from services.operations.live_objects import LiveObjects, read_live_objects
+from services.operations.settle import TIMEOUT_SECONDS, settle
+from services.rules import restarts
+
+STEPS = (("find", "Find its workloads"), ("settle", "Wait until it works"))
+
+
+@handler("restart", steps=STEPS, deadline_seconds=15 * 60, verifies=True)
+def restart(run: Run) -> None:
+    """Replace every pod of the service's Deployments, StatefulSets and DaemonSets, and wait until it works."""
+    service = Service.objects.select_related("cluster", "version").get(pk=str(run.operation.subject_id))
+    if service.state != ServiceState.PRESENT:
+        raise service_uninstalled(service.name)
+    run.secrets |= {str(secret) for secret in (service.secrets or {}).values() if secret}
+    with recovery.requeued_after_outage(run, service.cluster), run.connect(access_of(service.cluster)) as gateways:
+        run.confirm()
+        has_release = ownership.check_owner(gateways.helm, service)
+        manifest = gateways.helm.manifest(service.name, service.namespace) if has_release else []
+        if "workloads" not in run.checkpoint:
+            run.left_behind = failures.UNCHANGED
+            with run.step("find"):
+                run.save_checkpoint(workloads=_plan(run, gateways, service, manifest))
+        planned = run.checkpoint["workloads"]
+        run.insert_steps([(one["step"], f"Restart {one['kind']} {one['name']}") for one in planned], before="settle")
+        run.extend_deadline(sum(TIMEOUT_SECONDS * (len(one["pods"]) + 1) for one in planned), "workloads")
+        run.left_behind = failures.RESTART_BEGUN
+        for one in planned:
+            if not run.is_done(one["step"]):
+                with run.step(one["step"]):
+                    _restart_workload(run, gateways, service, one)
+        with run.step("settle"):
+            settle(run, gateways, service, manifest)
+    run.result = {"restarted": [{"kind": one["kind"], "name": one["name"]} for one in planned]}
+
+
+def _plan(run: Run, gateways: Gateways, service: Service, manifest: list[Object]) -> list[dict[str, Any]]:
+    """Return the workloads with the uids of their pods; those that lack ready pods first, as others may need them."""
+    found = []
+    for rendered in (obj for obj in manifest if obj.get("kind") in ROLLED_OUT):
+        ref = Ref.of(rendered, service.namespace)
+        seen = read_live_objects(gateways.kubernetes, [rendered], ref.namespace, events=False)
+        if reason := "it is not there" if seen.missing else restarts.reason_to_skip(seen.objects[0]):
+            run.log(f"{ref.kind} {ref.name} is not restarted: {reason}.", level="warning", step="find")
+            continue
+        workload = {
+            "step": f"restart-{len(found) + 1}", "api_version": ref.api_version, "kind": ref.kind, "name": ref.name,
+            "namespace": ref.namespace, "annotation": restarts.annotation_for(rendered),
+            "pods": [pod["metadata"]["uid"] for pod in seen.pods],
+        }  # fmt: skip
+        found.append((_has_all_pods(seen), workload))
+    if not found:
+        raise failures.nothing_to_restart(service.name)
+    return [workload for _, workload in sorted(found, key=lambda pair: pair[0])]
+
+
+def _restart_workload(run: Run, gateways: Gateways, service: Service, planned: dict[str, Any]) -> None:
+    """Return when all pods of a workload are new and ready. Repeatable: the annotation is the operation's time."""
+    ref, step = Ref(planned["api_version"], planned["kind"], planned["name"], planned["namespace"]), planned["step"]
+    live = gateways.kubernetes.get(ref)
+    ownership.check_object(gateways, service, live, run.operation.kind)
+    patch = restarts.template_patch({planned["annotation"]: run.operation.created_at.isoformat()})
+    gateways.kubernetes.patch(ref, {"metadata": {"uid": live["metadata"]["uid"]}, **patch})
+    if ref.kind == "Deployment":
+        settle(run, gateways, service, [live], step)
+        return
+    pods = read_live_objects(gateways.kubernetes, [live], ref.namespace, events=False).pods
+    # Pods that are not ready serve nobody, and a rollout would wait for them for ever.
+    due = [pod for pod in restarts.remaining_pods(pods, planned["pods"]) if not is_condition_true(pod, "Ready")]
+    while True:
+        for pod in due:
+            if delete_pod(gateways, service, pod):
+                run.log(f"Deleted the pod {pod['metadata']['name']}; a new one takes its place.", step=step)
+            else:
+                run.sleep(0.5)
+        seen = settle(run, gateways, service, [live], step, until=_has_all_pods)
+        if not (due := restarts.remaining_pods(seen.pods, planned["pods"])[:1]):
+            return
+
+
+def _has_all_pods(seen: LiveObjects) -> bool:
+    """Return whether the pods themselves are all ready: right after a deletion the workload's status is outdated."""
+    ready = [p for p in seen.pods if is_condition_true(p, "Ready") and not p["metadata"].get("deletionTimestamp")]
+    return len(ready) >= counts(seen.objects[0]).desired

@@ -1,0 +1,46 @@
+"""A rolling restart: which workloads take part, in which order, and what makes them replace their pods. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
+
+Object = Mapping[str, Any]
+KUBECTL_ANNOTATION = "kubectl.kubernetes.io/restartedAt"
+OWN_ANNOTATION = "anywhere/restartedAt"  # for a chart that sets kubectl's: Helm would take that one back
+
+
+def template_annotations(workload: Object) -> Mapping[str, str]:
+    """Return the annotations of a workload's pod template."""
+    template = (workload.get("spec") or {}).get("template") or {}
+    return (template.get("metadata") or {}).get("annotations") or {}
+
+
+def annotation_for(rendered: Object) -> str:
+    """Return the annotation that restarts a workload and that its chart does not set."""
+    return OWN_ANNOTATION if KUBECTL_ANNOTATION in template_annotations(rendered) else KUBECTL_ANNOTATION
+
+
+def template_patch(annotations: Mapping[str, str]) -> dict[str, Any]:
+    """Return the part of a workload that sets annotations of its pod template."""
+    return {"spec": {"template": {"metadata": {"annotations": dict(annotations)}}}}
+
+
+def annotations_to_keep(live: Object, rendered: Object) -> dict[str, str]:
+    """Return what earlier restarts have left on a workload: its pods restart again when that goes."""
+    found, of_chart = template_annotations(live), template_annotations(rendered)
+    return {key: found[key] for key in (KUBECTL_ANNOTATION, OWN_ANNOTATION) if key in found and key not in of_chart}
+
+
+def reason_to_skip(workload: Object) -> str:
+    """Return why a workload cannot be restarted, "" when it can."""
+    spec = workload.get("spec") or {}
+    if spec.get("paused"):
+        return "its rollout is paused"
+    return "it is scaled to 0" if spec.get("replicas") == 0 else ""
+
+
+def remaining_pods(pods: Sequence[Object], old_uids: Collection[str]) -> list[Object]:
+    """Return the pods from before the restart that are not being deleted, the highest ordinal first."""
+    found = [p for p in pods if p["metadata"]["uid"] in old_uids and not p["metadata"].get("deletionTimestamp")]
+    return sorted(found, key=lambda pod: (len(pod["metadata"]["name"]), pod["metadata"]["name"]), reverse=True)
