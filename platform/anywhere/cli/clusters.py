@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import UTC, datetime
 from shlex import quote
 from typing import Annotated, Any
 
@@ -12,6 +13,7 @@ from anywhere.cli.auth import connected
 from anywhere.cli.client import Client
 from anywhere.cli.completion import ClusterName
 from anywhere.cli.errors import DONE
+from anywhere.lib.times import parse_time
 
 app = typer.Typer(no_args_is_help=True, help="Connect and show clusters.")
 GIB = 2**30
@@ -108,6 +110,8 @@ def _print(cluster: dict[str, Any]) -> None:
     output.out.print(f"[bold]{cluster['name']}[/bold]{kind}  {_reach(cluster)}  {inventory.get('version', '')}")
     access = cluster["access"]
     output.out.print(f"Access: {access['mode']}" + (f" {access['namespace']}" if access["mode"] == "namespace" else ""))
+    if lifetime := _lifetime(cluster.get("credential") or {}):
+        output.out.print(f"Credential: {lifetime}")
     for limit in access["limits"]:
         output.out.print(f"  ! {limit}")
     if access.get("outdated"):
@@ -123,6 +127,17 @@ def _print(cluster: dict[str, Any]) -> None:
         c["name"] + (" (default)" if c["is_default"] else "") for c in inventory.get("storage_classes") or []
     )
     output.out.print(f"Storage classes: {classes or 'none'}")
+
+
+def _lifetime(credential: dict[str, Any]) -> str:
+    """Return how long a credential is valid, which for a renewed one is how long the portal may be off."""
+    expires_at, now = parse_time(credential.get("expires_at")), datetime.now(UTC)
+    if expires_at is None:
+        return ""
+    if expires_at <= now:
+        return "expired"
+    left = output.duration(expires_at - now)
+    return f"the portal may be off for {left}" if credential["kind"] == "service-account" else f"good for {left}"
 
 
 def _of(node: dict[str, Any], key: str, unit: int, name: str) -> str:

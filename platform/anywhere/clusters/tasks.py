@@ -10,7 +10,7 @@ from anywhere.clusters.operations import agent, periodic
 
 @shared_task(name="clusters.renew_due_credentials", ignore_result=True, expires=60)
 def renew_due_credentials() -> None:
-    """Ask for new tokens where two thirds of the life are over."""
+    """Ask for new tokens where their renewal is due."""
     periodic.renew_due_credentials()
 
 

@@ -11,6 +11,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
+from datetime import UTC, datetime, timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
@@ -362,3 +363,15 @@ def test_an_action_on_a_stack_names_the_generation_that_was_read(serve, verb):
     command = start(server, "stacks", verb, "data", "--json")
     _, stderr = command.communicate(timeout=30)
     assert (command.returncode, server.preconditions) == (0, ['"5"']), stderr
+
+
+def test_a_cluster_is_shown_with_how_long_the_portal_may_be_off(serve):
+    expires_at = datetime.now(UTC) + timedelta(hours=22, minutes=30)
+    cluster = {
+        "id": "c1", "name": "home", "state": "registered", "is_practice": False, "inventory": None,
+        "reachability": {"reachable": True}, "access": {"mode": "cluster", "limits": []},
+        "credential": {"kind": "service-account", "expires_at": expires_at.isoformat()},
+    }  # fmt: skip
+    server = serve(lambda path: (200, cluster if path.endswith("/c1/") else {"results": [cluster], "next": None}))
+    stdout, stderr = start(server, "clusters", "show", "home").communicate(timeout=30)
+    assert "22 h" in stdout, stderr

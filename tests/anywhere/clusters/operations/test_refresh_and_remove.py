@@ -63,7 +63,7 @@ def test_a_cluster_without_a_credential_cannot_be_refreshed(fake, acme, alice):
         actions.request_refresh(Cluster.objects.get(), alice)
 
 
-def test_a_token_is_renewed_after_two_thirds_of_its_life(registered, fake):
+def test_a_token_is_renewed_once_when_it_is_due(registered, fake):
     before = Credential.objects.get()
     assert renew_due_credentials() == 0
     assert renew_due_credentials(before.renew_at + timedelta(seconds=1)) == 1
