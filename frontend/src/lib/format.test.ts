@@ -1,5 +1,18 @@
 import { expect, test } from 'vitest'
-import { age, ago, amounts, asked, bytes, cores, count, duration, inLocalTime, instant, moment } from './format'
+import {
+  age,
+  ago,
+  amounts,
+  asked,
+  bytes,
+  cores,
+  count,
+  duration,
+  inLocalTime,
+  instant,
+  moment,
+  sizeInWords,
+} from './format'
 
 const now = Date.parse('2026-11-21T14:30:00')
 
@@ -83,3 +96,9 @@ test('counts have their noun', () => {
   expect(count(1, 'pod')).toBe('1 pod')
   expect(count(2, 'entry', 'entries')).toBe('2 entries')
 })
+
+test.each([
+  ['5Gi', '5 GiB'],
+  ['53687091200', '50 GiB'],
+  ['5G', '5G'],
+])('a volume of %s is said to have %s', (size, words) => expect(sizeInWords(size)).toBe(words))

@@ -164,3 +164,7 @@ export function listed(names: string[], last: 'and' | 'or' = 'and'): string {
 
 /** A text that begins a sentence. */
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+
+/** "5 GiB" of the cluster's "5Gi" or "5368709120"; what is written otherwise is left as it is. */
+export const sizeInWords = (size: string): string =>
+  /^\d+$/.test(size) ? bytes(Number(size)) : size.replace(/^([\d.]+)([KMGTPE]i)$/, '$1 $2B')

@@ -142,14 +142,16 @@ def test_a_portal_that_stays_away_ends_the_wait_when_the_time_is_up():
     assert error.value.exit_code == TIMED_OUT
 
 
-def start(server: Server, *arguments: str) -> subprocess.Popen[str]:
+def start(server: Server, *arguments: str, stdin: Any = None) -> subprocess.Popen[str]:
     environment = {
         **os.environ, "ANYWHERE_SERVER": server.address, "ANYWHERE_TOKEN": "t", "ANYWHERE_ORGANIZATION": "acme",
         "PYTHONPATH": f"{ROOT / 'platform'}:{ROOT}",
     }  # fmt: skip
     # A run in the background ignores Ctrl-C, and would hand that on.
     command = ["env", "--default-signal=INT", sys.executable, "-m", "anywhere.cli", *arguments]
-    return subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+    return subprocess.Popen(
+        command, env=environment, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
+    )
 
 
 def test_ctrl_c_says_that_the_operation_goes_on_and_how_to_follow_it(serve):
@@ -375,3 +377,14 @@ def test_a_cluster_is_shown_with_how_long_the_portal_may_be_off(serve):
     server = serve(lambda path: (200, cluster if path.endswith("/c1/") else {"results": [cluster], "next": None}))
     stdout, stderr = start(server, "clusters", "show", "home").communicate(timeout=30)
     assert "22 h" in stdout, stderr
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
+def test_a_kubeconfig_is_read_from_standard_input(serve, tmp_path, encoding):
+    kubeconfig = "apiVersion: v1\nkind: Config\ncurrent-context: café\n"
+    (tmp_path / "piped").write_bytes(kubeconfig.encode(encoding))
+    server = serve(lambda path: (202, OPERATION))
+    with (tmp_path / "piped").open("rb") as stdin:
+        command = start(server, "clusters", "add", "home", "--kubeconfig", "-", "--no-wait", stdin=stdin)
+        _, stderr = command.communicate(timeout=30)
+    assert (command.returncode, server.changes) == (0, [("POST", {"name": "home", "kubeconfig": kubeconfig})]), stderr

@@ -34,3 +34,13 @@ def test_characters_fall_back_to_similar_ones_and_json_keeps_them(encoding, row,
     assert row.split() == said.splitlines()[1].split()
     assert f'"name": "{name}"' in said
     assert json.loads(said[said.index("{") :]) == {"name": "café 東京"}
+
+
+def test_long_lines_are_not_wrapped_where_there_is_no_terminal():
+    line = " ".join(["word"] * 60)
+    program = f"from anywhere.cli import output; output.out.print({line!r}); output.err.print({line!r})"
+    env = {**os.environ, "PYTHONPATH": str(ROOT / "platform"), "COLUMNS": "80"}
+    ended = subprocess.run(
+        [sys.executable, "-c", program], env=env, capture_output=True, text=True, timeout=60, check=True
+    )
+    assert (ended.stdout, ended.stderr) == (f"{line}\n", f"{line}\n")

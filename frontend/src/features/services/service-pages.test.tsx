@@ -63,7 +63,7 @@ const plan: PlanResult = {
 const item = (kind: string, name: string, over = {}) => ({ kind, name, size: null, made_at: null, note: '', ...over })
 const removal: Removal = {
   deleted: [item('StatefulSet', 'orders'), item('Service', 'orders')],
-  data: [item('PersistentVolumeClaim', 'data-orders-0', { size: '20Gi' })],
+  data: [item('PersistentVolumeClaim', 'data-orders-0', { size: '21474836480' })],
   kept: [item('Job', 'prepare', { note: 'Made by a hook of the package.' })],
   notes: [],
   is_current: true,
@@ -783,11 +783,11 @@ describe('uninstall', () => {
     await within(dialog).findByText('Deleted')
     expect(listed(dialog, 'Deleted')).toEqual(['StatefulSet orders', 'Service orders'])
     expect(listed(dialog, 'Kept')).toEqual([
-      'PersistentVolumeClaim data-orders-0 · 20Gi',
+      'PersistentVolumeClaim data-orders-0 · 20 GiB',
       'Job prepare Made by a hook of the package.',
     ])
     await user.click(within(dialog).getByRole('radio', { name: /Delete the data too/ }))
-    expect(listed(dialog, 'Deleted')).toContain('PersistentVolumeClaim data-orders-0 · 20Gi')
+    expect(listed(dialog, 'Deleted')).toContain('PersistentVolumeClaim data-orders-0 · 20 GiB')
     expect(listed(dialog, 'Kept')).toEqual(['Job prepare Made by a hook of the package.'])
     expect(await violations()).toEqual([])
   })

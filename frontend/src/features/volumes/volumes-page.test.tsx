@@ -8,7 +8,7 @@ const volume: Volume = {
   id: 'v1',
   name: 'data-orders-0',
   namespace: 'tern-orders',
-  size: '20Gi',
+  size: '21474836480',
   storage_class: 'gp3',
   made_at: '2026-10-01T00:00:00Z',
   kept_since: '2026-11-01T00:00:00Z',
@@ -29,7 +29,7 @@ test('a kept volume says whose it was, and is deleted once its name is typed', a
   const { user, path } = renderAt('/o/tern/volumes')
   const row = (await screen.findByText('data-orders-0')).closest('tr') as HTMLElement
   expect(within(row).getByRole('link', { name: 'orders' })).toHaveAttribute('href', '/o/tern/services/s1')
-  expect(row).toHaveTextContent('20Gi')
+  expect(row).toHaveTextContent('20 GiB')
   expect(await violations()).toEqual([])
   await user.click(within(row).getByRole('button', { name: 'Delete data-orders-0' }))
   const dialog = await screen.findByRole('dialog', { name: 'Delete data-orders-0?' })

@@ -7,10 +7,11 @@ import { VerdictIcon } from '../../../components/icon'
 import { Middle } from '../../../components/middle'
 import { QueryView, Skeleton } from '../../../components/states'
 import { Ago } from '../../../components/time'
+import { sizeInWords } from '../../../lib/format'
 import { nodesQuery } from '../api/get-nodes'
 import { objectsQuery } from '../api/get-objects'
 import { nodeWords } from '../rules/nodes'
-import { groups, sizeInWords, spread } from '../rules/topology'
+import { groups, spread } from '../rules/topology'
 
 export function TopologyCard({ service, org }: { service: Service; org: string }): ReactElement {
   const query = useQuery(objectsQuery(service.id))

@@ -6,7 +6,7 @@ import { credentialOrder, credentialTitle, endpointLines, snippets, webAddress }
 import { askedFor, seen } from './facts'
 import { summarizePlan } from './plan-summary'
 import { doingNow, recentLine } from './recent'
-import { groups, sizeInWords, spread } from './topology'
+import { groups, spread } from './topology'
 
 const now = Date.parse('2026-11-21T14:20:00')
 const scaling = (over: Partial<Scaling> = {}): Scaling => ({
@@ -106,12 +106,6 @@ describe('seen', () => {
     ).toBe('suspended')
   })
 })
-
-test.each([
-  ['5Gi', '5 GiB'],
-  ['53687091200', '50 GiB'],
-  ['5G', '5G'],
-])('a volume of %s is said to have %s', (size, words) => expect(sizeInWords(size)).toBe(words))
 
 describe('topology', () => {
   const pod = (over: Partial<Pod>): Pod => ({

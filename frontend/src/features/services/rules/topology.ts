@@ -2,7 +2,6 @@
 
 import type { Pod, ServiceObjects, VerdictName } from '../../../api/types'
 import { titleFromKey } from '../../../lib/form/fields'
-import { bytes } from '../../../lib/format'
 
 export interface PodTile {
   name: string
@@ -81,7 +80,3 @@ export function spread(objects: Pick<ServiceObjects, 'workloads'>): string {
   if (zones > 1) return `${first} on ${nodes} ${nodes === 1 ? 'node' : 'nodes'} in ${zones} zones`
   return nodes > 0 ? `${first} on ${nodes} ${nodes === 1 ? 'node' : 'nodes'}` : first
 }
-
-/** "5 GiB" of the cluster's "5Gi" or "5368709120"; what is written otherwise is left as it is. */
-export const sizeInWords = (size: string): string =>
-  /^\d+$/.test(size) ? bytes(Number(size)) : size.replace(/^([\d.]+)([KMGTPE]i)$/, '$1 $2B')
