@@ -170,7 +170,7 @@ def chart_incomplete(name: str, version: str, subcharts: Sequence[str]) -> Chart
     """Return the error of a chart with subcharts that the catalogue does not have."""
     return ChartIncomplete(
         f"{name} {version} has the subcharts {', '.join(subcharts)}, which Helm does not keep in the cluster. "
-        f"Publish the archive of {name} {version}, then try again."
+        f"Publish the archive of {name} {version}, then retry."
     )
 
 

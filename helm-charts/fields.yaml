@@ -48,14 +48,14 @@ resources:
     cpu:
       type: string
       title: CPU
-      description: Cores that are kept free for each node.
+      description: Cores that are kept free for each pod.
       pattern: ^([1-9][0-9]{0,6}m|[0-9]{1,4}(\.[0-9]{1,3})?)$
       words: a number of cores, such as 2, 0.5 or 500m
       form: {group: Size, widget: quantity, unit: cores}
     memory:
       type: string
       title: Memory
-      description: Kept free for each node, and the limit.
+      description: Kept free for each pod, and the limit.
       pattern: ^[1-9][0-9]{0,7}(\.[0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
       words: an amount with the unit Mi, Gi or Ti, such as 2Gi
       form: {group: Size, widget: quantity, unit: GiB}
@@ -74,7 +74,7 @@ persistence:
     size:
       type: string
       title: Volume size
-      description: For each node. It can grow later, if the storage class allows it; it never shrinks.
+      description: For each pod. It can grow later, if the storage class allows it; it never shrinks.
       pattern: ^[1-9][0-9]{0,7}(Mi|Gi|Ti)$
       words: an amount with the unit Mi, Gi or Ti, such as 10Gi
       form: {group: Storage, widget: quantity, unit: GiB}
@@ -228,11 +228,11 @@ autoscaling:
 
 scaleIn:
   type: object
-  title: Fewer nodes
+  title: Fewer pods
   properties:
     confirmed:
       type: boolean
-      title: The data of the nodes that leave have been moved off
+      title: The data of the pods that leave have been moved off
       description: Set by the portal when it has done so. By hand, see the read me.
 
 binding:
@@ -311,7 +311,7 @@ tolerations:
 terminationGracePeriodSeconds:
   type: integer
   title: Time to stop
-  description: Seconds a node gets to stop in order.
+  description: Seconds a pod gets to stop in order.
   minimum: 10
   maximum: 3600
   form: {group: Advanced, unit: seconds}

@@ -79,7 +79,7 @@ class ReleaseNotDeployed(ConflictFault):
 
 def release_not_deployed(name: str, status: str) -> ReleaseNotDeployed:
     """Return the error with the status that Helm gives the release."""
-    return ReleaseNotDeployed(f"Helm says that {name} is {status}. Repair or roll it back with helm, then try again.")
+    return ReleaseNotDeployed(f"Helm says that {name} is {status}. Repair or roll it back with helm, then retry.")
 
 
 def release_not_there(name: str, namespace: str) -> NotFoundFault:
@@ -352,7 +352,7 @@ def member_values_not_a_map(path: str, name: str) -> InvalidStack:
 
 
 class ClusterNotConnected(ConflictFault):
-    """The cluster's registration is not finished."""
+    """The cluster is not connected yet."""
 
     code = "cluster.not_registered"
     title = "The cluster is not connected"
@@ -361,7 +361,7 @@ class ClusterNotConnected(ConflictFault):
 def cluster_not_connected(name: str, state: str) -> ClusterNotConnected:
     """Return the error of a cluster in any state but registered."""
     why = {
-        "registering": "is being connected. Wait until it is, then try again.",
+        "registering": "is being connected. Wait until it is, then retry.",
         "failed": "could not be connected. Its page says why.",
     }
     return ClusterNotConnected(f"{name} {why.get(state, 'was removed. Choose another cluster.')}")

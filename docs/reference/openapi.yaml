@@ -2422,7 +2422,7 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: clusters_register
-      description: Register a cluster by a kubeconfig, which is used once and forgotten.
+      description: Connect a cluster by a kubeconfig, which is used once and forgotten.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -2543,7 +2543,7 @@ paths:
   /api/v1/organizations/{org}/clusters/join/{id}/:
     get:
       operationId: clusters_join_show
-      description: Return whether the cluster has come, and the operation that registers
+      description: Return whether the cluster has come, and the operation that connects
         it.
       parameters:
       - in: path
@@ -2607,7 +2607,7 @@ paths:
   /api/v1/organizations/{org}/clusters/practice/:
     post:
       operationId: clusters_practice
-      description: Make a simulated cluster and register it.
+      description: Make a simulated cluster and connect it.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -10459,7 +10459,7 @@ components:
       - name
     Inspect:
       type: object
-      description: What a kubeconfig holds, and what registering would create.
+      description: What a kubeconfig holds, and what connecting would create.
       properties:
         contexts:
           type: array
@@ -14028,7 +14028,7 @@ components:
       - version
     RegisterRequest:
       type: object
-      description: A cluster to register.
+      description: A cluster to connect.
       properties:
         kubeconfig:
           type: string
@@ -14051,7 +14051,7 @@ components:
       additionalProperties: false
     Registration:
       type: object
-      description: Another registration of the same cluster.
+      description: Another connection of the same cluster.
       properties:
         id:
           type: string
@@ -15452,8 +15452,8 @@ components:
       additionalProperties: false
     Shared:
       type: object
-      description: 'Who else uses the physical cluster: other registrations of the
-        organization, and whether others do.'
+      description: 'Who else uses the physical cluster: other connections of the organization,
+        and whether others do.'
       properties:
         registrations:
           type: array
@@ -17001,7 +17001,7 @@ components:
       type: string
     WillCreate:
       type: object
-      description: What registering creates in the cluster.
+      description: What connecting creates in the cluster.
       properties:
         mode:
           $ref: '#/components/schemas/ModeEnum'

@@ -2,21 +2,21 @@ title: Apache Cassandra
 properties:
   serverVersion:
     use: version
-    description: Nodes restart one by one. A later series reads the data of an earlier one, not the other way round.
+    description: Servers restart one by one. A later series reads the data of an earlier one, not the other way round.
     pattern: ^5\.0\.([89]|[1-9][0-9])$
     words: a version that this chart knows, such as 5.0.9
     examples: [5.0.9, 5.0.8]
   replicas:
     type: integer
-    title: Nodes
-    description: 1 for development, 3 to survive the loss of one. Nodes come and go one by one; below three copies none goes.
+    title: Servers
+    description: 1 for development, 3 to survive the loss of one. Servers come and go one by one; below three copies none goes.
     minimum: 1
     maximum: 30
     form: {group: Basics}
   racks:
     type: integer
     title: Racks
-    description: "1: all nodes in one rack. 3: each zone is a rack and has one copy of every row; for clusters with three zones, from Kubernetes 1.35 on."
+    description: "1: all servers in one rack. 3: each zone is a rack and has one copy of every row; for clusters with three zones, from Kubernetes 1.35 on."
     enum: [1, 3]
     form: {group: Basics, level: advanced, immutable: true}
   datacenter:
@@ -50,7 +50,7 @@ properties:
   keyspace:
     type: string
     title: Keyspace
-    description: Made at the first install, with three copies of every row or as many as there are nodes.
+    description: Made at the first install, with three copies of every row or as many as there are servers.
     pattern: ^[a-z][a-z0-9_]{0,47}$
     words: a name of at most 48 small letters, digits and underscores, with a letter first
     form: {group: Basics, immutable: true}
@@ -88,7 +88,7 @@ properties:
   resources:
     use: resources
     properties:
-      memory: {description: "Kept free for each node, and the limit. At least 640Mi; half of it is heap."}
+      memory: {description: "Kept free for each server, and the limit. At least 640Mi; half of it is heap."}
   persistence: {use: persistence}
   metrics:
     use: metrics

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Apache Cassandra
-summary: The wide column store for many writes, with one node or a ring that has three copies of every row.
+summary: The wide column store for many writes, with one server or a ring that has three copies of every row.
 category: databases
 keywords: [cassandra, cql, nosql, wide column, database, db, ring, high availability]
 license: Apache-2.0
@@ -10,13 +10,13 @@ links:
   - {title: Image, url: "https://hub.docker.com/_/cassandra"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "One node: half a core, 2 GiB of memory, 10 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Three nodes, each 1 core, 4 GiB of memory, 100 GiB of disk. Survives the loss of one node.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "Six nodes, each 4 cores, 16 GiB of memory, 500 GiB of disk. Survives the loss of one node.", values: plans/large.yaml}
-  - {name: zones, title: Zones, summary: "Three nodes in three zones, each 1 core, 4 GiB of memory, 100 GiB of disk. Survives the loss of a zone. Needs Kubernetes 1.35 and three zones.", values: plans/zones.yaml}
+  - {name: small, title: Small, summary: "One server: half a core, 2 GiB of memory, 10 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "Three servers, each 1 core, 4 GiB of memory, 100 GiB of disk. Survives the loss of one server.", values: plans/standard.yaml}
+  - {name: large, title: Large, summary: "Six servers, each 4 cores, 16 GiB of memory, 500 GiB of disk. Survives the loss of one server.", values: plans/large.yaml}
+  - {name: zones, title: Zones, summary: "Three servers in three zones, each 1 core, 4 GiB of memory, 100 GiB of disk. Survives the loss of a zone. Needs Kubernetes 1.35 and three zones.", values: plans/zones.yaml}
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
-  - 1 StatefulSet with a pod for each node
+  - 1 StatefulSet with a pod for each server
   - 1 volume a pod, which stays when the service is uninstalled
   - 2 Services, one for clients and one that names the pods
   - 2 Secrets, one with the passwords and one for applications to bind to
@@ -24,13 +24,13 @@ creates:
   - 1 ConfigMap, 1 PodDisruptionBudget and 1 NetworkPolicy
 nodes:
   - component: server
-    title: Node
+    title: Server
     workload: "{fullname}"
     container: cassandra
     role: {command: [bash, /settings/ring.sh, role]}
 scaling:
   - component: server
-    title: Nodes
+    title: Servers
     path: replicas
     minimum: 1
     maximum: 30
@@ -43,8 +43,8 @@ scaling:
       - {title: "Look whether {pod} has room", pods: staying, container: cassandra, command: [bash, /settings/ring.sh, room, "{leaving}"], timeoutSeconds: 120}
       - {title: "Hand over what {pod} holds, and leave the ring", pods: leaving, container: cassandra, command: [bash, /settings/ring.sh, leave, "{replicas}"], timeoutSeconds: 86400}
     afterOut:
-      - {title: Copy the keyspaces to the new node, pods: one, container: cassandra, command: [bash, /settings/ring.sh, grow, "{replicas}"], timeoutSeconds: 86400}
-      - {title: "Remove from {pod} what the new node holds now", pods: staying, container: cassandra, command: [nodetool, cleanup], timeoutSeconds: 86400}
+      - {title: Copy the keyspaces to the new server, pods: one, container: cassandra, command: [bash, /settings/ring.sh, grow, "{replicas}"], timeoutSeconds: 86400}
+      - {title: "Remove from {pod} what the new server holds now", pods: staying, container: cassandra, command: [nodetool, cleanup], timeoutSeconds: 86400}
 guards:
   - path: serverVersion
     rule: no-downgrade
@@ -56,15 +56,15 @@ guards:
     way: Upgrade to each major version in turn.
   - path: racks
     rule: no-change
-    reason: Each node has written its rack to its disk, and would not start in another one.
+    reason: Each server has written its rack to its disk, and would not start in another one.
     way: Install with the other racks under another name and copy the tables.
   - path: datacenter
     rule: no-change
-    reason: Each node has written its datacenter to its disk, and would not start in another one.
+    reason: Each server has written its datacenter to its disk, and would not start in another one.
     way: Leave the name as it is.
   - path: clusterName
     rule: no-change
-    reason: The name is written on every disk. A node does not start with another one.
+    reason: The name is written on every disk. A server does not start with another one.
     way: Leave the name as it is.
   - path: auth.username
     rule: no-change
@@ -92,7 +92,7 @@ guards:
     way: Install under the other name and copy the tables.
   - path: clusterDomain
     rule: no-change
-    reason: The nodes know each other under their present addresses.
+    reason: The servers know each other under their present addresses.
     way: Install again with the other domain and copy the tables.
 volumes:
   - {path: persistence.size, template: data}
@@ -101,7 +101,7 @@ upgrades:
     from: ">=5.0.0 <6.0.0"
     to: ">=5.0.0 <6.0.0"
     how: rolling
-    reason: The nodes restart one by one, each after it has written to disk what it holds. Add and remove no nodes, and repair none, meanwhile.
+    reason: The servers restart one by one, each after it has written to disk what it holds. Add and remove no servers, and repair none, meanwhile.
   - path: serverVersion
     from: "<5.0.0"
     to: ">=5.0.0"
@@ -111,12 +111,12 @@ upgrades:
 procedures:
   - name: repair
     title: Repair
-    summary: Compares the copies of every row, one node after the other, and makes them the same. Once a week is usual; after a node was away for more than three hours it is needed.
+    summary: Compares the copies of every row, one server after the other, and makes them the same. Once a week is usual; after a server was away for more than three hours it is needed.
     steps:
       - {title: "Repair what {pod} is first for", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, repair], timeoutSeconds: 86400}
   - name: backup
     title: Take a snapshot
-    summary: Keeps the tables as they are now, on the volume of each node, in place of the snapshot before. It helps against mistakes, not against the loss of a disk.
+    summary: Keeps the tables as they are now, on the volume of each server, in place of the snapshot before. It helps against mistakes, not against the loss of a disk.
     steps:
       - {title: "Take a snapshot of {pod}", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, snapshot], timeoutSeconds: 3600}
   - name: restore
@@ -128,7 +128,7 @@ procedures:
 consoles:
   - name: cqlsh
     title: cqlsh
-    summary: CQL on one of the nodes, as the user of the applications.
+    summary: CQL on one of the servers, as the user of the applications.
     container: cassandra
     command:
       - bash
@@ -144,7 +144,7 @@ consoles:
       - "{values.auth.username}"
   - name: nodetool
     title: Ring
-    summary: The nodes of the ring, their state and how much they hold.
+    summary: The servers of the ring, their state and how much they hold.
     container: cassandra
     command: [nodetool, status]
 clients:
@@ -177,7 +177,7 @@ snippets:
       from cassandra.cluster import EXEC_PROFILE_DEFAULT, Cluster, ExecutionProfile
       from cassandra.policies import WhiteListRoundRobinPolicy
 
-      # One node answers here; it passes requests on to the others, whose addresses lead nowhere from this machine.
+      # One server answers here; it passes requests on to the others, whose addresses lead nowhere from this machine.
       profile = ExecutionProfile(load_balancing_policy=WhiteListRoundRobinPolicy(["{host}"]))
       login = PlainTextAuthProvider("{username}", open("{password_file}").read().strip())
       session = Cluster(["{host}"], port={port}, auth_provider=login, execution_profiles={EXEC_PROFILE_DEFAULT: profile}).connect()
@@ -217,5 +217,5 @@ snippets:
       volumes:
         - {name: cassandra, secret: {secretName: "{service}-binding"}}
 notes: >-
-  Clients connect to each node by the address of its pod, so they run inside the cluster or where these addresses can be reached.
-  Write and read with LOCAL_QUORUM to find what was written while a node is away.
+  Clients connect to each server by the address of its pod, so they run inside the cluster or where these addresses can be reached.
+  Write and read with LOCAL_QUORUM to find what was written while a server is away.

@@ -1,8 +1,8 @@
 # Apache Cassandra: every value, with its default. The defaults are those of the small plan.
 
-serverVersion: "5.0.9"         # nodes restart one by one; a later series reads the data of an earlier one, not the other way round
-replicas: 1                    # nodes; from three on, every row has three copies
-racks: 1                       # 1: all nodes in one rack. 3: each zone is a rack, in three zones (Kubernetes 1.35 and later)
+serverVersion: "5.0.9"         # servers restart one by one; a later series reads the data of an earlier one, not the other way round
+replicas: 1                    # servers; from three on, every row has three copies
+racks: 1                       # 1: all servers in one rack. 3: each zone is a rack, in three zones (Kubernetes 1.35 and later)
 
 datacenter: dc1                # what clients name as their local datacenter
 clusterName: ""                # empty: namespace and name of the release
@@ -13,7 +13,7 @@ auth:
   adminPassword: ""            # of the superuser "admin"; empty: generated and kept
   seed: ""                     # without a look at the cluster: secrets that are not given are made from it, the same each time
 
-keyspace: app                  # made at the first install, with three copies or as many as there are nodes
+keyspace: app                  # made at the first install, with three copies or as many as there are servers
 
 settings:
   heap: ""                     # empty: half of the memory
@@ -22,7 +22,7 @@ settings:
   extra: {}                    # more settings of cassandra.yaml, name: value
 
 scaleIn:
-  confirmed: false             # true for the upgrade that takes away nodes which have left the ring
+  confirmed: false             # true for the upgrade that takes away servers which have left the ring
 
 resources:
   cpu: 500m
@@ -34,7 +34,7 @@ persistence:
   storageClass: ""
 
 metrics:
-  enabled: false               # a JMX exporter beside each node
+  enabled: false               # a JMX exporter beside each server
   operator: false              # a PodMonitor and the alerts, for the Prometheus Operator
   resources: {cpu: 20m, cpuLimit: "", memory: 128Mi}
   image:

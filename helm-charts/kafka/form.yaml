@@ -2,13 +2,13 @@ title: Apache Kafka
 properties:
   serverVersion:
     use: version
-    description: Nodes restart one by one. A later series reads the data of an earlier one, not the other way round.
+    description: Brokers restart one by one. A later series reads the data of an earlier one, not the other way round.
     pattern: ^4\.[2-9]\.[0-9]{1,2}$
     words: a version that this chart knows, such as 4.3.1
     examples: ["4.3.1", "4.2.1"]
   replicas:
     type: integer
-    title: Nodes
+    title: Brokers
     description: That keep records. 1 for development, 3 or more to survive the loss of one.
     minimum: 1
     maximum: 30
@@ -16,7 +16,7 @@ properties:
   controllers:
     type: integer
     title: Controllers of their own
-    description: "0: the nodes are controllers too, 1 or 3 of them. 3 or 5: so many more pods that only control, for any number of nodes from 3 on."
+    description: "0: the brokers are controllers too, 1 or 3 of them. 3 or 5: so many more pods that only control, for any number of brokers from 3 on."
     enum: [0, 3, 5]
     form: {group: Basics}
   auth:
@@ -33,7 +33,7 @@ properties:
       password: {use: password}
       internalPassword:
         use: password
-        title: Password between the nodes
+        title: Password between the brokers
         description: Made by the chart when it is empty, and kept. It stays as it is once there are data. Eight to 128 letters, digits and signs, without spaces, quotes and backslashes.
         form: {level: advanced, immutable: true, generate: chart}
       seed: {use: seed}
@@ -82,7 +82,7 @@ properties:
         form: {group: Security, widget: secretRef, showIf: {path: tls.enabled, equals: true}}
   resources:
     use: resources
-    properties: {memory: {description: "Kept free for each node, and the limit. At least 640Mi."}}
+    properties: {memory: {description: "Kept free for each broker, and the limit. At least 640Mi."}}
   controller:
     type: object
     title: Controllers
@@ -156,12 +156,12 @@ properties:
       enabled:
         type: boolean
         title: Reachable from outside the cluster
-        description: Each node gets a port of the cluster’s nodes.
+        description: Each broker gets a port of the cluster’s nodes.
         form: {group: Network}
       firstNodePort:
         type: integer
         title: First port
-        description: Node 0 has this port, node 1 the next.
+        description: Broker 0 has this port, broker 1 the next.
         minimum: 1
         maximum: 65533
         form: {group: Network, showIf: {path: external.enabled, equals: true}}

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Apache Kafka
-summary: The event log that many applications write to and read from, with one node or many that replicate each other.
+summary: The event log that many applications write to and read from, with one broker or many that replicate each other.
 category: streaming
 keywords: [kafka, events, streaming, messages, message queue, message broker, pubsub, log]
 license: Apache-2.0
@@ -10,12 +10,12 @@ links:
   - {title: Image, url: "https://hub.docker.com/r/apache/kafka"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "One node: a quarter of a core, 768 MiB of memory, 5 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Three nodes, each half a core, 2 GiB of memory, 50 GiB of disk, and three controllers. Survives the loss of one of each.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "Six nodes, each 2 cores, 8 GiB of memory, 500 GiB of disk, and five controllers. Survives the loss of one node and two controllers.", values: plans/large.yaml}
+  - {name: small, title: Small, summary: "One broker: a quarter of a core, 768 MiB of memory, 5 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "Three brokers, each half a core, 2 GiB of memory, 50 GiB of disk, and three controllers. Survives the loss of one of each.", values: plans/standard.yaml}
+  - {name: large, title: Large, summary: "Six brokers, each 2 cores, 8 GiB of memory, 500 GiB of disk, and five controllers. Survives the loss of one broker and two controllers.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
-  - 1 StatefulSet of nodes, and one of controllers if they are apart
+  - 1 StatefulSet of brokers, and one of controllers if they are apart
   - 1 volume a pod, which stays when the service is uninstalled
   - 2 Services, one for clients and one that names the pods, which stays when the service is uninstalled
   - 2 Secrets, one with the passwords and one for applications to bind to, and one for each user you declare
@@ -23,7 +23,7 @@ creates:
   - 1 ConfigMap, and a PodDisruptionBudget and a NetworkPolicy for each kind of pod
 nodes:
   - component: server
-    title: Node
+    title: Broker
     workload: "{fullname}"
     container: kafka
     role: {command: [bash, /etc/kafka/settings/role.sh]}
@@ -36,7 +36,7 @@ nodes:
     lag: {command: [bash, /etc/kafka/settings/role.sh, lag], unit: records}
 scaling:
   - component: server
-    title: Nodes
+    title: Brokers
     path: replicas
     when: {path: controllers, equals: 0}
     minimum: 1
@@ -44,9 +44,9 @@ scaling:
     allowed: [1, 3]
     out: free
     in: refused
-    reason: Kafka keeps replicas of its data on every node, and nodes that are controllers too need a majority. What lies on the nodes taken away would be lost.
+    reason: Kafka keeps replicas of its data on every broker, and brokers that are controllers too need a majority. What lies on the brokers taken away would be lost.
   - component: server
-    title: Nodes
+    title: Brokers
     path: replicas
     minimum: 3
     maximum: 30
@@ -55,18 +55,18 @@ scaling:
     confirm: scaleIn.confirmed
     deleteClaims: true
     beforeIn:
-      - {title: Move the records off the nodes that leave, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, "off", "{replicas}"], timeoutSeconds: 86400}
+      - {title: Move the records off the brokers that leave, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, "off", "{replicas}"], timeoutSeconds: 86400}
     afterIn:
-      - {title: Move what came to the nodes in the meantime, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, "off", "{replicas}"], timeoutSeconds: 3600}
-      - {title: Let the cluster forget the nodes, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, forget, "{leaving}"], timeoutSeconds: 300}
+      - {title: Move what came to the brokers in the meantime, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, "off", "{replicas}"], timeoutSeconds: 3600}
+      - {title: Let the cluster forget the brokers, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, forget, "{leaving}"], timeoutSeconds: 300}
     afterOut:
-      - {title: Spread the records over all nodes, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
+      - {title: Spread the records over all brokers, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
 guards:
   - path: replicas
     rule: no-decrease
     when: {path: controllers, equals: 0}
-    reason: Kafka keeps replicas of its data on every node, and its controllers need a majority. What lies on the nodes taken away would be lost.
-    way: Install with fewer nodes under another name and copy the topics.
+    reason: Kafka keeps replicas of its data on every broker, and its controllers need a majority. What lies on the brokers taken away would be lost.
+    way: Install with fewer brokers under another name and copy the topics.
   - path: controllers
     rule: no-change
     when: {path: controllers, equals: 0}
@@ -91,12 +91,12 @@ guards:
     way: Upgrade to each major version in turn.
   - path: clusterId
     rule: no-change
-    reason: The id is written on every volume. A node does not start with another one.
+    reason: The id is written on every volume. A broker does not start with another one.
     way: Leave the id as it is.
   - path: auth.internalPassword
     rule: no-change
-    reason: Nodes with the old and with the new password would not talk to each other while they restart.
-    way: Leave the password as it is. It is used between the nodes only.
+    reason: Brokers with the old and with the new password would not talk to each other while they restart.
+    way: Leave the password as it is. It is used between the brokers only.
   - path: persistence.size
     rule: no-decrease
     reason: A volume can grow but not shrink.
@@ -111,7 +111,7 @@ guards:
     way: Install under the other name and copy the topics.
   - path: clusterDomain
     rule: no-change
-    reason: The nodes know each other under their present addresses.
+    reason: The brokers know each other under their present addresses.
     way: Install again with the other domain and copy the topics.
 volumes:
   - {path: persistence.size, template: data}
@@ -121,13 +121,13 @@ upgrades:
     from: ">=4.2.0 <5.0.0"
     to: ">=4.2.0 <5.0.0"
     how: rolling
-    reason: The nodes restart one by one. The format of the metadata stays until it is raised with kafka-features.sh.
+    reason: The brokers restart one by one. The format of the metadata stays until it is raised with kafka-features.sh.
 procedures:
   - name: rebalance
     title: Spread the records evenly
-    summary: Moves as few replicas as can be, so that every node keeps as many as the others.
+    summary: Moves as few replicas as can be, so that every broker keeps as many as the others.
     steps:
-      - {title: Spread the records over all nodes, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
+      - {title: Spread the records over all brokers, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
 consoles:
   - name: kafka
     title: Kafka's commands
@@ -239,7 +239,7 @@ snippets:
       volumes:
         - {name: kafka, secret: {secretName: "{service}-binding"}}
 notes: >-
-  Clients outside the cluster need external.enabled or a forwarded port, because Kafka sends them to the address of each node.
-  After going from one node to three, the topics that exist keep their one replica.
+  Clients outside the cluster need external.enabled or a forwarded port, because Kafka sends them to the address of each broker.
+  After going from one broker to three, the topics that exist keep their one replica.
   There is no procedure for a backup: Kafka has no snapshot that could be restored. A second cluster, kept up to date with MirrorMaker,
   is its backup.

@@ -91,6 +91,6 @@ snippets:
   - {id: port-forward, title: Port forward, language: shell, text: "kubectl -n {namespace} port-forward service/{service} 8080:8080"}
 notes: >-
   Scaling the copies of each version is for the versions that do not say how many they have; one with replicas of its own, in the list
-  of versions of the form, keeps them. The nodes shown are the routers: a package cannot know how a person calls the versions, so their
+  of versions of the form, keeps them. The pods shown are the routers: a package cannot know how a person calls the versions, so their
   pods are not among them. A change of weights replaces the routers alone, and none of them takes requests before every version with a
   weight answers. The size is that of one version: each further one takes as much again.

@@ -132,7 +132,7 @@ properties:
     use: resources
     properties:
       memory:
-        description: Kept free for each node, and the limit. At least 128Mi.
+        description: Kept free for each server, and the limit. At least 128Mi.
   persistence:
     use: persistence
   service:

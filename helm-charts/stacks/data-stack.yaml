@@ -1,7 +1,7 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: data-stack
-version: 1.0.0
+version: 1.0.1
 title: Data stack
 summary: Kafka, Cassandra, an object store and Spark, with Spark bound to the other three.
 category: compute
@@ -22,9 +22,9 @@ readme: |
   Each member is a service of its own: it has its own page, is scaled and upgraded by itself, and stays when another one
   fails. The stack installs them together and uninstalls them together.
 plans:
-  - {name: small, title: Small, summary: One node of each. For trying out and for development., recommended: true}
-  - {name: standard, title: Standard, summary: Three nodes where data is kept. For production.}
-  - {name: large, title: Large, summary: Larger nodes and more workers. For large data.}
+  - {name: small, title: Small, summary: One server of each. For trying out and for development., recommended: true}
+  - {name: standard, title: Standard, summary: Three servers where data is kept. For production.}
+  - {name: large, title: Large, summary: Larger servers and more workers. For large data.}
 members:
   - name: kafka
     package: kafka

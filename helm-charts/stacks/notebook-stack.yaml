@@ -1,7 +1,7 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: notebook-stack
-version: 1.0.0
+version: 1.0.1
 title: Notebook stack
 summary: Notebooks with Spark behind them and an object store for the data.
 category: machine-learning
@@ -24,7 +24,7 @@ readme: |
 plans:
   - {name: small, title: Small, summary: One of each. For one person., recommended: true}
   - {name: standard, title: Standard, summary: More memory and more Spark workers. For a group.}
-  - {name: large, title: Large, summary: Larger nodes and more workers. For large data.}
+  - {name: large, title: Large, summary: Larger servers and more workers. For large data.}
 members:
   - name: object-store
     package: object-store

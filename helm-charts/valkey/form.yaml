@@ -179,7 +179,7 @@ properties:
     use: resources
     properties:
       memory:
-        description: Kept free for each node, and the limit. At least 64Mi.
+        description: Kept free for each server, and the limit. At least 64Mi.
   scaleIn:
     use: scaleIn
   sentinel:

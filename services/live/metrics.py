@@ -40,7 +40,7 @@ NO_DATA = "There are no values in this time. After monitoring or the service is 
 RARE_VALUES = "There are no values in this time yet: its plots have one every {}. Choose a shorter time for the newest."
 SIMULATED = "This is a practice cluster: its containers do not really run, and the series are simulated."
 NO_RIGHT = "The portal may not ask Prometheus there. Replace the credential on the cluster's page."
-TOO_SLOW = f"The cluster did not answer within {TOTAL_SECONDS:.0f} seconds. Try again, or choose a shorter time."
+TOO_SLOW = f"The cluster did not answer within {TOTAL_SECONDS:.0f} seconds. Retry, or choose a shorter time."
 
 
 def read_metrics(service: Service, start: float, end: float, wanted: Collection[str] = ()) -> dict[str, Any]:

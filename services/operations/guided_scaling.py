@@ -177,7 +177,7 @@ def release_for_round(wanted: DesiredRelease, one: Round) -> DesiredRelease:
 
 def run_commands_before(run: Run, gateways: Gateways, namespace: str, one: Round) -> None:
     """Run what has to succeed before nodes leave."""
-    kept = f"No node was removed: {_size_text(one.before, one)}."
+    kept = f"No pod was removed: {_size_text(one.before, one)}."
     run.left_behind = kept
     back = {"action": "change", "title": f"Stay at {one.before}", "detail": f"Set {one.title} back to {one.before}."}
     commands.run_tasks(run, gateways, namespace, one.first, kept, _next_actions(run, back))

@@ -16,7 +16,7 @@ background:light-dark(#fff,#161c1f);border:1px solid light-dark(#dbe2e5,#2a3539)
 h1{{font-size:1.25rem;margin:0 0 .5rem}}p{{margin:0 0 1rem;color:light-dark(#44535d,#b1bdc3)}}
 a{{color:light-dark(#0b6473,#5cc4d4);margin-right:1.5rem}}
 </style>
-<main><h1>{title}</h1><p>{detail}</p><a href="">Try again</a><a href="{link}">{words}</a></main></html>
+<main><h1>{title}</h1><p>{detail}</p><a href="">Retry</a><a href="{link}">{words}</a></main></html>
 """
 
 

@@ -847,7 +847,7 @@ export interface paths {
         /** @description Return a page of clusters, by name. */
         get: operations["clusters_list"];
         put?: never;
-        /** @description Register a cluster by a kubeconfig, which is used once and forgotten. */
+        /** @description Connect a cluster by a kubeconfig, which is used once and forgotten. */
         post: operations["clusters_register"];
         delete?: never;
         options?: never;
@@ -896,7 +896,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return whether the cluster has come, and the operation that registers it. */
+        /** @description Return whether the cluster has come, and the operation that connects it. */
         get: operations["clusters_join_show"];
         put?: never;
         post?: never;
@@ -916,7 +916,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Make a simulated cluster and register it. */
+        /** @description Make a simulated cluster and connect it. */
         post: operations["clusters_practice"];
         delete?: never;
         options?: never;
@@ -3665,7 +3665,7 @@ export interface components {
             name: string;
             is_default: boolean;
         };
-        /** @description What a kubeconfig holds, and what registering would create. */
+        /** @description What a kubeconfig holds, and what connecting would create. */
         Inspect: {
             contexts: components["schemas"]["Context"][];
             current_context: string | null;
@@ -5061,7 +5061,7 @@ export interface components {
             version: string;
             detail: string;
         };
-        /** @description A cluster to register. */
+        /** @description A cluster to connect. */
         RegisterRequest: {
             kubeconfig: string;
             context?: string | null;
@@ -5069,7 +5069,7 @@ export interface components {
             allow_insecure_tls?: boolean;
             name: string;
         };
-        /** @description Another registration of the same cluster. */
+        /** @description Another connection of the same cluster. */
         Registration: {
             /** Format: uuid */
             id: string;
@@ -5619,7 +5619,7 @@ export interface components {
         ShareRequest: {
             organization: string;
         };
-        /** @description Who else uses the physical cluster: other registrations of the organization, and whether others do. */
+        /** @description Who else uses the physical cluster: other connections of the organization, and whether others do. */
         Shared: {
             registrations: components["schemas"]["Registration"][];
             by_others: boolean;
@@ -6251,7 +6251,7 @@ export interface components {
         WaysEnum: "adopt" | "recreate_jobs" | "skip_hooks";
         /** @enum {string} */
         WhoseEnum: "yours" | "cluster" | "package" | "ours";
-        /** @description What registering creates in the cluster. */
+        /** @description What connecting creates in the cluster. */
         WillCreate: {
             mode: components["schemas"]["ModeEnum"];
             namespace: string;

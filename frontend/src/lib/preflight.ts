@@ -48,7 +48,7 @@ export async function waitForResult<T>(asked: Operation<T>, signal: AbortSignal)
     status: 0,
     code: error?.code ?? 'operation.not_answered',
     title: error?.title ?? 'The check was not finished',
-    detail: error?.detail ?? 'Try again.',
+    detail: error?.detail ?? 'Retry.',
     operation: operation.id,
   })
 }

@@ -7,10 +7,10 @@ panels:
   - title: Answers, 99 of 100 within
     kind: line
     unit: seconds
-    help: From the request to the answer, in the node that the client asked.
+    help: From the request to the answer, in the server that the client asked.
     queries:
       - {label: "{{request}}", expression: 'max by (request) (cassandra_request_p99_microseconds{namespace="$namespace", pod=~"$release-[0-9]+"}) / 1000000'}
-  - title: Nodes that are down
+  - title: Servers that are down
     kind: stat
     unit: count
     queries:

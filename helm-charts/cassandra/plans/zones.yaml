@@ -1,4 +1,4 @@
-# Three nodes in three zones, each with a copy of every row: a whole zone may be lost.
+# Three servers in three zones, each with a copy of every row: a whole zone may be lost.
 replicas: 3
 racks: 3
 resources: {cpu: "1", memory: 4Gi}

@@ -82,7 +82,7 @@
 {{- include "common.refuseDowngrade" $part -}}
 {{- include "common.refuseSkip" $part -}}
 {{- include "common.refuseResize" . -}}
-{{- $moving := "Each node has written it to its disk, and would not start again. Install with the other value under another name and copy the tables." -}}
+{{- $moving := "Each server has written it to its disk, and would not start again. Install with the other value under another name and copy the tables." -}}
 {{- include "common.refuseChange" (dict "context" . "key" "racks" "value" (int .Values.racks) "path" "racks" "why" $moving) -}}
 {{- include "common.refuseChange" (dict "context" . "key" "datacenter" "value" .Values.datacenter "path" "datacenter" "why" $moving) -}}
 {{- include "common.refuseChange" (dict "context" . "key" "cluster-name" "value" (include "cassandra.clusterName" .) "path" "clusterName" "why" $moving) -}}
@@ -92,27 +92,27 @@
 {{- fail (printf "\n\nracks: 3 needs Kubernetes 1.35 or later, which tells a pod its zone; this cluster has %s. Choose racks: 1.\n" .Capabilities.KubeVersion.Version) -}}
 {{- end -}}
 {{- if lt $wanted (int .Values.racks) -}}
-{{- fail (printf "\n\nracks: 3 needs three nodes or more, one in each zone. Choose replicas: 3, or racks: 1.\n") -}}
+{{- fail (printf "\n\nracks: 3 needs three servers or more, one in each zone. Choose replicas: 3, or racks: 1.\n") -}}
 {{- end -}}
 {{- if lt $wanted (min 3 $now | int) -}}
-{{- fail (printf "\n\nCassandra has %d copies of every row and cannot go down to %d nodes, which could not hold them. Keep %d nodes, or install under another name and copy the tables.\n" (min 3 $now | int) $wanted (min 3 $now | int)) -}}
+{{- fail (printf "\n\nCassandra has %d copies of every row and cannot go down to %d servers, which could not hold them. Keep %d servers, or install under another name and copy the tables.\n" (min 3 $now | int) $wanted (min 3 $now | int)) -}}
 {{- end -}}
 {{- if and (gt $now 0) (lt $now 3) (gt $wanted (add1 $now | int)) -}}
-{{- fail (printf "\n\nUp to three nodes, one comes at a time, so that it gets its copies: go from %d to %d first, then run `kubectl -n %s exec %s-0 -- bash /settings/ring.sh grow %d`.\n" $now (add1 $now | int) .Release.Namespace $name (add1 $now | int)) -}}
+{{- fail (printf "\n\nUp to three servers, one comes at a time, so that it gets its copies: go from %d to %d first, then run `kubectl -n %s exec %s-0 -- bash /settings/ring.sh grow %d`.\n" $now (add1 $now | int) .Release.Namespace $name (add1 $now | int)) -}}
 {{- end -}}
 {{- include "common.refuseShrink" (merge (dict
-  "why" "What lies on the nodes taken away would be lost."
+  "why" "What lies on the servers taken away would be lost."
   "way" (printf "First run `kubectl -n %s exec POD -- bash /settings/ring.sh leave %d` on each of them, the last one first; then upgrade with scaleIn.confirmed true, and delete their claims." .Release.Namespace $wanted)) $part) -}}
 {{- if and (not $live) (gt $now 0) -}}
 {{- if not (include "common.hasClaim" (dict "context" . "ordinal" 0)) -}}
-{{- fail (printf "\n\nThe claim data-%s-0 is gone, but other nodes of the ring have theirs. Node 0 would found a second ring. Restore that claim, or install under another name.\n" $name) -}}
+{{- fail (printf "\n\nThe claim data-%s-0 is gone, but other servers of the ring have theirs. Server 0 would found a second ring. Restore that claim, or install under another name.\n" $name) -}}
 {{- end -}}
 {{- if and (empty (dig "data" dict (include "common.kept" . | fromJson))) (empty .Values.auth.adminPassword) -}}
 {{- fail (printf "\n\nThere are data of this name, but the Secret %s with the password of their superuser is gone. Give it as auth.adminPassword, or delete the claims data-%s-0 … to begin anew.\n" (include "common.keptName" .) $name) -}}
 {{- end -}}
 {{- end -}}
 {{- if lt (include "common.mebibytes" .Values.resources.memory | int) 640 -}}
-{{- fail (printf "\n\nresources.memory is %s, and a node needs at least 640Mi.\n" .Values.resources.memory) -}}
+{{- fail (printf "\n\nresources.memory is %s, and a server needs at least 640Mi.\n" .Values.resources.memory) -}}
 {{- end -}}
 {{- if has .Values.auth.username (list "cassandra" "admin") -}}
 {{- fail (printf "\n\nauth.username is %s, a role that is there already. Choose another name.\n" .Values.auth.username) -}}
@@ -125,7 +125,7 @@
 {{- end -}}
 {{- $heap := include "cassandra.heap" . -}}
 {{- if gt (add (include "common.mebibytes" (printf "%si" $heap) | int) 256) (include "common.mebibytes" .Values.resources.memory | int) -}}
-{{- fail (printf "\n\nsettings.heap is %s and resources.memory %s. A node needs at least 256Mi beside its heap: lower the heap, or raise the memory.\n" .Values.settings.heap .Values.resources.memory) -}}
+{{- fail (printf "\n\nsettings.heap is %s and resources.memory %s. A server needs at least 256Mi beside its heap: lower the heap, or raise the memory.\n" .Values.settings.heap .Values.resources.memory) -}}
 {{- end -}}
 {{- include "common.refuseSmall" (dict "size" .Values.persistence.size "path" "persistence.size" "least" "1Gi") -}}
 {{- range $option, $_ := .Values.settings.extra -}}

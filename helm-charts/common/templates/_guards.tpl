@@ -68,7 +68,7 @@ Takes a part with "replicas", "most", "title" ("Cassandra"), "why", a sentence, 
 {{- define "common.refuseShrink" -}}
 {{- $now := include "common.nodesWithData" . | int -}}
 {{- if and (lt (int .replicas) $now) (not (dig "confirmed" false (.context.Values.scaleIn | default dict))) -}}
-{{- fail (printf "\n\n%s has data on %d nodes and cannot go down to %d like this: %s %s\n" .title $now (int .replicas) .why .way) -}}
+{{- fail (printf "\n\n%s has data on %d pods and cannot go down to %d like this: %s %s\n" .title $now (int .replicas) .why .way) -}}
 {{- end -}}
 {{- end }}
 
@@ -108,7 +108,7 @@ sentences, these are said in place of data that could not be read; with "old", t
 {{- $old := regexFind "^[0-9]+" (default (include "common.dataVersion" .) .old) -}}
 {{- $new := regexFind "^[0-9]+" .context.Values.serverVersion -}}
 {{- if and $old (gt (int $new) (add1 (int $old) | int)) -}}
-{{- fail (printf "\n\n%s goes from %s to %s one major version at a time. Upgrade to a version of %d first, and wait until all nodes run it.\n" .title $old $new (add1 (int $old))) -}}
+{{- fail (printf "\n\n%s goes from %s to %s one major version at a time. Upgrade to a version of %d first, and wait until all pods run it.\n" .title $old $new (add1 (int $old))) -}}
 {{- end -}}
 {{- end }}
 

@@ -4,25 +4,25 @@ alerts:
     for: 1m
     severity: critical
     summary: Some partitions have no leader, so they can be neither written nor read.
-    help: Nodes that hold them are down. Look at the pods that are not ready and bring at least one of them back.
+    help: Brokers that hold them are down. Look at the pods that are not ready and bring at least one of them back.
   - name: KafkaPartitionsBelowMinimum
     expression: sum(kafka_replica_manager_underminisrpartitioncount{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}) > 0
     for: 2m
     severity: critical
     summary: Some partitions have too few replicas in sync and refuse writes with acks=all.
-    help: A node is down or far behind. Look at the nodes' roles and lag, then at the log of the one that is behind.
+    help: A broker is down or far behind. Look at the brokers' roles and lag, then at the log of the one that is behind.
   - name: KafkaPartitionsBehind
     expression: sum(kafka_replica_manager_underreplicatedpartitions{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}) > 0
     for: 15m
     severity: warning
     summary: Some partitions have had a replica out of sync for a quarter of an hour.
-    help: One more loss may stop writes. Look for a node that is down, a full disk or a slow network.
+    help: One more loss may stop writes. Look for a broker that is down, a full disk or a slow network.
   - name: KafkaRequestHandlersBusy
     expression: min(kafka_request_handlers_idle_ratio{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}) < 0.2
     for: 15m
     severity: warning
-    summary: A node is busy for more than 80 % of the time.
-    help: Give the nodes more CPU, or add nodes and let the records be spread over them.
+    summary: A broker is busy for more than 80 % of the time.
+    help: Give the brokers more CPU, or add brokers and let the records be spread over them.
   - name: KafkaDiskFull
     expression: max(1 - kubelet_volume_stats_available_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-(controller-)?[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-(controller-)?[0-9]+"}) > 0.85
     for: 10m

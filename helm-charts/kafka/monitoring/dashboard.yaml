@@ -18,7 +18,7 @@ panels:
   - title: Answers, 99 of 100 within
     kind: line
     unit: seconds
-    help: From the request to the answer, in the node.
+    help: From the request to the answer, in the broker.
     queries:
       - {label: "{{request}}", expression: 'max by (request) (kafka_request_p99_milliseconds{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}) / 1000'}
   - title: Kept records

@@ -1,4 +1,4 @@
-# Five controllers and six big nodes. Memory beyond the heap is used by the system to cache what is read.
+# Five controllers and six big brokers. Memory beyond the heap is used by the system to cache what is read.
 replicas: 6
 controllers: 5
 controller: {resources: {cpu: 500m, memory: 2Gi}, persistence: {size: 20Gi}}

@@ -36,7 +36,7 @@ class InvalidCredentials(UserFault):
 
 def invalid_credentials() -> InvalidCredentials:
     """Return the error of a sign-in, the same for a wrong address and a wrong password."""
-    return InvalidCredentials("Check both and try again.")
+    return InvalidCredentials("Check both and retry.")
 
 
 class TooManyAttempts(TooManyRequests):
@@ -48,7 +48,7 @@ class TooManyAttempts(TooManyRequests):
 
 def too_many_attempts(wait: int) -> TooManyAttempts:
     """Return the error with the seconds until the next attempt."""
-    return TooManyAttempts(f"Wait {wait} s, then try again.", retry_after=wait)
+    return TooManyAttempts(f"Wait {wait} s, then retry.", retry_after=wait)
 
 
 class WrongPassword(UserFault):
@@ -60,7 +60,7 @@ class WrongPassword(UserFault):
 
 def wrong_password() -> WrongPassword:
     """Return the error of a change that needs the current password."""
-    return WrongPassword.of_field("current_password", "Check the current password and try again.")
+    return WrongPassword.of_field("current_password", "Check the current password and retry.")
 
 
 class WeakPassword(UserFault):

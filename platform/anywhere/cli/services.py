@@ -107,7 +107,7 @@ def change(
     plan_size: Annotated[
         bool | None,
         typer.Option(
-            "--plan-size/--keep-size", help="With --plan: take its number of nodes, or keep the one set here."
+            "--plan-size/--keep-size", help="With --plan: take its number of pods, or keep the one set here."
         ),
     ] = None,
     strings: Strings = None,
@@ -287,7 +287,7 @@ def _ask(chosen: dict[str, Any]) -> None:
 
 @app.command("nodes")
 def nodes(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") -> None:
-    """Show the nodes of a service, as they say they are now."""
+    """Show the pods of a service, as they say they are now."""
     client = connected()
     found = client.get(f"services/{client.service(name, cluster, namespace)['id']}/nodes/")["results"]
     if output.options.json:
@@ -298,8 +298,8 @@ def nodes(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") -
          n["zone"], n["problem"])
         for n in found
     ]  # fmt: skip
-    columns = ("NODE", "KIND", "STATE", "ROLE", "BEHIND", "ON", "ZONE", "")
-    output.table(columns, rows, "Its package does not say what its nodes are.")
+    columns = ("POD", "KIND", "STATE", "ROLE", "BEHIND", "ON", "ZONE", "")
+    output.table(columns, rows, "Its package does not say what its pods are.")
 
 
 def _behind(lag: dict[str, Any] | None) -> str:

@@ -67,12 +67,12 @@ class AlreadyRegistered(ConflictFault):
     """The organization has this cluster already."""
 
     code = "cluster.already_registered"
-    title = "This cluster is registered already"
+    title = "This cluster is connected already"
 
 
 def already_registered(server: str, name: str, cluster_id: str) -> AlreadyRegistered:
     """Return the error with the cluster that has this server."""
-    return AlreadyRegistered(f"{server} is registered as {name}. Replace its credential instead.", cluster=cluster_id)
+    return AlreadyRegistered(f"{server} is connected as {name}. Replace its credential instead.", cluster=cluster_id)
 
 
 class ClusterHasServices(ConflictFault):
@@ -112,7 +112,7 @@ def cluster_was_removed(name: str) -> ClusterNotReady:
 
 def cluster_not_registered(name: str) -> ClusterNotReady:
     """Return the error of a cluster that has no credential of the portal yet."""
-    return ClusterNotReady(f"{name} is not registered yet. Wait until it is, then try again.")
+    return ClusterNotReady(f"{name} is not connected yet. Wait until it is, then retry.")
 
 
 def practice_credential_fixed() -> ClusterNotReady:
@@ -162,7 +162,7 @@ def practice_not_installed() -> PracticeUnavailable:
 
 def practice_not_responding() -> PracticeUnavailable:
     """Return the error of a simulator that does not answer."""
-    return PracticeUnavailable("The practice cluster does not respond. Try again in a moment.")
+    return PracticeUnavailable("The practice cluster does not respond. Retry in a moment.")
 
 
 class CredentialDeleted(UserFault):

@@ -102,7 +102,7 @@ class Agents:
         cluster = request.match_info["cluster"]
         with ExitStack() as waiting:
             if not self._has_room(cluster):
-                return web.Response(status=503, text="Too many agents are dialling in. Try again.\n")
+                return web.Response(status=503, text="Too many agents are dialling in. Retry.\n")
             self._waiting[cluster] += 1
             waiting.callback(self._stop_waiting, cluster)
             expected = await self._look_up(cluster)

@@ -73,7 +73,7 @@ class Throttled(GatewayError):
 
 
 class TlsFailed(GatewayError):
-    """The server's certificate is not the one this cluster was registered with."""
+    """The server's certificate is not the one this cluster was connected with."""
 
     code = "cluster.tls_failed"
     title = "The cluster's certificate is not trusted"

@@ -61,7 +61,7 @@ def deadline_passed(minutes: float) -> OperationFailed:
 
 def cluster_failure(code: str, title: str, detail: str, whose: str) -> OperationFailed:
     """Return the failure that a cluster or Helm caused; whoever is asked to correct it may retry."""
-    retry = {"action": "retry", "title": "Retry", "detail": "Correct the cause, then try again."}
+    retry = {"action": "retry", "title": "Retry", "detail": "Correct the cause, then retry."}
     return OperationFailed(detail, code=code, title=title, whose=whose, next=[] if whose == "yours" else [retry])
 
 

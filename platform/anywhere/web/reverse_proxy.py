@@ -114,7 +114,7 @@ class ReverseProxy:
                 "portal.web_unavailable",
                 "Anywhere does not answer right now",
                 "The part that answers requests is not running. It is started again on its own; "
-                "try again in a few seconds.",
+                "retry in a few seconds.",
                 [(b"retry-after", b"2")],
             )
             return

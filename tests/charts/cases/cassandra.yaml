@@ -15,7 +15,7 @@ quiet:
 refused:
   - {case: no node, values: {replicas: 0}, words: 'minimum: got 0, want 1'}
   - {case: two racks, values: {replicas: 3, racks: 2}, words: must be one of 1, 3}
-  - {case: three racks for two nodes, values: {replicas: 2, racks: 3}, words: 'racks: 3 needs three nodes or more'}
+  - {case: three racks for two nodes, values: {replicas: 2, racks: 3}, words: 'racks: 3 needs three servers or more'}
   - {case: the superuser of new rings as user, values: {auth: {username: cassandra}}, words: 'auth.username is cassandra, a role that is there already'}
   - {case: the superuser as user, values: {auth: {username: admin}}, words: 'auth.username is admin'}
   - {case: a keyspace of the system, values: {keyspace: system_auth}, words: 'names that begin with system are those of Cassandra'}
@@ -32,4 +32,4 @@ refused:
   - {case: a commit log that is never written, values: {settings: {commitLog: never}}, words: must be one of 'group'}
   - {case: more heap than memory, values: {settings: {heap: 8G}}, words: settings.heap is 8G and resources.memory 2Gi}
   - {case: no room on the disk, values: {persistence: {size: 1Mi}}, words: 'persistence.size is 1Mi, too little'}
-  - {case: too little memory, values: {resources: {memory: 512Mi}}, words: a node needs at least 640Mi}
+  - {case: too little memory, values: {resources: {memory: 512Mi}}, words: a server needs at least 640Mi}

@@ -25,7 +25,7 @@ refused:
   - {case: no partition, values: {topics: {partitions: 0}}, words: 'minimum: got 0, want 1'}
   - {case: a port out of range, values: {external: {firstNodePort: 65535}}, words: /external/firstNodePort}
   - {case: the last port out of range, values: {replicas: 9, controllers: 3, external: {enabled: true, firstNodePort: 65530}}, words: the last port would be above 65535}
-  - {case: a topic with more replicas than nodes, values: {topics: {declared: [{name: orders, replicas: 3}]}}, words: "asks for 3 replicas, but there are 1 nodes"}
+  - {case: a topic with more replicas than nodes, values: {topics: {declared: [{name: orders, replicas: 3}]}}, words: "asks for 3 replicas, but there are 1 brokers"}
   - {case: a topic declared twice, values: {topics: {declared: [{name: orders}, {name: orders}]}}, words: names orders twice}
   - {case: a topic with a space, values: {topics: {declared: [{name: my orders}]}}, words: /topics/declared/0/name}
   - {case: a user declared twice, values: {users: [{name: shop, topics: [a], may: [read]}, {name: shop, topics: [b], may: [read]}]}, words: "users names shop, which is there already"}

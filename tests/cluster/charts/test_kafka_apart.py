@@ -178,7 +178,7 @@ def nodes_of(release: Release) -> set[int]:
     ("values", "words"),
     [
         ({"replicas": 3, "controllers": 0}, "controllers was 3 when the data were made and cannot become 0"),
-        ({"replicas": 4, "controllers": 0}, "Nodes that are controllers too come as 1 or 3, not as 4"),
+        ({"replicas": 4, "controllers": 0}, "Brokers that are controllers too come as 1 or 3, not as 4"),
         ({"controller": {"persistence": {"size": "2Gi"}}}, "controller.persistence.size is 1Gi and cannot become 2Gi"),
         ({"controller": {"persistence": {"storageClass": "other"}}}, 'controller.persistence.storageClass was ""'),
         ({"serverVersion": "6.0.0"}, "a version that this chart knows"),
@@ -200,7 +200,7 @@ def test_a_fourth_node_takes_its_share_and_leaves_again_while_a_client_writes(ap
         assert 103 in nodes_of(apart)
         in_three_zones(apart, {f"zoned-{number}" for number in range(12)})
         answer = apart.apply({**apart.external, "replicas": 3})
-        assert "Kafka has data on 4 nodes and cannot go down to 3 like this" in answer.stderr
+        assert "Kafka has data on 4 pods and cannot go down to 3 like this" in answer.stderr
         apart.steps("beforeIn", 4, 3)
         assert nodes_of(apart) == {100, 101, 102}
         in_three_zones(apart, {f"zoned-{number}" for number in range(12)})

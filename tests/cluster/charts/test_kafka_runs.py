@@ -92,7 +92,7 @@ def test_no_acknowledged_record_is_lost_when_a_broker_is_killed(three: Release) 
 @pytest.mark.slow
 def test_three_nodes_are_not_made_one(three: Release) -> None:
     said = three.refused({**three.external, "replicas": 1})
-    assert "Kafka keeps replicas of its data on 3 nodes and cannot go down to 1" in said
+    assert "Kafka keeps replicas of its data on 3 brokers and cannot go down to 1" in said
 
 
 @pytest.mark.slow
@@ -112,7 +112,7 @@ def test_three_nodes_that_are_stopped_are_not_made_one(three: Release) -> None:
     answer = three.apply({**three.external, "replicas": 1})
     scale(3)
     assert answer.returncode != 0
-    assert "Kafka keeps replicas of its data on 3 nodes and cannot go down to 1" in answer.stderr
+    assert "Kafka keeps replicas of its data on 3 brokers and cannot go down to 1" in answer.stderr
     three.wait(3)
 
 

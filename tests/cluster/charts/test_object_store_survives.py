@@ -144,7 +144,7 @@ def test_a_volume_server_comes_and_leaves_and_nothing_is_lost(objects: Release) 
         assert int(objects.execute("many-volume-3", *files)) > 0, "the new server holds nothing"
         answer = objects.apply(objects.external, "standard")
         assert answer.returncode != 0
-        assert "has data on 4 nodes and cannot go down to 3" in answer.stderr
+        assert "has data on 4 pods and cannot go down to 3" in answer.stderr
         said = objects.steps("beforeIn", 4, 3, "volume")
         assert "nothing is left on many-volume-3" in said[-1]
         assert "nothing is left on many-volume-3" in objects.steps("beforeIn", 4, 3, "volume")[-1]

@@ -173,7 +173,7 @@ function Notes({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
             </p>
             {cluster.shared.registrations.length > 0 && (
               <p className="dim">
-                It is also registered here as{' '}
+                It is also connected here as{' '}
                 {cluster.shared.registrations.map((other, i) => (
                   <span key={other.id}>
                     {i > 0 && ', '}
@@ -182,7 +182,7 @@ function Notes({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
                     </Link>
                   </span>
                 ))}
-                . Each registration has its own account and its own services.
+                . Each connection has its own account and its own services.
               </p>
             )}
             {cluster.shared.by_others && (

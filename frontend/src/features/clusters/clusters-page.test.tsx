@@ -247,7 +247,7 @@ describe('connecting', () => {
   test('by a command: a refusal is told and the command stays; an expired one is replaced', async () => {
     const refusal = {
       code: 'cluster.already_registered',
-      title: 'This cluster is registered already',
+      title: 'This cluster is connected already',
       detail: 'this cluster is connected already, as old.',
       cluster: 'c1',
     }

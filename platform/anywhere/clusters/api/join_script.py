@@ -70,7 +70,7 @@ def _as_text(view: Callable[[HttpRequest], str]) -> Callable[[HttpRequest], Http
 @require_POST
 @_as_text
 def step(request: HttpRequest) -> str:
-    """Return what the script creates, or, once it brings a token, where the registration is to be seen."""
+    """Return what the script creates, or, once it brings a token, where its progress is to be seen."""
     body = json.loads(request.body)
     shape = TokenIn if isinstance(body, dict) and "token" in body else ArriveIn
     read = shape(data=body)
@@ -82,4 +82,4 @@ def step(request: HttpRequest) -> str:
     joined = joins.accept(join, told["token"], told["visit"])
     page = f"{portal_of(request)}/o/{joined.organization.slug}/operations/{joined.operation_id}"
     agent = joins.agent_manifest(joined)
-    return (f"# agent\n{agent}# end\n" if agent else "") + f"{joined.name} is being registered. Follow it at {page}"
+    return (f"# agent\n{agent}# end\n" if agent else "") + f"{joined.name} is being connected. Follow it at {page}"

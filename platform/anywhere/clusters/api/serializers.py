@@ -53,7 +53,7 @@ class InspectIn(KubeconfigIn):
 
 
 class RegisterIn(InspectIn):
-    """A cluster to register."""
+    """A cluster to connect."""
 
     name = serializers.CharField(validators=[is_name])
 
@@ -202,7 +202,7 @@ class RuleOut(Out):
 
 
 class WillCreateOut(Out):
-    """What registering creates in the cluster."""
+    """What connecting creates in the cluster."""
 
     mode = serializers.ChoiceField(choices=["cluster", "namespace"])
     namespace = serializers.CharField()
@@ -224,7 +224,7 @@ class FindingOut(Out):
 
 
 class InspectOut(Out):
-    """What a kubeconfig holds, and what registering would create."""
+    """What a kubeconfig holds, and what connecting would create."""
 
     contexts = ContextOut(many=True)
     current_context = serializers.CharField(allow_null=True)
@@ -400,14 +400,14 @@ class CredentialOut(Out):
 
 
 class RegistrationOut(Out):
-    """Another registration of the same cluster."""
+    """Another connection of the same cluster."""
 
     id = serializers.UUIDField()
     name = serializers.CharField()
 
 
 class SharedOut(Out):
-    """Who else uses the physical cluster: other registrations of the organization, and whether others do."""
+    """Who else uses the physical cluster: other connections of the organization, and whether others do."""
 
     registrations = RegistrationOut(many=True)
     by_others = serializers.BooleanField()

@@ -34,7 +34,7 @@ class Clusters(ApiView):
 
     @extend_schema(operation_id="clusters_register", request=shapes.RegisterIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Register a cluster by a kubeconfig, which is used once and forgotten."""
+        """Connect a cluster by a kubeconfig, which is used once and forgotten."""
         organization = organizations.get_organization(request.user, org, to="change")
         operation = actions.request_register(organization, request.user, **self.read(shapes.RegisterIn))
         return self.accepted(OperationOut(operation).data)
@@ -74,7 +74,7 @@ class JoinDetail(ApiView):
 
     @extend_schema(operation_id="clusters_join_show", responses=shapes.JoinOut)
     def get(self, request: ApiRequest, org: str, id: UUID) -> Response:
-        """Return whether the cluster has come, and the operation that registers it."""
+        """Return whether the cluster has come, and the operation that connects it."""
         organization = organizations.get_organization(request.user, org, to="change", is_used=False)
         return self.show(shapes.JoinOut, access.get_join(organization, id))
 
@@ -90,7 +90,7 @@ class PracticeClusters(ApiView):
 
     @extend_schema(operation_id="clusters_practice", request=shapes.PracticeIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Make a simulated cluster and register it."""
+        """Make a simulated cluster and connect it."""
         organization = organizations.get_organization(request.user, org, to="change")
         operation = actions.request_practice(organization, request.user, **self.read(shapes.PracticeIn))
         return self.accepted(OperationOut(operation).data)

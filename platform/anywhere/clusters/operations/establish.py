@@ -81,7 +81,7 @@ def _log_other_registrations(run: Run, cluster: Cluster) -> None:
     shared = selectors.shared(cluster)
     if shared["registrations"]:
         names = ", ".join(one.name for one in shared["registrations"])
-        hint = "Each registration has its own account and services; a name can be used once in a namespace."
+        hint = "Each connection has its own account and services; a name can be used once in a namespace."
         run.log(f"This is the same cluster as {names}. {hint}", step="inventory")
     if shared["by_others"]:
         run.log(SHARED_WITH_OTHERS, step="inventory")
@@ -309,7 +309,7 @@ def left_behind(run: Run, cluster: Cluster) -> str:
     if not run.checkpoint.get("created"):
         return failures.NOTHING_CREATED
     what, command = unused(cluster, run.checkpoint)
-    return f"{what} Try again, or delete what was created: {command}" if what else failures.CREDENTIAL_KEPT
+    return f"{what} Retry, or delete what was created: {command}" if what else failures.CREDENTIAL_KEPT
 
 
 def unused(cluster: Cluster, made: Mapping[str, Any]) -> tuple[str, str]:

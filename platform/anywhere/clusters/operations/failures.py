@@ -59,7 +59,7 @@ def permissions_missing(namespace: str, lacking: Sequence[AccessRule]) -> Operat
     needs = f" It may not write {what}." if what else ""
     return OperationFailed(
         f"The credential may not create service accounts, roles and role bindings {where}.{needs} "
-        "Use a credential that may, or ask the cluster's administrator to apply the manifest shown before registering.",
+        "Use a credential that may, or ask the cluster's administrator to apply the manifest shown before connecting.",
         code="cluster.rights_missing",
         title="The credential may not do what is needed",
         kept=NOTHING_CREATED,

@@ -22,7 +22,7 @@ TOKEN_HINT = (
     "Make a kubeconfig with a token instead: kubectl -n kube-system create serviceaccount anywhere-setup; "
     "kubectl create clusterrolebinding anywhere-setup --clusterrole=cluster-admin "
     "--serviceaccount=kube-system:anywhere-setup; kubectl -n kube-system create token anywhere-setup --duration=1h. "
-    "Put that token under users[].user.token, and delete the account when the cluster is registered."
+    "Put that token under users[].user.token, and delete the account when the cluster is connected."
 )
 _TRUE = frozenset({"true", "True", "TRUE", "yes", "on", "1"})
 _FALSE = frozenset({"false", "False", "FALSE", "no", "off", "0"})
@@ -222,7 +222,7 @@ def _findings(
                 "This credential may do everything",
                 "Its certificate belongs to system:masters. It is used once, to create the account below, "
                 "then deleted.",
-                "To use less, register with a service account that has the rights shown below.",
+                "To use less, connect with a service account that has the rights shown below.",
             )
         )
     if insecure:

@@ -64,7 +64,7 @@ def _of_framework(exc: exceptions.APIException) -> AppError:
         return NotFoundFault("There is nothing at this address, or it is not yours.")
     if isinstance(exc, exceptions.Throttled):
         wait = max(1, int(getattr(exc, "wait", None) or 1))
-        return TooManyRequests(f"Wait {wait} s, then try again.", retry_after=wait)
+        return TooManyRequests(f"Wait {wait} s, then retry.", retry_after=wait)
     codes = {400: "request.malformed", 405: "request.method_not_allowed", 406: "request.not_acceptable"}
     codes |= {415: "request.media_type"}
     titles = {400: "The request cannot be read", 405: "This address does not take this method"}
@@ -95,7 +95,7 @@ def as_app_error(exc: Exception) -> AppError:
     number = log_context.current().get("request") or uuid.uuid4().hex
     logger.error("request.fault", exc_info=exc, extra={"number": number})
     if isinstance(exc, OperationalError | InterfaceError) or _is_read_only(exc):
-        return DatabaseUnavailable("Try again in a moment.", number=number)
+        return DatabaseUnavailable("Retry in a moment.", number=number)
     return PlatformFault(f"This is a fault of the portal. Include this ID when you report it: {number}.", number=number)
 
 
@@ -123,7 +123,7 @@ def handle(exc: Exception, context: Mapping[str, Any]) -> Response:
 
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     """Return the 403 of a request without the browser's token."""
-    return as_response(CsrfFailed("Reload the page, then try again."))
+    return as_response(CsrfFailed("Reload the page, then retry."))
 
 
 def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:

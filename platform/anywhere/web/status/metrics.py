@@ -120,7 +120,7 @@ def _clusters(now: datetime) -> Iterator[Metric]:
     found = watched.clusters(now)
     states = {True: "connected", False: "unreachable", None: "unknown"}
     numbers = {(name,): sum(one.reachable is state for one in found) for state, name in states.items()}
-    yield _gauge("anywhere_clusters", "Registered clusters.", numbers, ("state",))
+    yield _gauge("anywhere_clusters", "Clusters of all organizations.", numbers, ("state",))
     lag = max((one.lag for one in found if one.lag is not None), default=0)
     yield _gauge("anywhere_watch_lag_seconds", "Time since the watcher looked at the cluster it saw longest ago.",
                  {(): lag})  # fmt: skip

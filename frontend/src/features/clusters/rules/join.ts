@@ -13,7 +13,7 @@ const sentence = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(
 
 export function joinState(join: Join, now: number): JoinState {
   if (join.state === 'joined')
-    return { verdict: 'progressing', title: 'Your cluster is here', detail: 'It is being registered.', isOpen: false }
+    return { verdict: 'progressing', title: 'Your cluster is here', detail: 'It is being connected.', isOpen: false }
   if (join.state === 'cancelled')
     return { verdict: 'suspended', title: 'The command was cancelled', detail: 'Get a new one.', isOpen: false }
   if (join.state === 'expired' || Date.parse(join.expires_at) <= now)
