@@ -9021,6 +9021,18 @@ components:
             type: string
             format: uuid
           description: Services of which their cluster has told something new.
+        rollouts:
+          type: array
+          items:
+            type: string
+            format: uuid
+          description: Of the organization's providers.
+        support:
+          type: array
+          items:
+            type: string
+            format: uuid
+          description: Support requests of the organization, or to one of its providers.
       required:
       - alerts
       - clusters
@@ -9028,8 +9040,10 @@ components:
       - everything
       - id
       - operations
+      - rollouts
       - services
       - stacks
+      - support
     Channel:
       type: object
       description: 'A channel. Secrets are not shown: `secrets_set` names those that

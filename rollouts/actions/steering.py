@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
+from anywhere.operations import changes
 from anywhere.operations.models import State
 from catalog import releases
 from catalog.models import Package, PackageKind, Version, VersionState
@@ -41,7 +42,7 @@ def start(version: Version, user: User, stages: Sequence[int], watch: timedelta,
         package=version.package, version=version, started_by=user, stages=list(stages), stage_since=timezone.now(),
         watch_seconds=round(watch.total_seconds()), max_failures=max_failures,
     )  # fmt: skip
-    _write_audit(rollout, user, "rollout.start", stages=list(stages), max_failures=max_failures)
+    _record(rollout, user, "rollout.start", stages=list(stages), max_failures=max_failures)
     return rollout
 
 
@@ -57,9 +58,16 @@ def _check(package: Package, version: Version) -> None:
         raise errors.in_progress(active.version.version)
 
 
-def _write_audit(rollout: Rollout, user: User | None, action: str, **detail: object) -> None:
+def _record(rollout: Rollout, user: User | None, action: str, **detail: object) -> None:
+    """Write the audit entry of a change, and announce it."""
     name = f"{rollout.package.name} {rollout.version.version}"
     write_audit(rollout.package.provider.organization, user, action, ("rollout", rollout.pk, name), detail)
+    announce(rollout)
+
+
+def announce(rollout: Rollout) -> None:
+    """Put a rollout on the event stream of its provider's organization."""
+    changes.announce("rollout", [(rollout.package.provider.organization_id, rollout.pk)])
 
 
 def _locked(rollout: Rollout, *states: RolloutState) -> Rollout:
@@ -76,7 +84,7 @@ def pause(rollout: Rollout, user: User) -> Rollout:
     row.state = RolloutState.PAUSED
     row.save(update_fields=["state"])
     _take_offers_back(row)
-    _write_audit(row, user, "rollout.pause")
+    _record(row, user, "rollout.pause")
     return row
 
 
@@ -88,7 +96,7 @@ def go_on(rollout: Rollout, user: User) -> Rollout:
     row.save(update_fields=["state"])
     waiting = row.offers.filter(state__in=(OfferState.OFFERED, OfferState.REFUSED)).values("service")
     Service.objects.filter(pk__in=waiting).update(staged=row.version)
-    _write_audit(row, user, "rollout.continue")
+    _record(row, user, "rollout.continue")
     return row
 
 
@@ -101,7 +109,7 @@ def offer_to_everybody(rollout: Rollout, user: User) -> Rollout:
     if not row.is_last_stage:
         row.stage, row.stage_since = len(row.stages) - 1, timezone.now()
         row.save(update_fields=["stage", "stage_since"])
-    _write_audit(row, user, "rollout.offer_to_everybody")
+    _record(row, user, "rollout.offer_to_everybody")
     return row
 
 
@@ -127,7 +135,7 @@ def end(rollout: Rollout, reason: StopReason, user: User | None = None) -> None:
         if offer.rollback:
             offer.state = OfferState.LEFT
             offer.save()
-    _write_audit(rollout, user, "rollout.stop", reason=reason.value)
+    _record(rollout, user, "rollout.stop", reason=reason.value)
 
 
 def finish(rollout: Rollout) -> None:
@@ -137,7 +145,7 @@ def finish(rollout: Rollout) -> None:
     rollout.save(update_fields=["state", "ended_at", "total"])
     releases.set_staged(rollout.version, False)
     _take_offers_back(rollout)
-    _write_audit(rollout, None, "rollout.finish")
+    _record(rollout, None, "rollout.finish")
 
 
 def _take_offers_back(rollout: Rollout) -> None:

@@ -9,6 +9,7 @@ from django.db import transaction
 
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
+from anywhere.operations import changes
 from rollouts.actions.upgrades import RIGHTS_LOST
 from rollouts.models import Offer, OfferState, UpdateChoice
 from services.models import Service
@@ -26,3 +27,4 @@ def choose_updates(service: Service, user: User, *, automatic: bool, window: Map
     subject = ("service", service.pk, service.name)
     detail = {"automatic": automatic, "window": window}
     write_audit(service.organization, user, "service.choose_updates", subject, detail)
+    changes.announce("service", [(service.organization_id, service.pk)])

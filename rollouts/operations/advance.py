@@ -11,8 +11,10 @@ from uuid import UUID
 
 from django.db import transaction
 from django.db.models import Q
+from django.utils import timezone
 
 from anywhere.clusters import practice
+from anywhere.operations import changes
 from anywhere.operations.models import State
 from catalog.models import VersionState
 from rollouts import selectors
@@ -38,6 +40,15 @@ def advance(id: UUID, now: datetime) -> None:
     rollout = selectors.rollouts().select_for_update(of=("self",), skip_locked=True).filter(pk=id).first()
     if rollout is None:
         return
+    started, before = timezone.now(), (rollout.stage, selectors.tally(rollout))
+    _advance(rollout, now)
+    if (rollout.stage, selectors.tally(rollout)) != before:
+        steering.announce(rollout)
+        changed = rollout.offers.filter(changed_at__gte=started)
+        changes.announce("service", list(changed.values_list("service__organization", "service")))
+
+
+def _advance(rollout: Rollout, now: datetime) -> None:
     _follow(rollout, now)
     if rollout.state != RolloutState.RUNNING:
         return

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
+from anywhere.operations import changes
 from services.models import Service
 from support import errors
 from support.models import SupportMessage, SupportRequest, SupportView
@@ -34,6 +35,7 @@ def ask(service: Service, user: User, text: str, hours: int, *, shows_logs: bool
             SupportMessage.objects.create(request=found, author=user, is_from_provider=False, text=text)
             detail = {"provider": provider.slug, "hours": hours, "logs": shows_logs}
             write_audit(service.organization, user, "service.ask_support", service, detail)
+            _announce(found)
     except IntegrityError:
         raise errors.request_open(service.name) from None
     return found
@@ -43,7 +45,9 @@ def write(request: SupportRequest, user: User, text: str, *, is_from_provider: b
     """Return the new message; raise RequestEnded when nobody reads it any more."""
     if not request.is_open(timezone.now()):
         raise errors.request_ended()
-    return SupportMessage.objects.create(request=request, author=user, is_from_provider=is_from_provider, text=text)
+    with transaction.atomic():
+        _announce(request)
+        return SupportMessage.objects.create(request=request, author=user, is_from_provider=is_from_provider, text=text)
 
 
 def end(request: SupportRequest, user: User) -> SupportRequest:
@@ -51,6 +55,7 @@ def end(request: SupportRequest, user: User) -> SupportRequest:
     with transaction.atomic():
         if SupportRequest.objects.filter(pk=request.pk, ended_at=None).update(ended_at=timezone.now()):
             write_audit(request.organization, user, "service.end_support", request.service)
+            _announce(request)
     request.refresh_from_db(fields=["ended_at"])
     return request
 
@@ -66,3 +71,9 @@ def record_view(request: SupportRequest, user: User, what: str) -> None:
         SupportView.objects.create(request=found, viewer=user, what=what)
         detail = {"provider": request.provider.slug, "what": what}
         write_audit(request.organization, user, "service.support_view", request.service, detail)
+        _announce(request)
+
+
+def _announce(request: SupportRequest) -> None:
+    sides = {request.organization_id, request.provider.organization_id}
+    changes.announce("support", [(organization, request.pk) for organization in sides])

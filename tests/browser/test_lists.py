@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Page, expect
 
 from tests.support.browser import Seat
 
 PATIENT = 60_000
 MOST_BYTES = 20_000  # a minute, of a page that nobody touches while nothing happens
+MOST_REQUESTS = 6  # of one address in that minute; the clock of a page also runs while the test waits
 
 
 @pytest.fixture(scope="module")
@@ -36,25 +38,40 @@ def test_a_list_follows_what_others_do(sit: Callable[..., Seat], api: Any, org: 
     assert seat.troubles == []
 
 
-@pytest.mark.parametrize("path", ["", "/services", "/activity", "/operations", "/clusters"])
-def test_an_idle_page_loads_next_to_nothing(sit: Callable[..., Seat], org: str, path: str) -> None:
-    seat = sit()
-    seat.page.clock.install()
-    page = seat.open(f"/o/{org}{path}")
-    seat.page.clock.run_for(1_000)
-    page.locator("h1").wait_for()
-    page.wait_for_load_state("load")
-    page.clock.run_for(5_000)
-    page.wait_for_timeout(2_000)
+def record_traffic(page: Page) -> tuple[list[int], Counter[str]]:
+    """Return the bytes that a page loads from now on, and its requests by address."""
     loaded: list[int] = []
+    requests: Counter[str] = Counter()
     network = page.context.new_cdp_session(page)
     network.on("Network.dataReceived", lambda event: loaded.append(event["encodedDataLength"] or event["dataLength"]))
+    network.on("Network.requestWillBeSent", lambda event: requests.update([event["request"]["url"]]))
     network.send("Network.enable")
+    return loaded, requests
+
+
+def test_idle_pages_load_next_to_nothing(sit: Callable[..., Seat], api: Any, org: str) -> None:
+    service = api.call("GET", f"organizations/{org}/services/?q=cache-one")["results"][0]["id"]
+    own = ["", "/services", "/activity", "/operations", "/clusters", f"/services/{service}"]
+    pages: dict[str, Page] = {}
+    for path in [*(f"/o/{org}{one}" for one in own), "/p/anywhere/packages", "/p/anywhere/rollouts"]:
+        seat = sit()
+        seat.page.clock.install()
+        pages[path] = seat.open(path)
+
+    def run_for(milliseconds: int, then_wait: int) -> None:
+        for page in pages.values():
+            page.clock.run_for(milliseconds)
+        seat.page.wait_for_timeout(then_wait)
+
+    for page in pages.values():
+        page.locator("h1").wait_for()
+    run_for(5_000, 2_000)
+    traffic = {path: record_traffic(page) for path, page in pages.items()}
     for _ in range(12):
-        page.clock.run_for(5_000)
-        page.wait_for_timeout(100)
-    page.wait_for_timeout(2_000)
-    assert sum(loaded) < MOST_BYTES
+        run_for(5_000, 100)
+    run_for(0, 2_000)
+    assert {path: sum(loaded) for path, (loaded, _) in traffic.items() if sum(loaded) >= MOST_BYTES} == {}
+    assert [url for _, requests in traffic.values() for url, times in requests.items() if times > MOST_REQUESTS] == []
 
 
 def test_several_services_are_uninstalled_with_one_question(sit: Callable[..., Seat], org: str) -> None:

@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from anywhere.accounts.models import AuditEntry, Membership, Role
 from anywhere.lib.errors import AppError
-from anywhere.operations.models import Operation
+from anywhere.operations.models import Operation, RowChange
 from catalog import releases
 from catalog.models import Version
 from rollouts import selectors, tasks
@@ -361,3 +361,28 @@ def test_a_version_that_nobody_waits_for_is_offered_at_once() -> None:
     for _ in range(4):
         world.turn(rollout, succeed, 0.1)
     assert rollout.state == "done"
+
+
+def test_a_rollout_is_on_the_stream_of_its_provider_and_an_offer_on_that_of_its_service() -> None:
+    world = World(2)
+    provider = world.package.provider.organization_id
+
+    def announced() -> set[tuple[UUID, str, UUID]]:
+        rows = set(RowChange.objects.values_list("organization", "kind", "subject"))
+        RowChange.objects.all().delete()
+        return rows
+
+    announced()
+    rollout = world.start(100)
+    own = {(provider, "rollout", rollout.pk)}
+    assert announced() == own
+    advance(rollout.pk, world.now)
+    Operation.objects.update(state="succeeded", finished_at=world.now)
+    advance(rollout.pk, world.now)
+    assert own <= announced()
+    advance(rollout.pk, world.now)
+    assert announced() == set()
+    advance(rollout.pk, world.now + 2 * WATCH)  # the upgrades count as working; no row of a service changes
+    assert announced() == own | {(world.home.pk, "service", service.pk) for service in world.services}
+    choose_updates(world.services[0], world.consumer, automatic=False, window=None)
+    assert announced() == {(world.home.pk, "service", world.services[0].pk)}

@@ -9,6 +9,8 @@ from django.utils import timezone
 
 from anywhere.accounts.models import AuditEntry
 from anywhere.alerts.observations import collect
+from anywhere.operations import changes
+from anywhere.operations.models import RowChange
 from support.models import SupportRequest
 from tests.support import factories
 
@@ -107,3 +109,23 @@ def test_a_package_of_a_repository_has_nobody_to_ask(beta, service):
     repository = factories.repository(service.organization, "charts")
     other = factories.service(service.organization, package=factories.package("redis", repository.provider))
     assert ask(beta, other).json()["code"] == "support.nobody"
+
+
+def test_both_sides_hear_of_each_step_on_their_event_stream(service, beta, helper):
+    sides = [service.organization_id, service.package.provider.organization_id]
+
+    def announced() -> list[list[str]]:
+        found = [changes.changes_after(side, str(changes.now())).document()["support"] for side in sides]
+        RowChange.objects.all().delete()
+        return found
+
+    made = ask(beta, service).json()["id"]
+    assert announced() == [[made], [made]]
+    factories.client(helper).get(f"/api/v1/providers/team/support/{made}/")
+    assert announced() == [[made], [made]]
+    factories.client(helper).post(f"/api/v1/providers/team/support/{made}/messages/", {"text": "Yes."}, format="json")
+    assert announced() == [[made], [made]]
+    beta.get(f"/api/v1/services/{service.pk}/support/")
+    assert announced() == [[], []]
+    beta.delete(f"/api/v1/support/{made}/")
+    assert announced() == [[made], [made]]

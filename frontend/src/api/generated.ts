@@ -3109,6 +3109,10 @@ export interface components {
             alerts: string[];
             /** @description Services of which their cluster has told something new. */
             events: string[];
+            /** @description Of the organization's providers. */
+            rollouts: string[];
+            /** @description Support requests of the organization, or to one of its providers. */
+            support: string[];
         };
         /** @description A channel. Secrets are not shown: `secrets_set` names those that are there. */
         Channel: {

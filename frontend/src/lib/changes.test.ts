@@ -17,6 +17,12 @@ test.each<[string, unknown[], Partial<Changes>, boolean]>([
   ['the catalogue', ['packages', 'popular'], { everything: true }, false],
   ['alerts after one', ['org', 'tern', 'alerts', {}], { alerts: ['a1'] }, true],
   ['an alert after itself', ['alert', 'a1'], { alerts: ['a1'] }, true],
+  ['rollouts after one', ['provider', 'acme', 'rollouts'], { rollouts: ['r1'] }, true],
+  ['rollouts after a service', ['provider', 'acme', 'rollouts'], { services: ['s1'] }, false],
+  ['the requests to a provider after one', ['provider', 'acme', 'support'], { support: ['q1'] }, true],
+  ['those of a service', ['service', 's1', 'support'], { support: ['q1'] }, true],
+  ['a look at a service, which is recorded', ['provider', 'acme', 'support', 'q1'], { everything: true }, false],
+  ['the updates of a service after it', ['service', 's1', 'updates'], { services: ['s1'] }, true],
   ['everything', ['cluster', 'c1'], { everything: true }, true],
 ])('%s: %j', (_, key, part, expected) => {
   expect(isOld(key, 'tern', changes(part))).toBe(expected)

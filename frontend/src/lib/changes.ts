@@ -11,6 +11,9 @@ export interface Changes {
   alerts: string[]
   /** Services of which their cluster has told something new. */
   events: string[]
+  rollouts: string[]
+  /** Support requests. */
+  support: string[]
 }
 
 export const allChanged: Changes = {
@@ -21,6 +24,8 @@ export const allChanged: Changes = {
   clusters: [],
   alerts: [],
   events: [],
+  rollouts: [],
+  support: [],
 }
 
 const listOf = (value: unknown): string[] =>
@@ -38,6 +43,8 @@ export function readChanges(data: string): Changes {
       clusters: listOf(body.clusters),
       alerts: listOf(body.alerts),
       events: listOf(body.events),
+      rollouts: listOf(body.rollouts),
+      support: listOf(body.support),
     }
   } catch {
     return allChanged
@@ -66,7 +73,14 @@ const things: Record<string, Kind> = {
   alert: 'alerts',
 }
 /** What is seen of a thing. Its values are left alone: somebody may be changing them. */
-const seen = new Set([undefined, 'objects', 'connection', 'events', 'timeline', 'history', 'options'])
+const seen = new Set([undefined, 'objects', 'connection', 'events', 'timeline', 'history', 'options', 'updates'])
+
+/** Lists below a provider or a service that are read again whichever of their rows changed. */
+const parts: Record<string, Kind> = {
+  'provider/rollouts': 'rollouts',
+  'provider/support': 'support',
+  'service/support': 'support',
+}
 
 /** What shows more of a service than its own row tells. */
 const also: Record<string, (id: string, changes: Changes) => boolean> = {
@@ -75,9 +89,12 @@ const also: Record<string, (id: string, changes: Changes) => boolean> = {
 }
 
 /** Whether the answer kept under a key shows something that changed. */
-export function isOld([kind, id, part]: QueryKey, org: string, changes: Changes): boolean {
+export function isOld([kind, id, part, ...rest]: QueryKey, org: string, changes: Changes): boolean {
   if (kind === 'org')
     return id === org && (lists[String(part)] ?? []).some((each) => changes.everything || changes[each].length > 0)
+  const listed = parts[`${String(kind)}/${String(part)}`]
+  // What is below a list, such as the look at a service that is shown to its provider, is recorded: it is never asked by itself.
+  if (listed) return rest.length === 0 && (changes.everything || changes[listed].length > 0)
   const thing = things[String(kind)]
   return (
     thing !== undefined &&

@@ -1,4 +1,4 @@
-"""Recent changes in organizations, in the order of transactions: read from rows that triggers write."""
+"""Recent changes in organizations, in the order of transactions: read from rows that triggers and `announce` write."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from anywhere.operations.models import RowChange
 RETENTION = timedelta(minutes=10)
 KINDS = {
     "service": "services", "operation": "operations", "stack": "stacks", "cluster": "clusters", "alert": "alerts",
-    "event": "events",
+    "event": "events", "rollout": "rollouts", "support": "support",
 }  # fmt: skip
 MAX_ROWS = 500  # listed by id; with more, `everything` is set
 _MOMENT_PATTERN = re.compile(r"([0-9]{1,18})\.([0-9]{1,12})")
@@ -48,7 +48,7 @@ class Changes:
     rows: frozenset[tuple[str, UUID]] = frozenset()
 
     def document(self) -> dict[str, object]:
-        """Return {everything, services, operations, stacks, clusters, alerts, events}; `events` has ids of services."""
+        """Return `everything`, and the ids of each of KINDS; `events` has ids of services."""
         named = {plural: sorted(str(id_) for kind, id_ in self.rows if kind == one) for one, plural in KINDS.items()}
         return {"everything": self.everything, **named}
 
@@ -61,6 +61,20 @@ def now() -> Moment:
             " extract(epoch FROM clock_timestamp())::bigint"
         )
         return Moment(*cursor.fetchone())
+
+
+def announce(kind: str, rows: Collection[tuple[UUID, UUID]]) -> None:
+    """Put (organization, id) on the event streams, for what no trigger sees; call it in the change's transaction."""
+    if not rows:
+        return
+    organizations, subjects = zip(*rows, strict=True)
+    with connection.cursor() as cursor:
+        cursor.execute(
+            "INSERT INTO operations_rowchange (organization, kind, subject, transaction, at)"
+            " SELECT organization, %s, subject, pg_current_xact_id()::text::bigint, statement_timestamp()"
+            " FROM unnest(%s::uuid[], %s::uuid[]) AS changed (organization, subject)",
+            [kind, list(organizations), list(subjects)],
+        )
 
 
 def since(moment: Moment, organizations: Collection[UUID]) -> list[RowChange]:

@@ -121,13 +121,13 @@ class OperationEvent(Row):
 
 
 class RowChange(models.Model):
-    """A change of a row that lists show: written by database triggers, kept a few minutes.
+    """A change of a row that lists show: written by database triggers or `changes.announce`, kept a few minutes.
 
     `transaction` gives the order. Rows are only added, so that no two transactions ever wait for each other here.
     """
 
     organization = models.UUIDField()
-    kind = models.CharField(max_length=10)  # service | operation | stack | cluster | alert | event
+    kind = models.CharField(max_length=10)  # one of changes.KINDS
     subject = models.UUIDField()
     transaction = models.BigIntegerField()
     at = models.DateTimeField()

@@ -167,7 +167,7 @@ async def test_a_reader_hears_of_each_change_once_and_goes_on_after_a_lost_line(
     await update("failed")
     assert await reader.next() == {
         "everything": False, "services": [str(service.pk)], "operations": [], "stacks": [], "clusters": [],
-        "alerts": [], "events": [],
+        "alerts": [], "events": [], "rollouts": [], "support": [],
     }  # fmt: skip
     elsewhere = await sync_to_async(factories.organization)("elsewhere")
     await sync_to_async(factories.service)(elsewhere)

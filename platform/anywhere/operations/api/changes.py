@@ -189,6 +189,10 @@ class ChangesOut(Out):
     events = serializers.ListField(
         child=serializers.UUIDField(), help_text="Services of which their cluster has told something new."
     )
+    rollouts = serializers.ListField(child=serializers.UUIDField(), help_text="Of the organization's providers.")
+    support = serializers.ListField(
+        child=serializers.UUIDField(), help_text="Support requests of the organization, or to one of its providers."
+    )
 
 
 class OrganizationChanges(ApiView):

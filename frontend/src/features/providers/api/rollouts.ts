@@ -8,7 +8,6 @@ export const rolloutsQuery = (provider: string) =>
     queryKey: ['provider', provider, 'rollouts'],
     queryFn: async ({ signal }) =>
       (await api.get<Page<Rollout>>(`providers/${provider}/rollouts/`, { signal })).results,
-    refetchInterval: 5_000,
   })
 
 export type Steer = 'pause' | 'continue' | 'everybody' | 'stop'

@@ -7,7 +7,6 @@ export const updatesQuery = (service: string) =>
   queryOptions({
     queryKey: ['service', service, 'updates'],
     queryFn: ({ signal }) => api.get<Updates>(`services/${service}/updates/`, { signal }),
-    refetchInterval: 30_000,
   })
 
 export function useChooseUpdates(service: string) {

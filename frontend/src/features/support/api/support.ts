@@ -3,14 +3,11 @@ import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query
 import { api } from '../../../api/client'
 import type { LogPage, Page, ShownService, SupportRequest } from '../../../api/types'
 
-const often = 15_000 // somebody may be writing
-
 export const serviceSupportQuery = (service: string) =>
   queryOptions({
     queryKey: ['service', service, 'support'],
     queryFn: async ({ signal }) =>
       (await api.get<Page<SupportRequest>>(`services/${service}/support/`, { signal })).results,
-    refetchInterval: (query) => (query.state.data?.some((each) => each.is_open) ? often : false),
   })
 
 export const providerSupportQuery = (provider: string) =>
@@ -18,7 +15,6 @@ export const providerSupportQuery = (provider: string) =>
     queryKey: ['provider', provider, 'support'],
     queryFn: async ({ signal }) =>
       (await api.get<Page<SupportRequest>>(`providers/${provider}/support/`, { signal })).results,
-    refetchInterval: often,
   })
 
 /** Each call is recorded, so it is made when somebody asks for it and never by itself. */
