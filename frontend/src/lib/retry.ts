@@ -1,7 +1,8 @@
 /** Tries the last failed operation of a service or a stack again; `way` is what this time is allowed beside. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { api } from '../api/client'
+import { api, asProblem } from '../api/client'
 import type { Operation } from '../api/types'
+import { useMe } from './session'
 import { refreshAround } from './subjects'
 
 /** Ways out that a retry of a service can be allowed to go. */
@@ -18,18 +19,31 @@ export interface RetryChoice {
   newer?: number
 }
 
-/** It is refused when somebody has changed its subject after the operation, until told to go by a newer generation. */
+/** The newest generation, when a request was refused only for edits of this person; else null. */
+function afterOwnEdits(error: unknown, email: string): number | null {
+  const { code, more } = asProblem(error)
+  const { generation, edits = [] } = more as { generation?: number; edits?: { by: string | null }[] }
+  const areOwn = code === 'service.changed_meanwhile' && edits.length > 0 && edits.every(({ by }) => by === email)
+  return areOwn ? (generation ?? null) : null
+}
+
+/**
+ * It is refused when somebody has changed its subject after the operation, until told to go by a newer generation. Who
+ * mends a member of a stack and then retries the stack is not asked about their own change.
+ */
 export function useRetry({ subject: { type, id }, generation }: Pick<Operation, 'subject' | 'generation'>) {
   const queryClient = useQueryClient()
+  const { email } = useMe()
+  const address = `${type === 'stack' ? 'stacks' : 'services'}/${id ?? ''}/retry/`
   return useMutation({
-    mutationFn: ({ way, newer }: RetryChoice) =>
-      api.post<Operation>(
-        `${type === 'stack' ? 'stacks' : 'services'}/${id ?? ''}/retry/`,
-        way ? { ways: [way] } : {},
-        {
-          seen: newer ?? (generation || null),
-        },
-      ),
+    mutationFn: ({ way, newer }: RetryChoice) => {
+      const send = (seen: number | null) => api.post<Operation>(address, way ? { ways: [way] } : {}, { seen })
+      return send(newer ?? (generation || null)).catch((error: unknown) => {
+        const newest = type === 'stack' ? afterOwnEdits(error, email) : null
+        if (newest === null) throw error
+        return send(newest)
+      })
+    },
     onSuccess: (operation) => refreshAround(queryClient, operation),
   })
 }

@@ -3,7 +3,7 @@ import { HttpResponse, http } from 'msw'
 import type { Operation, OperationEvent } from '../../api/types'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
-import { answer, listOf, problem, server } from '../../test/server'
+import { answer, listOf, problem, server, session } from '../../test/server'
 
 const operation: Operation = {
   id: 'o1',
@@ -468,4 +468,21 @@ test('a failed member is retried with its stack', async () => {
   await user.click(screen.getByRole('button', { name: 'Retry' }))
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o3'))
   expect(retried.map((call) => call.headers.get('If-Match'))).toEqual(['"6"'])
+})
+
+test.each([
+  [session.user?.email, ['"6"', '"7"']],
+  ['somebody@else.example', ['"6"']],
+])('the retry of a stack that %s has changed since is sent with %j', async (by, expected) => {
+  const error = failed.error && { ...failed.error, next: [{ action: 'retry', title: 'Retry', detail: '' }] }
+  answer('get', 'operations/o1/', { ...ofStack, state: 'failed', error, generation: 6 })
+  answer('get', 'operations/o1/events/', listOf([]))
+  answer('get', 'stacks/k1/', stack)
+  const edit = { at: '2026-11-21T14:00:00Z', by, kind: 'change', summary: 'Change', operation: 'o2', changes: [] }
+  const refusal = { ...problem('service.changed_meanwhile', 'Changed meanwhile', ''), generation: 7, edits: [edit] }
+  const calls = answer('post', 'stacks/k1/retry/', refusal, 412)
+  const { user } = renderAt('/o/tern/operations/o1')
+  await user.click(await screen.findByRole('button', { name: 'Retry' }))
+  await screen.findByText('Changed meanwhile')
+  expect(calls.map((call) => call.headers.get('If-Match'))).toEqual(expected)
 })
