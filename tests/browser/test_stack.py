@@ -71,4 +71,4 @@ def test_a_member_that_fails_is_mended_and_the_stack_goes_on(sit: Callable[..., 
     api.finished(api.call("POST", f"services/{cache}/change/", {"values": {}}))
     page.get_by_role("button", name="Retry").click()
     page.get_by_role("heading", name="half is installed").wait_for()
-    assert seat.troubles == []
+    assert seat.faults() == []

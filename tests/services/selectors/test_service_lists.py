@@ -132,7 +132,8 @@ def test_a_short_row_is_a_part_of_the_document(client, acme):
     rows = {row["name"]: row for row in client.get(SHORT).json()["results"]}
     for row in client.get(ADDRESS).json()["results"]:
         assert part_of(rows[row["name"]], row), row["name"]
-    assert rows["big"]["desired"] == {"replicas": {"node": 5}} and rows["big"]["server_version"] == "9.1"
+    assert rows["big"]["desired"] == {"generation": 1, "replicas": {"node": 5}}
+    assert rows["big"]["server_version"] == "9.1"
     assert rows["own"]["desired"] == {"replicas": {"node": 7}}
 
 
