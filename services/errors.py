@@ -611,3 +611,15 @@ def too_many_consoles(most: int) -> TooManyRequests:
 def input_cannot_end() -> ConsoleUnavailable:
     """Return the error of piped input on a cluster that cannot end it."""
     return ConsoleUnavailable("Piped input needs Kubernetes 1.30 or newer on the cluster. Open the console without it.")
+
+
+class RestartRefused(ConflictFault):
+    """What was applied last has never worked; only a retry or a rollback finishes that."""
+
+    code = "restart.unfinished_change"
+    title = "Its last install or change is not finished"
+
+
+def restart_refused(name: str) -> RestartRefused:
+    """Return the error of a restart of a service whose newest revision has failed."""
+    return RestartRefused(f"What was applied to {name} last has not worked yet. Retry: that restarts broken pods, too.")

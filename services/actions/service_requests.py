@@ -212,10 +212,16 @@ def request_procedure(service: Service, user: User, name: str) -> Operation:
 
 @transaction.atomic
 def request_restart(service: Service, user: User) -> Operation:
-    """Return the operation that replaces the service's pods; OperationInProgress while another is under way."""
+    """Return the operation that replaces the service's pods.
+
+    Raise OperationInProgress while another is under way. Raise RestartRefused after an apply that failed: a restart
+    would hide that failure, and neither publish the address nor make the revision the current one.
+    """
     row = _lock_present(service)
     if not row.is_installed:
         raise errors.service_not_installed(row.name)
+    if row.revisions.order_by("-number").values_list("status", flat=True).first() == "failed":
+        raise errors.restart_refused(row.name)
     return start_operation(row, user, "restart", "Restart", supersede=False)
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object, Ref
-from anywhere.kubernetes.objects import is_condition_true
+from anywhere.kubernetes.objects import Raw, is_condition_true
 from anywhere.operations.run import Run
 from services.models import Service
 from services.operations import ownership
@@ -45,7 +45,7 @@ def restart_broken_pods(run: Run, gateways: Gateways, service: Service, seen: Li
                 run.log(f"Pod {meta['name']} starts again.")
 
 
-def delete_pod(gateways: Gateways, service: Service, pod: Object) -> bool:
+def delete_pod(gateways: Gateways, service: Service, pod: Raw) -> bool:
     """Return whether this very pod is being deleted; raise ReleaseNotOwned when its release has another owner now."""
     meta = pod["metadata"]
     ref = Ref("v1", "Pod", meta["name"], meta["namespace"])

@@ -58,7 +58,7 @@ def restart(run: Run) -> None:
 
 def _plan(run: Run, gateways: Gateways, service: Service, manifest: list[Object]) -> list[dict[str, Any]]:
     """Return the workloads with the uids of their pods; those that lack ready pods first, as others may need them."""
-    found = []
+    found: list[tuple[bool, dict[str, Any]]] = []
     for rendered in (obj for obj in manifest if obj.get("kind") in ROLLED_OUT):
         ref = Ref.of(rendered, service.namespace)
         seen = read_live_objects(gateways.kubernetes, [rendered], ref.namespace, events=False)

@@ -11,7 +11,7 @@ from anywhere.kubernetes.gateway import Object
 from anywhere.operations.errors import OperationInProgress
 from anywhere.operations.models import Operation
 from services.actions import service_requests
-from services.errors import ServiceUninstalled
+from services.errors import RestartRefused, ServiceUninstalled
 from services.models import Service
 from services.operations import settle
 from services.rules.restarts import KUBECTL_ANNOTATION, OWN_ANNOTATION, template_annotations
@@ -169,3 +169,12 @@ def test_a_restart_is_refused_before_the_install_and_during_another_operation(wo
     world.change(service, values={"replicas": 4})
     with pytest.raises(OperationInProgress):
         service_requests.request_restart(service, world.owner)
+
+
+def test_a_restart_does_not_hide_an_apply_that_has_not_worked(world):
+    service = installed(world)
+    service.revisions.update(status="failed")
+    with pytest.raises(RestartRefused):
+        service_requests.request_restart(service, world.owner)
+    finish(service_requests.request_retry(service, world.owner))
+    assert restart(world, service).state == "succeeded"
