@@ -109,7 +109,7 @@ export function VolumesPage(): ReactElement {
       )}
       {volumes.length > 0 && (
         <section className="card">
-          <table className="flat tight">
+          <table className="flat">
             <TableHead columns={['Volume', 'Service', 'Size', 'Made', 'Kept since', 'Where']} />
             <tbody>
               {volumes.map((volume) => (
