@@ -134,7 +134,7 @@ def test_a_short_row_is_a_part_of_the_document(client, acme):
         assert part_of(rows[row["name"]], row), row["name"]
     assert rows["big"]["desired"] == {"generation": 1, "replicas": {"node": 5}}
     assert rows["big"]["server_version"] == "9.1"
-    assert rows["own"]["desired"] == {"replicas": {"node": 7}}
+    assert rows["own"]["desired"] == {"generation": 1, "replicas": {"node": 7}}
 
 
 def test_a_page_takes_as_many_queries_for_many_rows_as_for_one(client, acme):
