@@ -79,7 +79,7 @@ class ReleaseNotDeployed(ConflictFault):
 
 def release_not_deployed(name: str, status: str) -> ReleaseNotDeployed:
     """Return the error with the status that Helm gives the release."""
-    return ReleaseNotDeployed(f"Helm says that {name} is {status}. Repair or roll it back with helm, then try again.")
+    return ReleaseNotDeployed(f"Helm says that {name} is {status}. Repair or roll it back with helm, then retry.")
 
 
 def release_not_there(name: str, namespace: str) -> NotFoundFault:
@@ -274,7 +274,7 @@ def service_uninstalled(name: str) -> ServiceUninstalled:
 
 
 def service_not_installed(name: str) -> ServiceUninstalled:
-    """Return the error of a member of a stack whose install has not started."""
+    """Return the error of a service without a release: its install has not started, or was refused."""
     return ServiceUninstalled(f"{name} is not installed yet.", title="This service is not installed yet")
 
 
@@ -352,7 +352,7 @@ def member_values_not_a_map(path: str, name: str) -> InvalidStack:
 
 
 class ClusterNotConnected(ConflictFault):
-    """The cluster's registration is not finished."""
+    """The cluster is not connected yet."""
 
     code = "cluster.not_registered"
     title = "The cluster is not connected"
@@ -361,7 +361,7 @@ class ClusterNotConnected(ConflictFault):
 def cluster_not_connected(name: str, state: str) -> ClusterNotConnected:
     """Return the error of a cluster in any state but registered."""
     why = {
-        "registering": "is being connected. Wait until it is, then try again.",
+        "registering": "is being connected. Wait until it is, then retry.",
         "failed": "could not be connected. Its page says why.",
     }
     return ClusterNotConnected(f"{name} {why.get(state, 'was removed. Choose another cluster.')}")
@@ -611,3 +611,15 @@ def too_many_consoles(most: int) -> TooManyRequests:
 def input_cannot_end() -> ConsoleUnavailable:
     """Return the error of piped input on a cluster that cannot end it."""
     return ConsoleUnavailable("Piped input needs Kubernetes 1.30 or newer on the cluster. Open the console without it.")
+
+
+class RestartRefused(ConflictFault):
+    """What was applied last has never worked; only a retry or a rollback finishes that."""
+
+    code = "restart.unfinished_change"
+    title = "Its last install or change is not finished"
+
+
+def restart_refused(name: str) -> RestartRefused:
+    """Return the error of a restart of a service whose newest revision has failed."""
+    return RestartRefused(f"What was applied to {name} last has not worked yet. Retry: that restarts broken pods, too.")

@@ -2422,7 +2422,7 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: clusters_register
-      description: Register a cluster by a kubeconfig, which is used once and forgotten.
+      description: Connect a cluster by a kubeconfig, which is used once and forgotten.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -2543,7 +2543,7 @@ paths:
   /api/v1/organizations/{org}/clusters/join/{id}/:
     get:
       operationId: clusters_join_show
-      description: Return whether the cluster has come, and the operation that registers
+      description: Return whether the cluster has come, and the operation that connects
         it.
       parameters:
       - in: path
@@ -2607,7 +2607,7 @@ paths:
   /api/v1/organizations/{org}/clusters/practice/:
     post:
       operationId: clusters_practice
-      description: Make a simulated cluster and register it.
+      description: Make a simulated cluster and connect it.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -3039,6 +3039,7 @@ paths:
           - register
           - remove
           - replace_credential
+          - restart
           - retry
           - rollback
           - scale
@@ -3134,6 +3135,7 @@ paths:
           - register
           - remove
           - replace_credential
+          - restart
           - retry
           - rollback
           - scale
@@ -7097,6 +7099,63 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/restart/:
+    post:
+      operationId: services_restart
+      description: Return the operation that replaces its pods and waits until it
+        works.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body gives the first answer again,
+          for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header no state is required.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/retry/:
     post:
       operationId: services_retry
@@ -7726,6 +7785,12 @@ paths:
               schema:
                 $ref: '#/components/schemas/Operation'
           description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
         default:
           content:
             application/problem+json:
@@ -7790,6 +7855,13 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the stack as you saw it, or its generation in quotes.
+          When one of its services was changed since, the response is 412 and lists
+          the changes. Without the header no state is required.
       - in: path
         name: id
         schema:
@@ -7812,6 +7884,12 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
           description: ''
         default:
           content:
@@ -7862,6 +7940,13 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the stack as you saw it, or its generation in quotes.
+          When one of its services was changed since, the response is 412 and lists
+          the changes. Without the header no state is required.
       - in: path
         name: id
         schema:
@@ -7884,6 +7969,12 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
           description: ''
         default:
           content:
@@ -8930,6 +9021,18 @@ components:
             type: string
             format: uuid
           description: Services of which their cluster has told something new.
+        rollouts:
+          type: array
+          items:
+            type: string
+            format: uuid
+          description: Of the organization's providers.
+        support:
+          type: array
+          items:
+            type: string
+            format: uuid
+          description: Support requests of the organization, or to one of its providers.
       required:
       - alerts
       - clusters
@@ -8937,8 +9040,10 @@ components:
       - everything
       - id
       - operations
+      - rollouts
       - services
       - stacks
+      - support
     Channel:
       type: object
       description: 'A channel. Secrets are not shown: `secrets_set` names those that
@@ -10368,7 +10473,7 @@ components:
       - name
     Inspect:
       type: object
-      description: What a kubeconfig holds, and what registering would create.
+      description: What a kubeconfig holds, and what connecting would create.
       properties:
         contexts:
           type: array
@@ -13937,7 +14042,7 @@ components:
       - version
     RegisterRequest:
       type: object
-      description: A cluster to register.
+      description: A cluster to connect.
       properties:
         kubeconfig:
           type: string
@@ -13960,7 +14065,7 @@ components:
       additionalProperties: false
     Registration:
       type: object
-      description: Another registration of the same cluster.
+      description: Another connection of the same cluster.
       properties:
         id:
           type: string
@@ -14108,13 +14213,17 @@ components:
       additionalProperties: false
     Replicas:
       type: object
-      description: How many replicas were asked for, by component.
+      description: How many replicas were asked for, by component, and in which generation.
       properties:
+        generation:
+          type: integer
+          description: For the next If-Match.
         replicas:
           type: object
           additionalProperties:
             type: integer
       required:
+      - generation
       - replicas
     Repository:
       type: object
@@ -15357,8 +15466,8 @@ components:
       additionalProperties: false
     Shared:
       type: object
-      description: 'Who else uses the physical cluster: other registrations of the
-        organization, and whether others do.'
+      description: 'Who else uses the physical cluster: other connections of the organization,
+        and whether others do.'
       properties:
         registrations:
           type: array
@@ -16906,7 +17015,7 @@ components:
       type: string
     WillCreate:
       type: object
-      description: What registering creates in the cluster.
+      description: What connecting creates in the cluster.
       properties:
         mode:
           $ref: '#/components/schemas/ModeEnum'

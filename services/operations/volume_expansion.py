@@ -7,7 +7,7 @@ never cancelled in between; all other changes are left to Helm.
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from anywhere.clusters.gateways import Gateways, open_cluster
@@ -18,18 +18,27 @@ from anywhere.lib import quantities
 from anywhere.operations.errors import TryAgainLater
 from anywhere.operations.run import Run
 from services.operations import failures
-from services.rules import changes
+from services.rules import changes, restarts
 from services.rules.changes import Growth
 
 HELM_FIELD_MANAGER = "helm"  # what Helm calls itself: so that it owns what is made here, and may take it away again
+RESTART_FIELD_MANAGER = "anywhere-restart"
 DELETION_SECONDS = 30.0
 POLL_SECONDS = 0.2
 
 
 def expand_volumes(
-    run: Run, gateways: Gateways, access: ClusterAccess, objects: Sequence[Object], namespace: str
+    run: Run,
+    gateways: Gateways,
+    access: ClusterAccess,
+    objects: Sequence[Object],
+    namespace: str,
+    check_owner: Callable[[Object], None],
 ) -> None:
-    """Grow what has to grow before Helm applies the rest. Repeatable: sizes reached already are left alone."""
+    """Grow what has to grow before Helm applies the rest. Repeatable: sizes reached already are left alone.
+
+    `check_owner` raises for a StatefulSet that may not be touched.
+    """
     sets = {changes.key_of(obj, namespace): obj for obj in objects if obj.get("kind") == "StatefulSet"}
     live = {}
     for key, obj in sets.items():
@@ -40,14 +49,16 @@ def expand_volumes(
         raise failures.volume_cannot_shrink(" ".join(refused))
     check_storage_classes(gateways, growing)
     for one in growing:
+        key = ("StatefulSet", one.namespace, one.statefulset)
+        check_owner(live[key])
         if one.sizes:
             run.left_behind = "Some volumes had started to expand; nothing else was changed."
         for template, size in one.sizes.items():
             for number in range(one.replicas):
                 _expand_claim(run, gateways, one, f"{template}-{one.statefulset}-{number}", size)
-        key = ("StatefulSet", one.namespace, one.statefulset)
         with open_cluster(access) as certain:
             _recreate_stateful_set(certain, live[key], changes.recreated_object(live[key], sets[key]))
+            _share_restart_annotations(certain, live[key], sets[key])
         what = "Volumes of {} are growing" if one.sizes else "The labels of the volume claims of {} have changed"
         run.log(f"{what.format(one.statefulset)}; its pods run on.", step="apply")
     run.raise_if_cancelled()
@@ -64,6 +75,15 @@ def _recreate_stateful_set(gateways: Gateways, old: Object, new: Object) -> None
         time.sleep(POLL_SECONDS)
     if there is None:
         gateways.kubernetes.apply(new, field_manager=HELM_FIELD_MANAGER, force=True)
+
+
+def _share_restart_annotations(gateways: Gateways, old: Object, rendered: Object) -> None:
+    """Give the annotations of restarts a second owner: Helm owns all of the new set, and would remove them."""
+    if annotations := restarts.annotations_to_keep(old, rendered):
+        ref = Ref.of(old)
+        metadata = {"name": ref.name, "namespace": ref.namespace}
+        part = {"apiVersion": ref.api_version, "kind": ref.kind, "metadata": metadata}
+        gateways.kubernetes.apply(part | restarts.template_patch(annotations), field_manager=RESTART_FIELD_MANAGER)
 
 
 def _find_claim(gateways: Gateways, namespace: str, name: str) -> Mapping[str, Any] | None:

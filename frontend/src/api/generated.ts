@@ -847,7 +847,7 @@ export interface paths {
         /** @description Return a page of clusters, by name. */
         get: operations["clusters_list"];
         put?: never;
-        /** @description Register a cluster by a kubeconfig, which is used once and forgotten. */
+        /** @description Connect a cluster by a kubeconfig, which is used once and forgotten. */
         post: operations["clusters_register"];
         delete?: never;
         options?: never;
@@ -896,7 +896,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return whether the cluster has come, and the operation that registers it. */
+        /** @description Return whether the cluster has come, and the operation that connects it. */
         get: operations["clusters_join_show"];
         put?: never;
         post?: never;
@@ -916,7 +916,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Make a simulated cluster and register it. */
+        /** @description Make a simulated cluster and connect it. */
         post: operations["clusters_practice"];
         delete?: never;
         options?: never;
@@ -2429,6 +2429,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/restart/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that replaces its pods and waits until it works. */
+        post: operations["services_restart"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/retry/": {
         parameters: {
             query?: never;
@@ -3092,6 +3109,10 @@ export interface components {
             alerts: string[];
             /** @description Services of which their cluster has told something new. */
             events: string[];
+            /** @description Of the organization's providers. */
+            rollouts: string[];
+            /** @description Support requests of the organization, or to one of its providers. */
+            support: string[];
         };
         /** @description A channel. Secrets are not shown: `secrets_set` names those that are there. */
         Channel: {
@@ -3648,7 +3669,7 @@ export interface components {
             name: string;
             is_default: boolean;
         };
-        /** @description What a kubeconfig holds, and what registering would create. */
+        /** @description What a kubeconfig holds, and what connecting would create. */
         Inspect: {
             contexts: components["schemas"]["Context"][];
             current_context: string | null;
@@ -5044,7 +5065,7 @@ export interface components {
             version: string;
             detail: string;
         };
-        /** @description A cluster to register. */
+        /** @description A cluster to connect. */
         RegisterRequest: {
             kubeconfig: string;
             context?: string | null;
@@ -5052,7 +5073,7 @@ export interface components {
             allow_insecure_tls?: boolean;
             name: string;
         };
-        /** @description Another registration of the same cluster. */
+        /** @description Another connection of the same cluster. */
         Registration: {
             /** Format: uuid */
             id: string;
@@ -5113,8 +5134,10 @@ export interface components {
             name?: string;
             log_link?: string;
         };
-        /** @description How many replicas were asked for, by component. */
+        /** @description How many replicas were asked for, by component, and in which generation. */
         Replicas: {
+            /** @description For the next If-Match. */
+            generation: number;
             replicas: {
                 [key: string]: number;
             };
@@ -5600,7 +5623,7 @@ export interface components {
         ShareRequest: {
             organization: string;
         };
-        /** @description Who else uses the physical cluster: other registrations of the organization, and whether others do. */
+        /** @description Who else uses the physical cluster: other connections of the organization, and whether others do. */
         Shared: {
             registrations: components["schemas"]["Registration"][];
             by_others: boolean;
@@ -6232,7 +6255,7 @@ export interface components {
         WaysEnum: "adopt" | "recreate_jobs" | "skip_hooks";
         /** @enum {string} */
         WhoseEnum: "yours" | "cluster" | "package" | "ours";
-        /** @description What registering creates in the cluster. */
+        /** @description What connecting creates in the cluster. */
         WillCreate: {
             mode: components["schemas"]["ModeEnum"];
             namespace: string;
@@ -9011,7 +9034,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "retry" | "rollback" | "scale" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "retry" | "rollback" | "scale" | "uninstall" | "uninstall_stack";
                 /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -9055,7 +9078,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "retry" | "rollback" | "scale" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "retry" | "rollback" | "scale" | "uninstall" | "uninstall_stack";
                 /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -12359,6 +12382,53 @@ export interface operations {
             };
         };
     };
+    services_restart: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     services_retry: {
         parameters: {
             query?: never;
@@ -12877,6 +12947,14 @@ export interface operations {
                     "application/json": components["schemas"]["Operation"];
                 };
             };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
             /** @description A refusal, with a stable code. */
             default: {
                 headers: {
@@ -12931,6 +13009,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -12949,6 +13029,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Operation"];
+                };
+            };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -12998,6 +13086,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -13016,6 +13106,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Operation"];
+                };
+            };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -11,6 +11,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
+from datetime import UTC, datetime, timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
@@ -38,6 +39,7 @@ class Server:
         seen = self.seen = []
         last_ids = self.last_ids = []
         changes = self.changes = []
+        preconditions = self.preconditions = []
 
         class Handler(BaseHTTPRequestHandler):
             def do_GET(self) -> None:
@@ -59,6 +61,7 @@ class Server:
             def do_POST(self) -> None:
                 body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
                 changes.append((self.command, json.loads(body or "null")))
+                preconditions.append(self.headers.get("If-Match"))
                 self.do_GET()
 
             do_DELETE = do_POST  # noqa: N815
@@ -139,14 +142,16 @@ def test_a_portal_that_stays_away_ends_the_wait_when_the_time_is_up():
     assert error.value.exit_code == TIMED_OUT
 
 
-def start(server: Server, *arguments: str) -> subprocess.Popen[str]:
+def start(server: Server, *arguments: str, stdin: Any = None) -> subprocess.Popen[str]:
     environment = {
         **os.environ, "ANYWHERE_SERVER": server.address, "ANYWHERE_TOKEN": "t", "ANYWHERE_ORGANIZATION": "acme",
         "PYTHONPATH": f"{ROOT / 'platform'}:{ROOT}",
     }  # fmt: skip
     # A run in the background ignores Ctrl-C, and would hand that on.
     command = ["env", "--default-signal=INT", sys.executable, "-m", "anywhere.cli", *arguments]
-    return subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+    return subprocess.Popen(
+        command, env=environment, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
+    )
 
 
 def test_ctrl_c_says_that_the_operation_goes_on_and_how_to_follow_it(serve):
@@ -390,3 +395,35 @@ def test_monitoring_is_shown_installed_named_and_forgotten(serve, options, code,
     shown, said = command.communicate(timeout=30)
     assert (command.returncode, server.changes) == (code, changes), said
     assert options or "anywhere clusters monitoring home --use watch/numbers:9090" in shown
+
+
+@pytest.mark.parametrize("verb", ["retry", "uninstall"])
+def test_an_action_on_a_stack_names_the_generation_that_was_read(serve, verb):
+    stacks = {"results": [{"id": "k1", "name": "data", "namespace": "data", "generation": 5}], "next": None}
+    server = serve(lambda path: (202, OPERATION) if path.endswith(f"/k1/{verb}/") else (200, stacks))
+    command = start(server, "stacks", verb, "data", "--json")
+    _, stderr = command.communicate(timeout=30)
+    assert (command.returncode, server.preconditions) == (0, ['"5"']), stderr
+
+
+def test_a_cluster_is_shown_with_how_long_the_portal_may_be_off(serve):
+    expires_at = datetime.now(UTC) + timedelta(hours=22, minutes=30)
+    cluster = {
+        "id": "c1", "name": "home", "state": "registered", "is_practice": False, "inventory": None,
+        "reachability": {"reachable": True}, "access": {"mode": "cluster", "limits": []},
+        "credential": {"kind": "service-account", "expires_at": expires_at.isoformat()},
+    }  # fmt: skip
+    server = serve(lambda path: (200, cluster if path.endswith("/c1/") else {"results": [cluster], "next": None}))
+    stdout, stderr = start(server, "clusters", "show", "home").communicate(timeout=30)
+    assert "22 h" in stdout, stderr
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
+def test_a_kubeconfig_is_read_from_standard_input(serve, tmp_path, encoding):
+    kubeconfig = "apiVersion: v1\nkind: Config\ncurrent-context: café\n"
+    (tmp_path / "piped").write_bytes(kubeconfig.encode(encoding))
+    server = serve(lambda path: (202, OPERATION))
+    with (tmp_path / "piped").open("rb") as stdin:
+        command = start(server, "clusters", "add", "home", "--kubeconfig", "-", "--no-wait", stdin=stdin)
+        _, stderr = command.communicate(timeout=30)
+    assert (command.returncode, server.changes) == (0, [("POST", {"name": "home", "kubeconfig": kubeconfig})]), stderr
