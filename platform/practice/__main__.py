@@ -13,9 +13,9 @@ from pathlib import Path
 from aiohttp import web
 
 from practice.certificates import server_context
-from practice.cluster import World, home_folder
 from practice.disk import Disk
 from practice.server import Server, admin_token
+from practice.world import World, home_folder
 
 LONGEST_LINE = 128 * 1024  # a command to run in a container is part of its address
 SHUTDOWN_SECONDS = 0.5

@@ -1,13 +1,14 @@
-"""The administrator's door: make, configure, fill, count and delete practice clusters."""
+"""The administrator's API: make, configure, fill, count and delete practice clusters."""
 
 from __future__ import annotations
 
 import base64
 
-from practice.cluster import Cluster, World
+from practice.cluster import Cluster
 from practice.kinds import Obj
 from practice.seed import seed
 from practice.status import ApiError, bad_request
+from practice.world import World
 
 
 def kubeconfig(server: str, authority: str, token: str) -> Obj:
@@ -36,13 +37,11 @@ def administer(world: World, cluster: Cluster | None, method: str, parts: list[s
     if not isinstance(values, dict):
         raise bad_request("the body is an object")
     if not parts or not parts[0]:
-        if method == "GET":
-            return {"items": [_facts(one) for one in world.clusters.values()]}
         if method == "POST":
             made, token = world.create(values.get("settings"))
             server = f"{url}/clusters/{made.id}"
             return {**_facts(made), "server": server, "kubeconfig": kubeconfig(server, made.authority, token)}
-        raise ApiError(405, "MethodNotAllowed", "clusters are listed (GET) or made (POST)")
+        raise ApiError(405, "MethodNotAllowed", "clusters are made with POST")
     if cluster is None:
         raise ApiError(404, "NotFound", "there is no such practice cluster")
     if len(parts) == 1:
@@ -51,18 +50,18 @@ def administer(world: World, cluster: Cluster | None, method: str, parts: list[s
             return {"deleted": cluster.id}
         if method == "GET":
             return _facts(cluster)
-    return _private(cluster, method, "/".join(parts[2:]), values)
+    return _control(world, cluster, method, "/".join(parts[2:]), values)
 
 
 def _facts(cluster: Cluster) -> Obj:
     return {"id": cluster.id, "created": cluster.store.facts.get("created"), "settings": cluster.settings.document()}
 
 
-def _private(cluster: Cluster, method: str, what: str, values: Obj) -> Obj:
+def _control(world: World, cluster: Cluster, method: str, what: str, values: Obj) -> Obj:
     if what == "" and method == "GET":
         return cluster.settings.document()
     if what == "" and method in ("PUT", "PATCH"):
-        return cluster.configure(values).document()
+        return world.configure(cluster, values).document()
     if what == "seed" and method == "POST":
         return seed(
             cluster, **{k: int(v) for k, v in values.items() if k in ("releases", "revisions", "pods", "namespaces")}

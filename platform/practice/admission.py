@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 import ipaddress
-from typing import TYPE_CHECKING
 
 from practice import limits, quota, security
 from practice.clock import quantity
+from practice.cluster import Cluster
 from practice.kinds import Obj, Resource
 from practice.status import forbidden, invalid
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
 DEFAULT_INGRESS = "ingressclass.kubernetes.io/is-default-class"

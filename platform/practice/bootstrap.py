@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from practice.admission import DEFAULT_CLASS, DEFAULT_INGRESS
 from practice.clock import micro_stamp, stamp
+from practice.cluster import Cluster
 from practice.kinds import BY_KEY, Obj
 from practice.resources import create
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 ZONES = ("practice-a", "practice-b", "practice-c")
 PROVISIONER = "practice.anywhere/volumes"

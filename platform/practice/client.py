@@ -33,7 +33,7 @@ class PracticeCluster:
 def is_ready(home: Path) -> bool:
     """Whether the practice server answers."""
     try:
-        _, url, context = _door(home)
+        _, url, context = _endpoint(home)
         with urllib.request.urlopen(f"{url}/healthz", timeout=2, context=context) as answer:
             return answer.status == 200
     except (PracticeError, OSError):
@@ -48,13 +48,8 @@ def create_cluster(home: Path, **settings: Any) -> PracticeCluster:
 
 def server(home: Path, cluster_id: str) -> str:
     """The address of a practice cluster as the running server has it (its port may have changed since it was made)."""
-    _, url, _ = _door(home)
+    _, url, _ = _endpoint(home)
     return f"{url}/clusters/{cluster_id}"
-
-
-def list_clusters(home: Path) -> list[dict[str, Any]]:
-    """Id, moment of creation and settings of every practice cluster."""
-    return _call(home, "GET", "/clusters")["items"]
 
 
 def delete_cluster(home: Path, cluster_id: str) -> None:
@@ -89,7 +84,7 @@ def requests(home: Path, cluster_id: str, clear: bool = False) -> dict[str, Any]
     return counted
 
 
-def _door(home: Path) -> tuple[str, str, ssl.SSLContext]:
+def _endpoint(home: Path) -> tuple[str, str, ssl.SSLContext]:
     folder = home / "practice"
     try:
         url = json.loads((folder / "server.json").read_text())["url"]
@@ -101,7 +96,7 @@ def _door(home: Path) -> tuple[str, str, ssl.SSLContext]:
 
 
 def _call(home: Path, method: str, path: str, body: dict[str, Any] | None = None) -> Any:
-    token, url, context = _door(home)
+    token, url, context = _endpoint(home)
     request = urllib.request.Request(
         url + path,
         method=method,

@@ -1,19 +1,13 @@
-"""One practice cluster: its objects, rules, behaviour and controllers."""
+"""One practice cluster: its objects, rules and behaviour."""
 
 from __future__ import annotations
 
 import asyncio
-import secrets
-import time
-import uuid
-from pathlib import Path
 
-from practice import bootstrap
-from practice.access import Access, token_digest
+from practice.access import Access
 from practice.addresses import Addresses
-from practice.controllers.manager import Manager
+from practice.controller_state import ControllerState
 from practice.counting import Counting
-from practice.disk import Disk
 from practice.kinds import Obj, Registry, Resource
 from practice.settings import Settings
 from practice.status import ApiError
@@ -32,7 +26,7 @@ class Cluster:
         self.access, self.addresses = Access(store), Addresses(store)
         for entry in store.each(CRDS):
             self.registry.define(entry.obj())
-        self.controllers = Manager(self)
+        self.controllers = ControllerState(store)
         self.connections: set[asyncio.BaseTransport] = set()
 
     def configure(self, values: Obj) -> Settings:
@@ -42,7 +36,6 @@ class Cluster:
         self.store.save_facts()
         if self.settings.fail == "unreachable":
             self.cut()
-        self.controllers.look_again()
         return self.settings
 
     def cut(self) -> None:
@@ -71,57 +64,3 @@ class Cluster:
         """Serve what a stored custom resource definition names."""
         if resource.key == CRDS:
             self.registry.define(obj)
-
-
-class World:
-    """All practice clusters of one process."""
-
-    def __init__(self, disk: Disk, authority: str = "", ready_seconds: float = 3.0) -> None:
-        self._disk, self._authority, self._ready_seconds = disk, authority, ready_seconds
-        self.clusters: dict[str, Cluster] = {}
-        for cluster, facts, reserved in disk.clusters():
-            self.clusters[cluster] = Cluster(Store(cluster, disk, facts, reserved), authority)
-
-    def create(self, settings: Obj | None = None) -> tuple[Cluster, str]:
-        """A new cluster and its administrator's token."""
-        token = secrets.token_urlsafe(32)
-        facts: Obj = {
-            "admin_digest": token_digest(token),
-            "signing_key": secrets.token_hex(32),
-            "created": time.time(),
-            "settings": {"ready_seconds": self._ready_seconds} | (settings or {}),
-        }
-        Settings().change(facts["settings"])
-        cluster = Cluster(Store(str(uuid.uuid4()), self._disk, facts), self._authority)
-        self.clusters[cluster.id] = cluster
-        bootstrap.fill(cluster)
-        cluster.controllers.start()
-        return cluster, token
-
-    def delete(self, cluster_id: str) -> bool:
-        """Forget a cluster and all it held; False when there is none."""
-        cluster = self.clusters.pop(cluster_id, None)
-        if cluster is None:
-            return False
-        cluster.controllers.stop()
-        cluster.cut()
-        self._disk.forget_cluster(cluster_id)
-        return True
-
-    def start(self) -> None:
-        """Let every cluster's controllers run."""
-        for cluster in self.clusters.values():
-            cluster.controllers.start()
-
-    def stop(self) -> None:
-        """Stop every cluster's controllers and close the disk."""
-        for cluster in self.clusters.values():
-            cluster.controllers.stop()
-        self._disk.close()
-
-
-def home_folder(home: Path) -> Path:
-    """The private folder of the practice clusters under the portal's home."""
-    folder = home / "practice"
-    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    return folder

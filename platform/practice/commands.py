@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import asyncio
 import json
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from aiohttp import web
 
 from practice import consoles, simulated
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
+from practice.cluster import Cluster
 
 PROTOCOLS = ("v5.channel.k8s.io", "v4.channel.k8s.io")
 STATUS = 3

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from practice.clock import stamp
+from practice.cluster import Cluster
 from practice.kinds import Obj, Resource
 from practice.status import conflict, forbidden, success
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 FOREGROUND = "foregroundDeletion"
 

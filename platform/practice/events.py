@@ -5,13 +5,10 @@ from __future__ import annotations
 import hashlib
 import time
 import uuid
-from typing import TYPE_CHECKING
 
 from practice.clock import seconds, stamp
+from practice.cluster import Cluster
 from practice.kinds import Obj
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 KEPT_SECONDS = 3600
 

@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from practice import deletion, discovery, prometheus, readings, resources, reviews, watch
 from practice.access import User
+from practice.cluster import Cluster
 from practice.messages import Answer, Request, Target, as_json, manner, number, object_of
 from practice.selectors import entry_test
 from practice.status import ApiError, no_such_path, not_found, unauthorized
 from practice.subresources import patched, subresource
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 _VERBS = {"POST": "create", "PUT": "update", "PATCH": "patch"}
 

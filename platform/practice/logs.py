@@ -7,16 +7,13 @@ import time
 from collections.abc import AsyncIterator, Mapping
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from practice import images
 from practice.clock import seconds
+from practice.cluster import Cluster
 from practice.controllers.containers import will_crash
 from practice.kinds import Obj
 from practice.status import bad_request
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 KEPT_LINES, KEPT_SECONDS = 5000, 60  # a node keeps the last lines only, but those of a minute in any case
 LOOK_SECONDS = 0.1

@@ -6,15 +6,12 @@ import asyncio
 import re
 import struct
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from aiohttp import WSMsgType, web
 
+from practice.cluster import Cluster
 from practice.kinds import Obj
 from practice.status import bad_request
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 PROTOCOL = "v4.channel.k8s.io"
 DATA, ERROR = 0, 1

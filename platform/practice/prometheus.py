@@ -6,18 +6,16 @@ import re
 import time
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from anywhere.lib import pod_resources
 from practice import series
 from practice.clock import quantity, seconds
+from practice.cluster import Cluster
 from practice.kinds import BY_KEY, Obj
 from practice.messages import Answer, as_json
 from practice.series import Shape
 from practice.status import not_found
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 NAMESPACE, SERVICE = "monitoring", "http:prometheus:9090"
 MOST_POINTS = 11_000  # as Prometheus

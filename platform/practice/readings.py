@@ -4,16 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from decimal import Decimal
-from typing import TYPE_CHECKING
 
 from anywhere.lib import pod_resources
 from practice.clock import quantity, stamp
+from practice.cluster import Cluster
 from practice.kinds import Obj
 from practice.selectors import label_test
 from practice.status import ApiError, bad_request
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 _SHARE = Decimal("0.35")
 

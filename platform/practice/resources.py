@@ -6,17 +6,14 @@ import secrets
 import uuid
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from practice import admission, defaults, owners, patch, shapes, validation
 from practice.access import SYSTEM, User
 from practice.clock import stamp
+from practice.cluster import Cluster
 from practice.kinds import Obj, Resource
 from practice.status import ApiError, already_exists, bad_request, conflict, forbidden, not_found
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 _LETTERS = "bcdfghjklmnpqrstvwxz2456789"
 _FIXED_META = (

@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from practice.access import User
 from practice.clock import stamp
+from practice.cluster import Cluster
 from practice.kinds import Obj, Resource
 from practice.status import invalid
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 REVIEWS = {
     "tokenreviews",

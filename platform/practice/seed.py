@@ -7,10 +7,10 @@ import gzip
 import json
 import math
 import uuid
-from typing import TYPE_CHECKING
 
 from practice import pods
 from practice.clock import stamp
+from practice.cluster import Cluster
 from practice.controllers import containers
 from practice.controllers.pod import pod_address
 from practice.controllers.templates import dumps_copy, template_hash
@@ -18,9 +18,6 @@ from practice.defaults import fill
 from practice.kinds import BY_KEY, Obj
 from practice.resources import create, suffix
 from practice.status import bad_request
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 MOST = 20_000
 _PER_NODE = 100

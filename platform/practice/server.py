@@ -14,10 +14,11 @@ from aiohttp import web
 
 from practice import commands, http, ports
 from practice.admin import administer
-from practice.cluster import Cluster, World
+from practice.cluster import Cluster
 from practice.messages import Answer, Request
 from practice.status import ApiError, unauthorized
 from practice.store import dumps
+from practice.world import World
 
 logger = logging.getLogger(__name__)
 LARGEST_BODY = 4 * 1024 * 1024

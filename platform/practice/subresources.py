@@ -2,18 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from practice import deletion, logs, patch, ports, readings, resources, reviews
 from practice.access import User
+from practice.cluster import Cluster
 from practice.kinds import Obj, Resource
 from practice.messages import Answer, Request, Target, as_json, manner, object_of
 from practice.resources import Write
 from practice.selectors import selector_matches
 from practice.status import ApiError, no_such_path
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 _STREAMED = {"attach", "proxy"}
 

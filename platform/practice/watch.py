@@ -9,15 +9,12 @@ import json
 import time
 from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
+from practice.cluster import Cluster
 from practice.kinds import Obj, Resource
 from practice.selectors import entry_test
 from practice.status import ApiError, bad_request, expired
 from practice.store import Change, Entry, dumps
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 BOOKMARK_SECONDS = 30.0
 PARTIAL_LIST = "as=PartialObjectMetadataList"

@@ -65,7 +65,9 @@ def test_clusters_know_nothing_of_each_other(server: PracticeServer, tmp_path: P
     client.delete_cluster(server.home, one.id)
     client.delete_cluster(server.home, one.id)
     assert one.call("GET", MAPS).code == 404
-    assert one.id not in [c["id"] for c in client.list_clusters(server.home)]
+    with pytest.raises(client.PracticeError) as refused:
+        client.settings(server.home, one.id)
+    assert refused.value.code == "practice.not_found"
 
 
 def test_the_administrators_door_is_locked(practice: Session) -> None:

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from practice import events, images
+from practice.cluster import Cluster
 from practice.controllers.containers import back_off, everyone, path_of
 from practice.kinds import Obj
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 
 def missing_images(cluster: Cluster, pod: Obj) -> list[Obj]:
@@ -45,10 +41,10 @@ def fail_pull(cluster: Cluster, entry: Entry, pod: Obj, broken: list[Obj]) -> fl
             events.tell(cluster, pod, "Warning", "Failed", error, "kubelet", path)
             events.tell(cluster, pod, "Warning", "Failed", "Error: ErrImagePull", "kubelet", path)
     cluster.store.put("pods", pod)
-    manager = cluster.controllers
-    tries = int(manager.moment(entry.uid, "attempt", 0.0))
+    controllers = cluster.controllers
+    tries = int(controllers.moment(entry.uid, "attempt", 0.0))
     if failed:
-        manager.moments[entry.uid, "attempt"] = tries + 1.0
+        controllers.moments[entry.uid, "attempt"] = tries + 1.0
     return back_off(tries) if failed else min(1.0, cluster.settings.ready_seconds / 3)
 
 

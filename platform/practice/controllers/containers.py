@@ -4,13 +4,10 @@ from __future__ import annotations
 
 import hashlib
 import secrets
-from typing import TYPE_CHECKING
 
 from practice import events, images, pods
+from practice.cluster import Cluster
 from practice.kinds import Obj
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 BACK_OFF = "CrashLoopBackOff"
 _LONGEST = 300

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from practice import pods
+from practice.cluster import Cluster
 from practice.controllers.replicaset import RETRY_SECONDS
 from practice.controllers.scheduler import node_refusal
 from practice.controllers.templates import dumps_copy, make_pod, template_hash
@@ -13,9 +12,6 @@ from practice.kinds import Obj
 from practice.resources import edit
 from practice.status import ApiError
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 REVISION = "controller-revision-hash"
 _BY = "daemonset-controller"
@@ -46,7 +42,7 @@ def reconcile(cluster: Cluster, entry: Entry) -> None:
         try:
             _make_missing(cluster, owner, [n for n in wanted if n not in have], mark)
         except ApiError:
-            cluster.controllers.again(entry, RETRY_SECONDS)
+            cluster.controllers.requeue(entry, RETRY_SECONDS)
         _replace(cluster, owner, have, mark)
         for node, (one, _) in have.items():
             if node not in wanted and not one.terminating:

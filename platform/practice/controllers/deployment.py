@@ -4,18 +4,15 @@ from __future__ import annotations
 
 import math
 import time
-from typing import TYPE_CHECKING
 
 from practice import events, pods
 from practice.clock import seconds, stamp
+from practice.cluster import Cluster
 from practice.controllers.templates import dumps_copy, same_template, template_hash
 from practice.deletion import delete
 from practice.kinds import Obj
 from practice.resources import create, edit
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 REVISION = "deployment.kubernetes.io/revision"
 SETS = "replicasets.apps"
@@ -206,7 +203,7 @@ def _write_status(cluster: Cluster, entry: Entry) -> None:
     deadline = edited["spec"].get("progressDeadlineSeconds", 600)
     progress = pods.condition(edited, "Progressing")
     if progress.get("reason") in ("ReplicaSetUpdated", "NewReplicaSetCreated"):
-        cluster.controllers.again(fresh, max(seconds(progress.get("lastUpdateTime")) + deadline - time.time(), 1.0))
+        cluster.controllers.requeue(fresh, max(seconds(progress.get("lastUpdateTime")) + deadline - time.time(), 1.0))
 
 
 def _status(cluster: Cluster, obj: Obj, sets: list[Obj]) -> Obj:

@@ -2,13 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
+from practice.cluster import Cluster
 from practice.deletion import FOREGROUND, delete
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 
 def collect(cluster: Cluster, gone: Entry) -> None:

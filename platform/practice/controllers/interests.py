@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from practice.controller_state import Key
 from practice.selectors import selector_matches
 from practice.store import Change, Entry, Store
 
-Key = tuple[str, str, str]
 _SELECTING = ("services", "poddisruptionbudgets.policy")
 _SCALED = {"deployments.apps", "statefulsets.apps"}
 _COUNTED = {"pods", "services", "persistentvolumeclaims", "secrets", "configmaps"}

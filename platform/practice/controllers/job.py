@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import time
-from typing import TYPE_CHECKING
 
 from practice import events, pods
 from practice.clock import seconds, stamp
+from practice.cluster import Cluster
 from practice.controllers.replicaset import AT_ONCE, RETRY_SECONDS
 from practice.controllers.schedule import latest_time, next_time
 from practice.controllers.templates import dumps_copy, make_pod
@@ -15,9 +15,6 @@ from practice.kinds import Obj
 from practice.resources import create, edit
 from practice.status import ApiError
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 _BY = "job-controller"
 
@@ -48,7 +45,7 @@ def reconcile(cluster: Cluster, entry: Entry) -> None:
             for _ in range(min(max(target - len(active), 0), AT_ONCE)):
                 make_pod(cluster, job, pods.owner_reference("batch/v1", "Job", job), spec["template"], component=_BY)
         except ApiError:
-            cluster.controllers.again(entry, RETRY_SECONDS)
+            cluster.controllers.requeue(entry, RETRY_SECONDS)
     _write_status(cluster, entry, outcome, done, failed)
 
 
@@ -112,7 +109,7 @@ def _write_status(cluster: Cluster, entry: Entry, outcome: tuple[str, str, str] 
             _BY,
         )
     elif limit := job["spec"].get("activeDeadlineSeconds"):
-        cluster.controllers.again(fresh, seconds(job["status"].get("startTime")) + limit - time.time() + 0.5)
+        cluster.controllers.requeue(fresh, seconds(job["status"].get("startTime")) + limit - time.time() + 0.5)
 
 
 def _expire(cluster: Cluster, entry: Entry, job: Obj) -> None:
@@ -122,7 +119,7 @@ def _expire(cluster: Cluster, entry: Entry, job: Obj) -> None:
     ended = max(seconds(c.get("lastTransitionTime")) for c in job["status"]["conditions"])
     left = ended + keep - time.time()
     if left > 0:
-        cluster.controllers.again(entry, left)
+        cluster.controllers.requeue(entry, left)
     else:
         delete(cluster, cluster.resource("jobs.batch"), entry, {})
 
@@ -144,7 +141,7 @@ def reconcile_cron(cluster: Cluster, entry: Entry) -> None:
     due = next_time(spec["schedule"], time.time())
     _forget_old(cluster, spec, jobs)
     if due:
-        cluster.controllers.again(entry, due - time.time() + 0.1)
+        cluster.controllers.requeue(entry, due - time.time() + 0.1)
     _write_cron(
         cluster,
         entry,

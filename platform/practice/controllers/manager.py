@@ -1,4 +1,4 @@
-"""The queue of one cluster: who must look again, and when."""
+"""The loop that runs the reconcilers of one cluster."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ import asyncio
 import contextlib
 import logging
 import time
-from typing import TYPE_CHECKING
 
 from practice import events
+from practice.cluster import Cluster
 from practice.controllers import (
     daemonset,
     deployment,
@@ -22,13 +22,9 @@ from practice.controllers import (
     statefulset,
     volumes,
 )
-from practice.controllers.capacity import Capacity
-from practice.controllers.interests import Interests, Key
+from practice.controllers.interests import Interests
 from practice.status import ApiError
 from practice.store import Change, Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 logger = logging.getLogger(__name__)
 SLICE_SECONDS = 0.01
@@ -60,99 +56,59 @@ class Manager:
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
-        self.capacity = Capacity(cluster.store)
-        self.moments: dict[tuple[str, str], float] = {}
-        self.waiting: set[Key] = set()
-        self._dirty: dict[Key, None] = {}
+        self._state = cluster.controllers
         self._gone: list[Entry] = []
-        self._timers: dict[Key, asyncio.TimerHandle] = {}
-        self._wake = asyncio.Event()
         self._task: asyncio.Task[None] | None = None
         self._interests = Interests(cluster.store)
-        self.quiet = False
         cluster.store.listeners.append(self._follow)
 
     def start(self) -> None:
-        """Begin to work, with a look at everything there is."""
-        self.look_again()
+        """Queue every object and begin to work."""
+        self.resync()
         self._task = asyncio.get_running_loop().create_task(self._run())
 
     def stop(self) -> None:
         """Work no more."""
         if self._task:
             self._task.cancel()
-        for timer in self._timers.values():
-            timer.cancel()
-        self._timers.clear()
+        self._state.cancel_timers()
 
-    def look_again(self) -> None:
+    def resync(self) -> None:
         """Put everything there is into the queue."""
         for key in RECONCILERS:
             for entry in self.cluster.store.each(key):
-                self.mark((key, entry.namespace, entry.name))
-
-    def mark(self, key: Key) -> None:
-        """Put one object into the queue."""
-        self._dirty[key] = None
-        self._wake.set()
-
-    def again(self, entry: Entry, seconds: float) -> None:
-        """Look at an object again after some seconds (the earlier of two wishes counts)."""
-        key = (entry.key, entry.namespace, entry.name)
-        loop = asyncio.get_running_loop()
-        due = loop.time() + max(seconds, 0.0)
-        if have := self._timers.get(key):
-            if have.when() <= due:
-                return
-            have.cancel()
-        self._timers[key] = loop.call_at(due, self._due, key)
-
-    def _due(self, key: Key) -> None:
-        self._timers.pop(key, None)
-        self.mark(key)
-
-    def moment(self, uid: str, what: str, otherwise: float | None = None) -> float:
-        """When something first happened to an object, to the fraction of a second; now when it is new."""
-        return self.moments.setdefault((uid, what), time.time() if otherwise is None else otherwise)
-
-    def now(self) -> float:
-        """This moment."""
-        return time.time()
-
-    def forget(self, uid: str, what: str) -> None:
-        """Let a moment count from the next time on."""
-        self.moments.pop((uid, what), None)
+                self._state.mark((key, entry.namespace, entry.name))
 
     def _follow(self, change: Change) -> None:
-        if self.quiet:
+        if self._state.quiet:
             return
         entry = change.entry
         if entry.key in RECONCILERS or entry.terminating:
-            self.mark((entry.key, entry.namespace, entry.name))
+            self._state.mark((entry.key, entry.namespace, entry.name))
         for uid in entry.owners:
             owner = self.cluster.store.by_uid(uid)
             if owner and (owner.key in RECONCILERS or owner.terminating):
-                self.mark((owner.key, owner.namespace, owner.name))
+                self._state.mark((owner.key, owner.namespace, owner.name))
         if change.type == "DELETED":
             self._gone.append(entry)
             for what in MOMENTS:
-                self.forget(entry.uid, what)
+                self._state.forget(entry.uid, what)
         for key in self._interests.of(change):
-            self.mark(key)
+            self._state.mark(key)
         if entry.key in UNBLOCKING and (entry.key != "pods" or change.type == "DELETED"):
-            self._dirty.update(dict.fromkeys(self.waiting))
+            self._state.dirty.update(dict.fromkeys(self._state.waiting))
 
     async def _run(self) -> None:
         swept = time.monotonic()
         while True:
             with contextlib.suppress(TimeoutError):
-                await asyncio.wait_for(self._wake.wait(), SWEEP_SECONDS)
-            self._wake.clear()
+                await asyncio.wait_for(self._state.wake.wait(), SWEEP_SECONDS)
+            self._state.wake.clear()
             if time.monotonic() - swept > SWEEP_SECONDS:
                 swept = time.monotonic()
                 events.sweep(self.cluster)
             began = time.perf_counter()
-            while self._dirty or self._gone:
+            while self._state.dirty or self._gone:
                 self._one()
                 if time.perf_counter() - began > SLICE_SECONDS:
                     await asyncio.sleep(0)
@@ -162,9 +118,9 @@ class Manager:
         if self._gone:
             garbage.collect(self.cluster, self._gone.pop(0))
             return
-        key = next(iter(self._dirty))
-        del self._dirty[key]
-        self.waiting.discard(key)
+        key = next(iter(self._state.dirty))
+        del self._state.dirty[key]
+        self._state.waiting.discard(key)
         entry = self.cluster.store.get(*key)
         if entry is None:
             return
@@ -175,7 +131,7 @@ class Manager:
                 RECONCILERS[entry.key](self.cluster, entry)
         except ApiError as refusal:
             logger.info("practice.reconcile_refused", extra={"key": key, "reason": refusal.message})
-            self.again(entry, 1.0)
+            self._state.requeue(entry, 1.0)
         except Exception:
             logger.exception("practice.reconcile_failed", extra={"key": key})
-            self.again(entry, 5.0)
+            self._state.requeue(entry, 5.0)

@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from practice import pods, quota
 from practice.clock import quantity_text, stamp
+from practice.cluster import Cluster
 from practice.deletion import delete
 from practice.kinds import Obj
 from practice.resources import create, edit
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 _ORDER = (
     "deployments.apps",
@@ -48,7 +44,7 @@ def _empty(cluster: Cluster, entry: Entry) -> None:
             if not one.terminating and cluster.store.by_uid(one.uid):
                 delete(cluster, cluster.resource(key), one, {})
     if any(cluster.store.count(key, entry.name) for key in keys if key != "events"):
-        cluster.controllers.again(entry, 0.5)
+        cluster.controllers.requeue(entry, 0.5)
         return
     obj = entry.obj()
     if not obj["metadata"].get("finalizers"):

@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 import hashlib
-from typing import TYPE_CHECKING
 
 from practice import events, pods
+from practice.cluster import Cluster
 from practice.kinds import Obj
 from practice.resources import create, edit
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 _SLICES = "discovery.k8s.io"
 
@@ -57,10 +54,10 @@ def reconcile_service(cluster: Cluster, entry: Entry) -> None:
 
 
 def _early(cluster: Cluster, entry: Entry) -> bool:
-    manager = cluster.controllers
-    left = manager.moment(entry.uid, "bound") + cluster.settings.ready_seconds - manager.now()
+    controllers = cluster.controllers
+    left = controllers.moment(entry.uid, "bound") + cluster.settings.ready_seconds - controllers.now()
     if left > 0:
-        manager.again(entry, left)
+        controllers.requeue(entry, left)
     return left > 0
 
 

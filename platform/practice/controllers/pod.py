@@ -3,17 +3,14 @@
 from __future__ import annotations
 
 import hashlib
-from typing import TYPE_CHECKING
 
 from practice import events, images, pods
 from practice.clock import seconds, stamp
+from practice.cluster import Cluster
 from practice.controllers import blockers, containers
 from practice.controllers.scheduler import schedule
 from practice.kinds import Obj
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 SLOW = 20
 SLOW_LEAST = 3.0
@@ -103,21 +100,21 @@ def pod_address(uid: str) -> str:
 def _start(cluster: Cluster, entry: Entry, pod: Obj) -> None:
     if (left := _left(cluster, entry, pod, 0.4)) > 0:
         containers.tell_pulling(cluster, pod)
-        cluster.controllers.again(entry, left)
+        cluster.controllers.requeue(entry, left)
         return
     if (left := cluster.controllers.moments.get((entry.uid, "retry"), 0.0) - cluster.controllers.now()) > 0:
-        cluster.controllers.again(entry, left)
+        cluster.controllers.requeue(entry, left)
         return
     if mount := blockers.mount_problem(cluster, pod):
         events.tell(cluster, pod, "Warning", "FailedMount", mount, "kubelet")
-        cluster.controllers.again(entry, BLOCKED_SECONDS)
+        cluster.controllers.requeue(entry, BLOCKED_SECONDS)
         return
     if broken := blockers.missing_images(cluster, pod):
         _retry(cluster, entry, blockers.fail_pull(cluster, entry, pod, broken))
         return
     if missing := blockers.config_problem(cluster, pod):
         blockers.fail_config(cluster, pod, missing)
-        cluster.controllers.again(entry, BLOCKED_SECONDS)
+        cluster.controllers.requeue(entry, BLOCKED_SECONDS)
         return
     _run(cluster, entry, pod)
 
@@ -153,7 +150,7 @@ def _fail_init(cluster: Cluster, entry: Entry, pod: Obj, failed: int) -> None:
 
 def _retry(cluster: Cluster, entry: Entry, wait: float) -> None:
     cluster.controllers.moments[entry.uid, "retry"] = cluster.controllers.now() + wait
-    cluster.controllers.again(entry, wait)
+    cluster.controllers.requeue(entry, wait)
 
 
 def _make_ready(cluster: Cluster, entry: Entry, pod: Obj) -> None:
@@ -162,7 +159,7 @@ def _make_ready(cluster: Cluster, entry: Entry, pod: Obj) -> None:
     )
     left = began + pace(cluster) * 0.6 - cluster.controllers.now()
     if left > 0:
-        cluster.controllers.again(entry, left)
+        cluster.controllers.requeue(entry, left)
         return
     now = stamp()
     if containers.will_crash(cluster, pod):
@@ -197,9 +194,9 @@ def _crash(cluster: Cluster, entry: Entry, pod: Obj) -> None:
         cluster.store.put("pods", pod)
         return
     row = pod["status"]["containerStatuses"][0]
-    manager = cluster.controllers
+    controllers = cluster.controllers
     wait = containers.back_off(row["restartCount"])
-    began = manager.moment(entry.uid, "crash", seconds(containers.ended_at(row)) or None)
+    began = controllers.moment(entry.uid, "crash", seconds(containers.ended_at(row)) or None)
     if not containers.is_waiting(row):
         containers.wait_for_restart(pod, wait)
         cluster.store.put("pods", pod)
@@ -214,25 +211,25 @@ def _crash(cluster: Cluster, entry: Entry, pod: Obj) -> None:
                 "kubelet",
                 f"spec.containers{{{one['name']}}}",
             )
-        manager.again(entry, wait)
+        controllers.requeue(entry, wait)
         return
-    if (left := began + wait - manager.now()) > 0:
-        manager.again(entry, left)
+    if (left := began + wait - controllers.now()) > 0:
+        controllers.requeue(entry, left)
         return
     containers.restart(pod, stamp())
     for one in pod["spec"]["containers"]:
         containers.tell_started(cluster, pod, one)
-    manager.forget(entry.uid, "started")
-    manager.moment(entry.uid, "started")
+    controllers.forget(entry.uid, "started")
+    controllers.moment(entry.uid, "started")
     cluster.store.put("pods", pod)
 
 
 def _stop(cluster: Cluster, entry: Entry, pod: Obj) -> None:
     grace = pod["metadata"].get("deletionGracePeriodSeconds", 30)
-    manager = cluster.controllers
+    controllers = cluster.controllers
     if pod["spec"].get("nodeName") and not pods.is_over(pod):
-        new = (entry.uid, "stopping") not in manager.moments
-        began = manager.moment(entry.uid, "stopping")
+        new = (entry.uid, "stopping") not in controllers.moments
+        began = controllers.moment(entry.uid, "stopping")
         if new:
             for one in pod["spec"]["containers"]:
                 events.tell(
@@ -244,9 +241,9 @@ def _stop(cluster: Cluster, entry: Entry, pod: Obj) -> None:
                     "kubelet",
                     f"spec.containers{{{one['name']}}}",
                 )
-        left = began + min(grace, STOP_SECONDS, cluster.settings.ready_seconds / 3) - manager.now()
+        left = began + min(grace, STOP_SECONDS, cluster.settings.ready_seconds / 3) - controllers.now()
         if left > 0:
-            manager.again(entry, left)
+            controllers.requeue(entry, left)
             return
     if not pod["metadata"].get("finalizers"):
         cluster.remove(cluster.resource("pods"), entry.namespace, entry.name)

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from practice import events, pods
 from practice.clock import stamp
+from practice.cluster import Cluster
 from practice.controllers.templates import make_pod
 from practice.deletion import delete
 from practice.kinds import Obj
@@ -13,9 +12,6 @@ from practice.resources import edit
 from practice.selectors import selector_matches
 from practice.status import ApiError
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 RETRY_SECONDS = 5.0
 AT_ONCE = 50
@@ -62,7 +58,7 @@ def reconcile(cluster: Cluster, entry: Entry) -> None:
                 "replicaset-controller",
             )
         if refusal:
-            cluster.controllers.again(entry, RETRY_SECONDS)
+            cluster.controllers.requeue(entry, RETRY_SECONDS)
     _write_status(cluster, owner, refusal)
 
 

@@ -3,17 +3,14 @@
 from __future__ import annotations
 
 import math
-from typing import TYPE_CHECKING
 
 from practice import pods
 from practice.clock import stamp
+from practice.cluster import Cluster
 from practice.kinds import Obj
 from practice.resources import edit
 from practice.selectors import selector_matches
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 _RETRY_SECONDS = 15.0
 
@@ -30,7 +27,7 @@ def reconcile_autoscaler(cluster: Cluster, entry: Entry) -> None:
     if target and resource and wanted != have:
         edit(cluster, resource, target, lambda obj: obj["spec"].update(replicas=wanted))
     if target is None:
-        cluster.controllers.again(entry, _RETRY_SECONDS)
+        cluster.controllers.requeue(entry, _RETRY_SECONDS)
 
     def write(obj: Obj) -> None:
         status, now = obj.setdefault("status", {}), stamp()

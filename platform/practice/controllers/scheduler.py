@@ -5,18 +5,15 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable
 from decimal import Decimal
-from typing import TYPE_CHECKING
 
 from anywhere.lib import pod_resources
 from practice import events, pods
 from practice.clock import quantity, stamp
+from practice.cluster import Cluster
 from practice.kinds import Obj
 from practice.resources import edit
 from practice.selectors import expressions_match, selector_matches
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 RETRY_SECONDS = 20.0
 SELECTED_NODE = "volume.kubernetes.io/selected-node"
@@ -221,4 +218,4 @@ def _refuse(cluster: Cluster, entry: Entry, pod: Obj, sentence: str) -> None:
         cluster.store.put("pods", pod)
         events.tell(cluster, pod, "Warning", "FailedScheduling", sentence, "default-scheduler")
     cluster.controllers.waiting.add((entry.key, entry.namespace, entry.name))
-    cluster.controllers.again(entry, RETRY_SECONDS)
+    cluster.controllers.requeue(entry, RETRY_SECONDS)

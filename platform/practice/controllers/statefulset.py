@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from practice import events, pods
+from practice.cluster import Cluster
 from practice.controllers.replicaset import RETRY_SECONDS, adopt
 from practice.controllers.templates import dumps_copy, make_pod, template_hash
 from practice.deletion import delete
@@ -12,9 +11,6 @@ from practice.kinds import Obj
 from practice.resources import create, edit
 from practice.status import ApiError
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 REVISION = "controller-revision-hash"
 _BY = "statefulset-controller"
@@ -33,7 +29,7 @@ def reconcile(cluster: Cluster, entry: Entry) -> None:
         try:
             _step(cluster, owner, revision)
         except ApiError:
-            cluster.controllers.again(entry, RETRY_SECONDS)
+            cluster.controllers.requeue(entry, RETRY_SECONDS)
     _write_status(cluster, entry, revision)
 
 

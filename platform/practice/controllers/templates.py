@@ -4,16 +4,13 @@ from __future__ import annotations
 
 import hashlib
 import json
-from typing import TYPE_CHECKING
 
 from practice import events
+from practice.cluster import Cluster
 from practice.kinds import Obj
 from practice.resources import create, suffix
 from practice.status import ApiError
 from practice.store import Entry, dumps
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 _SAFE = "bcdfghjklmnpqrstvwxz2456789"
 

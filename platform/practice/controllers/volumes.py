@@ -2,18 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from practice import events, pods
 from practice.clock import quantity, stamp
+from practice.cluster import Cluster
 from practice.controllers.scheduler import SELECTED_NODE
 from practice.deletion import delete
 from practice.kinds import Obj
 from practice.resources import create, edit
 from practice.store import Entry
-
-if TYPE_CHECKING:
-    from practice.cluster import Cluster
 
 PROTECTION = "kubernetes.io/pvc-protection"
 RETRY_SECONDS = 15.0
@@ -62,7 +58,7 @@ def _bind(cluster: Cluster, entry: Entry, claim: Obj) -> None:
                 "no persistent volumes available for this claim and no storage class is set",
                 _BY,
             )
-        cluster.controllers.again(entry, RETRY_SECONDS)
+        cluster.controllers.requeue(entry, RETRY_SECONDS)
         return
     storage = kind.obj()
     chosen = (claim["metadata"].get("annotations") or {}).get(SELECTED_NODE)
@@ -89,7 +85,7 @@ def _bind(cluster: Cluster, entry: Entry, claim: Obj) -> None:
             "creation is delayed, please verify that the provisioner is running and correctly registered.",
             _BY,
         )
-        cluster.controllers.again(entry, left)
+        cluster.controllers.requeue(entry, left)
         return
     _provision(cluster, entry, claim, storage)
 
@@ -183,8 +179,8 @@ def _grow(cluster: Cluster, entry: Entry, claim: Obj) -> None:
     have = (claim["status"].get("capacity") or {}).get("storage", "0")
     if quantity(wanted) <= quantity(have):
         return
-    manager = cluster.controllers
-    left = manager.moment(entry.uid, f"grow {wanted}") + cluster.settings.ready_seconds - manager.now()
+    controllers = cluster.controllers
+    left = controllers.moment(entry.uid, f"grow {wanted}") + cluster.settings.ready_seconds - controllers.now()
     resource = cluster.resource(entry.key)
     if left > 0:
 
@@ -192,7 +188,7 @@ def _grow(cluster: Cluster, entry: Entry, claim: Obj) -> None:
             pods.set_condition(obj["status"], "Resizing", "True", stamp())
 
         edit(cluster, resource, entry, resizing, "status")
-        manager.again(entry, left)
+        controllers.requeue(entry, left)
         return
 
     def grown(obj: Obj) -> None:

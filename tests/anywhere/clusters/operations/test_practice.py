@@ -97,7 +97,9 @@ def test_it_is_told_to_fail_and_to_stop_failing(cluster, alice):
 
 def test_removing_it_deletes_the_simulation(cluster, alice, carry_out, portal):
     assert carry_out(actions.request_remove(cluster, alice)).state == "succeeded"
-    assert cluster.practice_id not in [one["id"] for one in client.list_clusters(portal.home)]
+    with pytest.raises(client.PracticeError) as refused:
+        client.settings(portal.home, cluster.practice_id)
+    assert refused.value.code == "practice.not_found"
 
 
 def test_without_the_simulator_nothing_is_pretended(settings, acme, alice, carry_out, tmp_path):

@@ -1,0 +1,65 @@
+"""What the controllers of one cluster share: their work queue, the capacity of nodes, and when things happened."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+
+from practice.capacity import Capacity
+from practice.store import Entry, Store
+
+Key = tuple[str, str, str]  # resource, namespace, name
+
+
+class ControllerState:
+    """`dirty` is the work queue, and `wake` is set when it grows. `waiting` are the pods that no node takes.
+
+    While `quiet` is set, changes of objects queue nothing.
+    """
+
+    def __init__(self, store: Store) -> None:
+        self.capacity = Capacity(store)
+        self.moments: dict[tuple[str, str], float] = {}
+        self.waiting: set[Key] = set()
+        self.dirty: dict[Key, None] = {}
+        self.wake = asyncio.Event()
+        self.quiet = False
+        self._timers: dict[Key, asyncio.TimerHandle] = {}
+
+    def mark(self, key: Key) -> None:
+        """Put one object into the queue."""
+        self.dirty[key] = None
+        self.wake.set()
+
+    def requeue(self, entry: Entry, seconds: float) -> None:
+        """Queue an object after some seconds; the earlier of two requests counts."""
+        key = (entry.key, entry.namespace, entry.name)
+        loop = asyncio.get_running_loop()
+        due = loop.time() + max(seconds, 0.0)
+        if have := self._timers.get(key):
+            if have.when() <= due:
+                return
+            have.cancel()
+        self._timers[key] = loop.call_at(due, self._due, key)
+
+    def _due(self, key: Key) -> None:
+        self._timers.pop(key, None)
+        self.mark(key)
+
+    def moment(self, uid: str, what: str, otherwise: float | None = None) -> float:
+        """When something first happened to an object, to the fraction of a second; now when it is new."""
+        return self.moments.setdefault((uid, what), time.time() if otherwise is None else otherwise)
+
+    def now(self) -> float:
+        """This moment."""
+        return time.time()
+
+    def forget(self, uid: str, what: str) -> None:
+        """Let a moment count from the next time on."""
+        self.moments.pop((uid, what), None)
+
+    def cancel_timers(self) -> None:
+        """Drop what was to be queued later."""
+        for timer in self._timers.values():
+            timer.cancel()
+        self._timers.clear()
