@@ -9,6 +9,7 @@ from django.db.models import QuerySet, Value
 from django.db.models.functions import Concat
 
 from anywhere.accounts.models import User
+from anywhere.lib.times import format_time
 from catalog import access
 from catalog.models import ListedVersion, PackageKind, Provider, Repository, Version, VersionState
 from catalog.rules import chart_source, served_index
@@ -46,7 +47,13 @@ def index(user: User | None, provider: Provider) -> dict[str, Any]:
     fields = ("package__name", "version", "app_version", "digest", "created_at", "state", "metadata")
     return served_index.index(
         served_index.ServedVersion(
-            name, number, app_version, digest, created.isoformat(), state == VersionState.DEPRECATED, chart
+            name,
+            number,
+            app_version,
+            digest,
+            format_time(created, numeric_offset=True),
+            state == VersionState.DEPRECATED,
+            chart,
         )
         for name, number, app_version, digest, created, state, chart in rows.values_list(*fields)
     )

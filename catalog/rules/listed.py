@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
+from datetime import UTC
 from typing import Any
 
+from anywhere.lib.times import format_time, require_time
 from catalog.rules import derive
 from catalog.rules.definition import NAME
 from catalog.rules.versions import is_stable, is_version, key
@@ -92,10 +93,10 @@ def _time(text: str) -> str | None:
     """Return the time in UTC; None for what is none, such as the 30th of February."""
     found = _TIME.fullmatch(text)
     try:
-        time = datetime.fromisoformat("".join(found.groups())).astimezone(UTC) if found else None
+        time = require_time("".join(found.groups())).astimezone(UTC) if found else None
     except (ValueError, OverflowError):
         return None
-    return time.isoformat() if time and time.year >= FIRST_YEAR else None
+    return format_time(time, numeric_offset=True) if time and time.year >= FIRST_YEAR else None
 
 
 def order(version: str) -> str:

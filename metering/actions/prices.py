@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
+from anywhere.lib.times import format_time
 from catalog.models import Package
 from metering import errors
 from metering.models import Price
@@ -49,7 +50,7 @@ def remove_price(price: Price, user: User) -> None:
 
 
 def _audit(package: Package, user: User, action: str, price: Price) -> None:
-    detail = {"plan": price.plan, "currency": price.currency, "since": price.since.isoformat()}
+    detail = {"plan": price.plan, "currency": price.currency, "since": format_time(price.since, numeric_offset=True)}
     detail |= {name: str(getattr(price, name)) for name in ("per_hour", "per_cpu_hour", "per_memory_hour")}
     detail["per_storage_month"] = str(price.per_storage_month)
     write_audit(package.provider.organization, user, action, package, detail)

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import time
-from datetime import UTC, datetime
 from decimal import ROUND_CEILING, Decimal, InvalidOperation
+
+from anywhere.lib.times import format_time, require_time
 
 _UNITS = {
     "": Decimal(1),
@@ -28,17 +29,17 @@ _UNITS = {
 
 def stamp(moment: float | None = None) -> str:
     """A moment (now when none is given) as 2026-01-31T12:00:00Z."""
-    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(moment))
+    return format_time(time.time() if moment is None else moment, "seconds")
 
 
 def micro_stamp(moment: float | None = None) -> str:
     """A moment with microseconds, as Leases and log lines have them."""
-    return datetime.fromtimestamp(time.time() if moment is None else moment, UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+    return format_time(time.time() if moment is None else moment, "microseconds")
 
 
 def seconds(text: str | None) -> float:
     """The moment a timestamp names, 0 for none."""
-    return datetime.fromisoformat(text.replace("Z", "+00:00")).timestamp() if text else 0.0
+    return require_time(text).timestamp() if text else 0.0
 
 
 def quantity(text: str | int | float | None) -> Decimal:

@@ -8,6 +8,7 @@ from collections.abc import AsyncIterator, Mapping
 from dataclasses import dataclass
 from functools import lru_cache
 
+from anywhere.lib.times import second_prefix
 from practice import images
 from practice.clock import seconds
 from practice.cluster import Cluster
@@ -66,7 +67,7 @@ class Printed:
 
 @lru_cache(maxsize=64)
 def _stamp(whole: int) -> str:
-    return time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(whole))
+    return second_prefix(whole)
 
 
 def printed(cluster: Cluster, pod: Obj, query: Mapping[str, str]) -> Printed:

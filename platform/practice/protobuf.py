@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import base64
-from datetime import UTC, datetime
 from typing import Any
 
+from anywhere.lib.times import format_time
 from practice.kinds import Obj
 from practice.status import ApiError
 
@@ -78,7 +78,7 @@ def _texts(fields: Fields, number: int) -> dict[str, str]:
 
 def _time(fields: Fields, number: int) -> str | None:
     seconds = _message(_bytes(fields, number)).get(1, [0])[-1]
-    return datetime.fromtimestamp(seconds, UTC).strftime("%Y-%m-%dT%H:%M:%SZ") if seconds else None
+    return format_time(seconds, "seconds") if seconds else None
 
 
 def _owner(data: bytes) -> Obj:

@@ -10,6 +10,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
+from anywhere.lib.times import format_time
 from anywhere.operations.models import Operation
 from services import errors
 from services.models import Service, Stack
@@ -93,7 +94,7 @@ def _as_documents(newest: Iterable[Operation]) -> list[dict[str, Any]]:
     """Return [{at, by, kind, summary, operation, changes}], oldest first."""
     return [
         {
-            "at": row.created_at.isoformat().replace("+00:00", "Z"),
+            "at": format_time(row.created_at),
             "by": row.requested_by.email if row.requested_by else None,
             "kind": row.kind,
             "summary": row.summary or row.kind,

@@ -13,6 +13,7 @@ from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import Invalid, NotFound, TimedOut
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.errors import AppError
+from anywhere.lib.times import format_time, second_prefix
 from services.live.answers import kept
 from services.live.pods import ServicePods
 from services.models import Service
@@ -86,7 +87,7 @@ async def _count(service: Service, access: ClusterAccess, counts: LogCounts) -> 
 
 def _logs(containers: Iterable[Container], start: int) -> list[tuple[Container, Run]]:
     """Return the logs to read, those of failing containers first."""
-    begin = f"{datetime.fromtimestamp(start, UTC):%Y-%m-%dT%H:%M:%S}"
+    begin = second_prefix(start)
     found = []
     for one in containers:
         before = one.previous
@@ -107,7 +108,7 @@ class _Reading:
         self._is_until_now = datetime.now(UTC).timestamp() < grid.end + 2 * grid.step
         self._query = {
             "timestamps": "true",
-            "sinceTime": f"{datetime.fromtimestamp(grid.start, UTC):%Y-%m-%dT%H:%M:%SZ}",
+            "sinceTime": format_time(grid.start, "seconds"),
         }
         if self._is_until_now:
             self._query["tailLines"] = str(most)

@@ -14,6 +14,7 @@ from anywhere.clusters.connection import access_of
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import GatewayError, Invalid, NotFound, TimedOut
 from anywhere.kubernetes.watch import ClusterStream
+from anywhere.lib.times import format_time, second_prefix
 from services.live.pods import ServicePods
 from services.models import Service
 from services.rules.logs.containers import Container, Run
@@ -97,7 +98,7 @@ class Reader:
         self._since = cursor.since if cursor else wanted.since
         self._limit = 0 if cursor else wanted.limit
         self._given = {run: at.copy() for run, at in cursor.positions.items()} if cursor else {}
-        self._start = max((at.latest for at in self._given.values()), default=f"{datetime.now(UTC):%Y-%m-%dT%H:%M:%S}")
+        self._start = max((at.latest for at in self._given.values()), default=second_prefix(datetime.now(UTC)))
         self._logs: dict[str, Log] = {}  # by run
         self._problems: dict[tuple[str, str], str] = {}
         self._gaps: list[Source] = []
@@ -241,9 +242,9 @@ class Reader:
     def _from(self, log: Log) -> dict[str, str]:
         """Return which lines to ask for; the server leaves out parts of a second."""
         if log.position.last:
-            return {"sinceTime": f"{log.position.moment:%Y-%m-%dT%H:%M:%SZ}"}
+            return {"sinceTime": format_time(log.position.moment, "seconds")}
         if self._since:
-            return {"sinceTime": f"{datetime.fromtimestamp(self._since, UTC):%Y-%m-%dT%H:%M:%SZ}"}
+            return {"sinceTime": format_time(self._since, "seconds")}
         return {"tailLines": str(self._limit)} if self._limit and not self.wanted.only else {}
 
     # what comes

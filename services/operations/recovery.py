@@ -14,7 +14,7 @@ from anywhere.clusters.models import Cluster, Credential
 from anywhere.helm.gateway import DEPLOYED, FAILED, UNINSTALLING, Release
 from anywhere.kubernetes.errors import Forbidden, GatewayError
 from anywhere.kubernetes.gateway import Ref
-from anywhere.lib.times import parse_time
+from anywhere.lib.times import format_time, parse_time, require_time
 from anywhere.operations.errors import OperationFailed, TryAgainLater
 from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
@@ -164,9 +164,13 @@ def _wait_for_foreign_helm(run: Run, release: Release) -> None:
     now = datetime.now(UTC)
     seen = run.checkpoint.get("stranger") or {}
     if seen.get("revision") != release.revision or seen.get("updated") != release.updated:
-        seen = {"revision": release.revision, "updated": release.updated, "since": now.isoformat()}
+        seen = {
+            "revision": release.revision,
+            "updated": release.updated,
+            "since": format_time(now, numeric_offset=True),
+        }
         run.save_checkpoint(stranger=seen)
-    since = min(datetime.fromisoformat(seen["since"]), parse_time(release.updated) or now)
+    since = min(require_time(seen["since"]), parse_time(release.updated) or now)
     if (now - since).total_seconds() < FOREIGN_HELM_SECONDS:
         raise TryAgainLater("Another Helm client is working on this release.", RECHECK_SECONDS)
     if run.operation.kind == "retry":

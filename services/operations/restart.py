@@ -15,6 +15,7 @@ from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.health.workloads import counts
 from anywhere.kubernetes.kinds import ROLLED_OUT
 from anywhere.kubernetes.objects import is_condition_true
+from anywhere.lib.times import format_time
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.errors import service_uninstalled
@@ -81,7 +82,7 @@ def _restart_workload(run: Run, gateways: Gateways, service: Service, planned: d
     ref, step = Ref(planned["api_version"], planned["kind"], planned["name"], planned["namespace"]), planned["step"]
     live = gateways.kubernetes.get(ref)
     ownership.check_object(gateways, service, live, run.operation.kind)
-    patch = restarts.template_patch({planned["annotation"]: run.operation.created_at.isoformat()})
+    patch = restarts.template_patch({planned["annotation"]: format_time(run.operation.created_at, numeric_offset=True)})
     gateways.kubernetes.patch(ref, {"metadata": {"uid": live["metadata"]["uid"]}, **patch})
     if ref.kind == "Deployment":
         settle(run, gateways, service, [live], step)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from django.db.models import QuerySet
 
@@ -15,7 +15,7 @@ from anywhere.helm.storage import CLAIM, RESOURCE_POLICY, is_kept
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.release_health.workload_pods import mounted_claims
-from anywhere.lib.times import parse_time
+from anywhere.lib.times import parse_time, require_time
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.models import Service, ServiceState, Volume
@@ -112,7 +112,7 @@ def _was_created_for(service: Service, claim: Object, *, is_known: bool) -> bool
     """Return whether a claim is younger than the service that mounted it, or was left by a former one of its name."""
     meta = claim["metadata"]
     maker = (meta.get("annotations") or {}).get(RELEASE_NAME_ANNOTATION)
-    made_at = datetime.fromisoformat(meta["creationTimestamp"]) + timedelta(seconds=1)  # it has whole seconds only
+    made_at = require_time(meta["creationTimestamp"]) + timedelta(seconds=1)  # it has whole seconds only
     return maker in (None, service.name) and (is_known or made_at > service.created_at)
 
 
@@ -134,7 +134,7 @@ def _find_claim(gateways: Gateways, volume: Volume) -> Object | None:
         return None
     if volume.uid:
         return claim if claim["metadata"]["uid"] == volume.uid else None
-    return claim if datetime.fromisoformat(claim["metadata"]["creationTimestamp"]) <= volume.created_at else None
+    return claim if require_time(claim["metadata"]["creationTimestamp"]) <= volume.created_at else None
 
 
 def _find_user(gateways: Gateways, volume: Volume, claim: Object | None) -> str:

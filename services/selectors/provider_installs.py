@@ -16,6 +16,7 @@ from django.db.models.functions import RowNumber
 from django.utils import timezone
 
 from anywhere.lib import csv_text
+from anywhere.lib.times import format_time
 from anywhere.operations.models import Operation
 from catalog.models import Package, Provider, Version, VersionState
 from services.models import Revision, Service, Verdict
@@ -67,10 +68,11 @@ def export(provider: Provider) -> str:
 def _rows(found: QuerySet[Service]) -> Iterator[tuple[object, ...]]:
     for row in found.iterator(chunk_size=1000):
         newest = row.package.latest.version if row.package.latest else ""
-        since = row.health_since.isoformat() if row.health_since else ""
+        since = format_time(row.health_since, numeric_offset=True) if row.health_since else ""
+        created = format_time(row.created_at, numeric_offset=True)
         yield (
             row.organization.slug, row.package.name, row.version.version, row.version.state, newest, row.verdict,
-            cause(row), since, row.cloud or "", row.created_at.isoformat(),  # type: ignore[attr-defined]
+            cause(row), since, row.cloud or "", created,  # type: ignore[attr-defined]
         )  # fmt: skip
 
 

@@ -8,6 +8,7 @@ from typing import Any
 
 from anywhere.kubernetes.health_inputs import Kept
 from anywhere.kubernetes.objects import mapping_at, mappings_at, number_at, text_at
+from anywhere.lib.times import format_time
 
 
 def restarts(before: Kept | None, pod: Kept) -> list[dict[str, Any]]:
@@ -37,7 +38,7 @@ def _event(pod: Kept, container: str, number: int, times: int, ended: Mapping[st
         "type": "Normal" if ended and code == 0 else "Warning",
         "reason": reason or "Restarted",
         "message": f"Container {container} was started again{how}{why}.",
-        "lastTimestamp": ended.get("finishedAt") or datetime.now(UTC).isoformat(),
+        "lastTimestamp": ended.get("finishedAt") or format_time(datetime.now(UTC), numeric_offset=True),
         "count": times,
         "involvedObject": {"kind": "Pod", "name": meta["name"]},
     }

@@ -15,6 +15,7 @@ from anywhere.alerts import errors
 from anywhere.alerts.models import Alert, Channel, Mute, Notice, NoticeState
 from anywhere.alerts.senders import SENDERS
 from anywhere.lib.api.faults import InvalidRequest
+from anywhere.lib.times import format_time
 
 MAX_CHANNELS, MAX_MUTES = 50, 200
 LONGEST_MUTE = timedelta(days=90)
@@ -46,7 +47,8 @@ def mute(organization: Organization, user: User, until: datetime, **filters: Any
         raise errors.TooManyMutes(f"An organization has at most {MAX_MUTES} mutes. Delete some first.")
     with transaction.atomic():
         row = Mute.objects.create(organization=organization, created_by=user, until=until, **filters)
-        write_audit(organization, user, "mute.create", row, {"until": until.isoformat(), "reason": row.reason})
+        detail = {"until": format_time(until, numeric_offset=True), "reason": row.reason}
+        write_audit(organization, user, "mute.create", row, detail)
     return row
 
 

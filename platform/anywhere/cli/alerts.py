@@ -16,6 +16,7 @@ from anywhere.cli.client import Client
 from anywhere.cli.completion import clusters, services
 from anywhere.cli.errors import NOT_FOUND, USAGE, CliError
 from anywhere.cli.moments import length, local, moment, own_time_zone
+from anywhere.lib.times import format_time
 
 app = typer.Typer(help="List the open alerts; acknowledge and mute them.")
 
@@ -110,7 +111,12 @@ def mute(
         )
     end = _end(duration, until)
     client = connected()
-    body: dict[str, Any] = {"until": end.isoformat(), "reason": reason, "package": package, "severity": severity or []}
+    body: dict[str, Any] = {
+        "until": format_time(end, numeric_offset=True),
+        "reason": reason,
+        "package": package,
+        "severity": severity or [],
+    }
     if cluster:
         body["cluster"] = client.cluster(cluster)["id"]
     if service:

@@ -14,6 +14,7 @@ from anywhere.cli.auth import connected
 from anywhere.cli.completion import Namespace, ServiceName
 from anywhere.cli.moments import length, local, moment
 from anywhere.cli.services import Cluster
+from anywhere.lib.times import format_time, require_time
 
 SEVERITIES = {"critical": "red", "warning": "yellow"}
 
@@ -41,7 +42,10 @@ def timeline(
 ) -> None:
     """Show what happened to a service, oldest first: health, operations, alerts, events of the cluster, restarts."""
     now = datetime.now(UTC)
-    span = {"from": _moment(since, now).isoformat(), "to": _moment(until, now).isoformat() if until else ""}
+    span = {
+        "from": format_time(_moment(since, now), numeric_offset=True),
+        "to": format_time(_moment(until, now), numeric_offset=True) if until else "",
+    }
     client = connected()
     service = client.service(name, cluster, namespace)
     answer = client.get(f"services/{service['id']}/timeline/", **span, kind=[str(one) for one in kind or []])
@@ -69,7 +73,7 @@ def _duration(entry: dict[str, Any]) -> str:
     """Return how long something lasted, "" for a moment and for what goes on."""
     if entry["until"] is None:
         return ""
-    begin, end = datetime.fromisoformat(entry["at"]), datetime.fromisoformat(entry["until"])
+    begin, end = require_time(entry["at"]), require_time(entry["until"])
     return output.duration(end - begin) if end - begin >= timedelta(seconds=1) else ""
 
 

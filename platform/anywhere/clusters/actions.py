@@ -17,6 +17,7 @@ from anywhere.clusters.models import Cluster, ClusterState, Credential
 from anywhere.clusters.rules import kubeconfig as rules
 from anywhere.clusters.rules.kubeconfig_record import Kubeconfig
 from anywhere.lib.errors import UserFault
+from anywhere.lib.times import format_time
 from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
 
@@ -231,7 +232,7 @@ def _input(record: Kubeconfig, namespace: str, account: str) -> dict[str, str]:
 
 
 def _text(moment: datetime | None) -> str:
-    return moment.isoformat() if moment else ""
+    return format_time(moment, numeric_offset=True) if moment else ""
 
 
 def _request(kind: str, cluster: Cluster, user: User, given: dict[str, Any], *, supersede: bool = False) -> Operation:

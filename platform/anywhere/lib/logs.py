@@ -12,6 +12,7 @@ from typing import Any
 from celery import current_app
 
 from anywhere.lib import log_context, redact
+from anywhere.lib.times import format_time
 
 OFTEN = timedelta(minutes=10)
 OPERATION = "operations.run["
@@ -78,7 +79,7 @@ class JsonFormatter(logging.Formatter):
     def format(self, record: logging.LogRecord) -> str:
         """Return the line."""
         line: dict[str, Any] = {
-            "at": time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(record.created)) + f".{int(record.msecs):03d}Z",
+            "at": format_time(record.created, "milliseconds"),
             "level": record.levelname.lower(),
             "logger": record.name,
             "event": record.getMessage(),

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import datetime
 from statistics import median
 from typing import Any
 
+from anywhere.lib.times import require_time
 from services.rules.logs.levels import level_of
 from services.rules.logs.lines import LineCutter, split_time
 from services.rules.metrics.grid import Grid
@@ -36,7 +36,7 @@ class LogCounts:
         """Return the place of a line's time in the grid; it may lie outside."""
         minute = time[:17] + ("00" if time[17:19] < "30" else "30")
         if minute not in self._places:
-            moment = datetime.fromisoformat(f"{minute}+00:00").timestamp()
+            moment = require_time(minute).timestamp()
             self._places[minute] = int((moment - self.grid.start) // self.grid.step)
         return self._places[minute]
 

@@ -7,6 +7,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from anywhere.lib.times import require_time
+
 _SLACK = timedelta(milliseconds=1)  # output and errors of one container are written almost in the order of their times
 _DIGITS = str.maketrans("", "", "-T:.Z")
 _PART = re.compile(r"([0-9a-f]{12})-(\d{23})-(\d{1,6})-(\d{23})?", re.ASCII)
@@ -35,7 +37,7 @@ class Position:
     @property
     def moment(self) -> datetime:
         """Return from when on the lines after this one have to be asked for."""
-        return datetime.fromisoformat(f"{self.last[:26]}+00:00") - _SLACK
+        return require_time(self.last[:26]) - _SLACK
 
 
 @dataclass(frozen=True)

@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from anywhere.lib.times import require_time, second_prefix
 from services.rules.logs.cleaning import Cleaner
 from services.rules.logs.cursor import Position
 from services.rules.logs.levels import level_of
@@ -82,7 +83,7 @@ class Log:
         `ended` is the second in which the run ended. A node that has started the container again meanwhile answers with
         the log of the next run: its lines are left out.
         """
-        self._until = f"{datetime.fromisoformat(ended) + _END_SLACK:%Y-%m-%dT%H:%M:%S}" if ended else ""
+        self._until = second_prefix(require_time(ended) + _END_SLACK) if ended else ""
         self._cleaner = Cleaner(self._secrets)
         self._cutter = LineCutter(_TIME + LONGEST + self._cleaner.longest_form)
         self._sought = self.position.copy() if self.position.last else None
@@ -132,7 +133,7 @@ def split_time(line: str) -> tuple[str, str]:
     time, _, text = line.partition(" ")
     if len(time) == 30 and time[29] == "Z" and time[10] == "T":
         return time, text
-    try:
+    try:  # not parse_time: what names no zone is the container's own text
         moment = datetime.fromisoformat(time) if len(time) > 18 and time[10] == "T" else None
     except ValueError:
         moment = None
@@ -140,7 +141,7 @@ def split_time(line: str) -> tuple[str, str]:
         return "", line
     fraction = _FRACTION.match(time)
     digits = (fraction[1] if fraction else "")[:9].ljust(9, "0")
-    return f"{moment.astimezone(UTC):%Y-%m-%dT%H:%M:%S}.{digits}Z", text
+    return f"{second_prefix(moment)}.{digits}Z", text
 
 
 @dataclass(frozen=True)

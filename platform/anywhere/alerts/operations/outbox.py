@@ -8,7 +8,7 @@ from __future__ import annotations
 import logging
 from collections import defaultdict
 from collections.abc import Collection, Sequence
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from uuid import UUID, uuid4
 
 from django.conf import settings
@@ -39,6 +39,7 @@ from anywhere.alerts.senders import SENDERS
 from anywhere.alerts.senders.sender import Delivery
 from anywhere.lib import redact
 from anywhere.lib.encryption import CannotDecrypt
+from anywhere.lib.times import format_time
 
 logger = logging.getLogger(__name__)
 SINGLE = 3  # more alerts than this at once are one message
@@ -255,7 +256,7 @@ def send_test(channel: Channel) -> None:
 
     When it arrives the channel has recovered, and what waits for it is sent.
     """
-    now = timezone.now().isoformat()
+    now = format_time(timezone.now(), numeric_offset=True)
     url = _address(channel.organization, "alerts")
     entry = Entry(
         str(uuid4()), messages.TEST, Severity.INFO, "portal", "test", f"Test of the channel {channel.name}",
@@ -291,7 +292,7 @@ def _message(notice: Notice, now: datetime) -> Message:
         organization.name,
         _address(organization, "alerts"),
         tuple(_entry(organization, one, str(incidents[one.alert_id, one.occurrence])) for one in shown),
-        now.isoformat(),
+        format_time(now, numeric_offset=True),
         _ended({incidents[one.alert_id, one.occurrence] for one in entries if one.event == Event.RESOLVED}),
         _told_before(notice.channel, set(last)) if notice.channel.kind == ChannelKind.ALERTMANAGER else (),
     )
@@ -321,11 +322,13 @@ def _ended(incidents: Collection[UUID]) -> tuple[str, ...]:
 
 def _entry(organization: Organization, told: NoticeEntry, incident: str) -> Entry:
     alert, event = told.alert, told.event
-    moment = f"{alert.started_at.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"
+    moment = format_time(alert.started_at, "seconds")
     page = f"services/{alert.service_id}/timeline?at={moment}" if alert.service_id else "alerts"
     if alert.cluster_id and not alert.service_id:
         page = f"clusters/{alert.cluster_id}"
-    resolved_at = alert.resolved_at.isoformat() if event == Event.RESOLVED and alert.resolved_at else None
+    resolved_at = (
+        format_time(alert.resolved_at, numeric_offset=True) if event == Event.RESOLVED and alert.resolved_at else None
+    )
     return Entry(
         alert=str(alert.pk),
         event=event,
@@ -341,7 +344,7 @@ def _entry(organization: Organization, told: NoticeEntry, incident: str) -> Entr
         package=alert.package,
         affected=tuple(service["name"] for service in alert.affected),
         affected_count=alert.affected_count,
-        started_at=alert.started_at.isoformat(),
+        started_at=format_time(alert.started_at, numeric_offset=True),
         resolved_at=resolved_at,
         incident=incident,
     )

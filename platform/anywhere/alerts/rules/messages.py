@@ -9,6 +9,7 @@ from html import escape
 from typing import Any
 
 from anywhere.alerts.rules.lifecycle import RESOLVED, UNSTEADY
+from anywhere.lib.times import format_time, require_time
 
 MAX_LISTED = 20  # alerts in one message; the others are counted
 SUBJECT_LENGTH = 150
@@ -135,14 +136,14 @@ def document(message: Message, now: datetime) -> dict[str, Any]:
     data = to_json(message)
     return {
         "type": "alerts.test" if any(entry.event == TEST for entry in message.entries) else "alerts.changed",
-        "timestamp": now.isoformat(),
+        "timestamp": format_time(now, numeric_offset=True),
         "data": {"organization": data["organization"], "url": data["url"], "alerts": data["entries"]},
     }
 
 
 def _duration(begin: str, end: str) -> str:
     """Return how long something took, in its largest unit."""
-    seconds = max(timedelta(0), datetime.fromisoformat(end) - datetime.fromisoformat(begin)).total_seconds()
+    seconds = max(timedelta(0), require_time(end) - require_time(begin)).total_seconds()
     for size, unit in ((86400, "day"), (3600, "hour"), (60, "minute")):
         if seconds >= size:
             return _count(int(seconds // size), unit)

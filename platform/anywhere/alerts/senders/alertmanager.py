@@ -15,6 +15,7 @@ from anywhere.alerts.rules.lifecycle import RESOLVED
 from anywhere.alerts.rules.messages import TEST, WORSE, Entry, Message
 from anywhere.alerts.senders import requests
 from anywhere.alerts.senders.sender import Delivery, Sender, Setting, optional_text_of
+from anywhere.lib.times import format_time, require_time
 
 LASTS = timedelta(days=30)  # an alert ends by itself then; without an end it would after five minutes
 SEVERITIES = ("critical", "warning")
@@ -22,7 +23,7 @@ SEVERITIES = ("critical", "warning")
 
 def _send(delivery: Delivery) -> None:
     given, message = delivery.settings, delivery.message
-    now = datetime.fromisoformat(message.written_at)
+    now = require_time(message.written_at)
     alerts = [alert for entry in message.entries for alert in _alerts(entry, message, now)]
     headers = {}
     if given["user"]:
@@ -56,7 +57,7 @@ def _alert(entry: Entry, organization: str, code: str, severity: str, ends_at: d
         "labels": {name: value for name, value in labels.items() if value},
         "annotations": {"summary": entry.title, "description": "\n".join(messages.facts(entry))},
         "startsAt": entry.started_at,
-        "endsAt": ends_at.isoformat(),
+        "endsAt": format_time(ends_at, numeric_offset=True),
         "generatorURL": entry.url,
     }
 

@@ -12,7 +12,6 @@ from datetime import datetime, timedelta
 from django.db import transaction
 from django.db.models import Q
 from django.utils import timezone
-from django.utils.dateparse import parse_datetime
 
 from anywhere.clusters.connection import PORTAL, UPLOADED, access_of
 from anywhere.clusters.gateways import open_cluster
@@ -21,6 +20,7 @@ from anywhere.clusters.operations import inventory
 from anywhere.clusters.operations.establish import settle
 from anywhere.clusters.rules import tokens
 from anywhere.lib.errors import AppError
+from anywhere.lib.times import parse_time
 from anywhere.operations.models import ACTIVE, Operation
 
 logger = logging.getLogger(__name__)
@@ -55,7 +55,7 @@ def _renew(credential: Credential, now: datetime) -> int:
     except AppError as error:
         logger.warning("credential.not_renewed", extra={**extra, "code": error.code})
         return 0
-    expires_at = parse_datetime(token.expires_at)
+    expires_at = parse_time(token.expires_at)
     with transaction.atomic():
         row = Credential.objects.select_for_update().filter(pk=credential.pk, renewed_at=credential.renewed_at).first()
         if row is None:  # replaced meanwhile

@@ -25,6 +25,7 @@ from anywhere.lib.api.faults import InvalidRequest, as_response
 from anywhere.lib.api.parameters import is_number
 from anywhere.lib.api.views import ApiView
 from anywhere.lib.errors import AppError
+from anywhere.lib.times import format_time
 from anywhere.operations import access, pubsub, selectors
 from anywhere.operations.models import FINAL
 
@@ -239,7 +240,7 @@ async def _event_stream(request: HttpRequest, operation_id: str, after: int) -> 
 
 def _message(row: Any) -> bytes:
     data = {
-        "seq": row.seq, "at": row.created_at.isoformat().replace("+00:00", "Z"), "event": row.event, "step": row.step,
+        "seq": row.seq, "at": format_time(row.created_at), "event": row.event, "step": row.step,
         "level": row.level, "message": row.message, "data": row.data,
     }  # fmt: skip
     return f"id: {row.seq}\nevent: {row.event}\ndata: {json.dumps(data, default=str)}\n\n".encode()
