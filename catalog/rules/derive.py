@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 from urllib.parse import urlsplit
 
+from anywhere.kubernetes.kinds import pod_count
 from catalog.rules.definition import CATEGORIES
 from catalog.rules.derived_form import REPLICA_KEYS, is_count
 from catalog.rules.requests import HOOK, workload_kinds
@@ -108,7 +109,8 @@ def complete(
             counts[str(obj.get("kind"))] = counts.get(str(obj.get("kind")), 0) + 1
     result["creates"] = [f"{count} {kind if count == 1 else _plural(kind)}" for kind, count in sorted(counts.items())]
     kinds = workload_kinds(rendered)
-    numbers = {_replicas(obj) for obj in rendered if obj.get("kind") in ("Deployment", "StatefulSet")}
+    # A chart may have a number of replicas that it does not use yet.
+    numbers = {pod_count(obj) for obj in rendered if obj.get("kind") in ("Deployment", "StatefulSet")}
     path = next((path for path in REPLICA_KEYS if is_count(values.get(path)) and values[path] in numbers), None)
     if path:
         keeps_data = "StatefulSet" in kinds
@@ -125,8 +127,3 @@ def _plural(kind: str) -> str:
     if kind.endswith("cy"):
         return f"{kind[:-1]}ies"
     return f"{kind}es" if kind.endswith("ss") else f"{kind}s"
-
-
-def _replicas(workload: Mapping[str, Any]) -> Any:
-    """Return how many pods the workload asks for; a chart may have a number of replicas that it does not use yet."""
-    return (workload.get("spec") or {}).get("replicas", 1)

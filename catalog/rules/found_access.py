@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from anywhere.kubernetes.kinds import conventional_pod_spec
 from catalog.rules import config_files
 
 Object = Mapping[str, Any]
@@ -214,8 +215,7 @@ def _environment_rows(own: Sequence[Object]) -> Iterator[tuple[int, str, Place]]
 
 def _environment(own: Sequence[Object]) -> Iterator[tuple[str, Any]]:
     for obj in own:
-        pod = ((obj.get("spec") or {}).get("template") or {}).get("spec") or {}
-        for container in pod.get("containers") or []:
+        for container in conventional_pod_spec(obj).get("containers") or []:
             for entry in container.get("env") or []:
                 reference = (entry.get("valueFrom") or {}).get("secretKeyRef")
                 yield str(entry.get("name")), reference or entry.get("value")

@@ -13,7 +13,7 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.health.workloads import counts
-from anywhere.kubernetes.kinds import ROLLED_OUT
+from anywhere.kubernetes.kinds import ROLLED_OUT, pod_owner
 from anywhere.kubernetes.objects import is_condition_true
 from anywhere.lib.times import format_time
 from anywhere.operations.registry import handler
@@ -84,7 +84,7 @@ def _restart_workload(run: Run, gateways: Gateways, service: Service, planned: d
     ownership.check_object(gateways, service, live, run.operation.kind)
     patch = restarts.template_patch({planned["annotation"]: format_time(run.operation.created_at, numeric_offset=True)})
     gateways.kubernetes.patch(ref, {"metadata": {"uid": live["metadata"]["uid"]}, **patch})
-    if ref.kind == "Deployment":
+    if pod_owner(ref.kind).name != ref.kind:  # a new ReplicaSet replaces all pods, whatever the strategy
         settle(run, gateways, service, [live], step)
         return
     pods = read_live_objects(gateways.kubernetes, [live], ref.namespace, events=False).pods

@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
+from anywhere.kubernetes.kinds import pod_count, pod_template
+from anywhere.kubernetes.objects import mapping_at, value_at
+
 Object = Mapping[str, Any]
 KUBECTL_ANNOTATION = "kubectl.kubernetes.io/restartedAt"
 OWN_ANNOTATION = "anywhere/restartedAt"  # for a chart that sets kubectl's: Helm would take that one back
@@ -12,8 +15,7 @@ OWN_ANNOTATION = "anywhere/restartedAt"  # for a chart that sets kubectl's: Helm
 
 def template_annotations(workload: Object) -> Mapping[str, str]:
     """Return the annotations of a workload's pod template."""
-    template = (workload.get("spec") or {}).get("template") or {}
-    return (template.get("metadata") or {}).get("annotations") or {}
+    return mapping_at(pod_template(workload), "metadata", "annotations")
 
 
 def annotation_for(rendered: Object) -> str:
@@ -34,10 +36,9 @@ def annotations_to_keep(live: Object, rendered: Object) -> dict[str, str]:
 
 def reason_to_skip(workload: Object) -> str:
     """Return why a workload cannot be restarted, "" when it can."""
-    spec = workload.get("spec") or {}
-    if spec.get("paused"):
+    if value_at(workload, "spec", "paused"):
         return "its rollout is paused"
-    return "it is scaled to 0" if spec.get("replicas") == 0 else ""
+    return "it is scaled to 0" if pod_count(workload) == 0 else ""
 
 
 def remaining_pods(pods: Sequence[Object], old_uids: Collection[str]) -> list[Object]:

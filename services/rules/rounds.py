@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
+from anywhere.kubernetes.kinds import pod_count
 from services.rules import commands
 from services.rules.commands import Place, Task, Workload
 from services.rules.connection import expand
@@ -109,7 +110,7 @@ def workload_of(entry: Mapping[str, Any], definition: Mapping[str, Any], release
 def live(obj: Object, pods: Sequence[Object]) -> Live:
     """Return what a workload is now; a StatefulSet's pods have their names by number, others the ones they have."""
     spec = obj.get("spec") or {}
-    replicas = int(spec.get("replicas", 1))
+    replicas = pod_count(obj)
     if obj.get("kind") == "StatefulSet":
         first = int((spec.get("ordinals") or {}).get("start") or 0)
         name = obj["metadata"]["name"]

@@ -10,6 +10,7 @@ from uuid import UUID
 from anywhere.helm.gateway import OWNER_LABEL
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.health_inputs import Kept
+from anywhere.kubernetes.kinds import pod_count
 from anywhere.kubernetes.release_health.event_causes import seen_at
 from anywhere.kubernetes.release_health.workload_pods import controller_of, is_made_by_deployment, mounted_claims
 from services.watcher.sources import RELEASE
@@ -297,7 +298,7 @@ class ObjectCache:
         for obj in objects:
             if obj["kind"] == "StatefulSet":
                 for template in obj["spec"].get("volumeClaimTemplates") or ():
-                    for number in range(obj["spec"].get("replicas", 1)):
+                    for number in range(pod_count(obj)):
                         yield f"{template['metadata']['name']}-{obj['metadata']['name']}-{number}"
 
 

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any
 
+from anywhere.kubernetes.objects import is_running_and_ready
 from anywhere.lib import pod_resources
 
 Kept = dict[str, Any]
@@ -212,7 +213,7 @@ def pod(obj: Mapping[str, Any]) -> Kept:
     """
     spec, status = obj.get("spec") or {}, obj.get("status") or {}
     conditions = _conditions_of(status, "Ready", "PodScheduled")
-    is_ready = status.get("phase") == "Running" and {"type": "Ready", "status": "True"} in conditions
+    is_ready = is_running_and_ready(obj)
     if not is_ready:
         conditions += _conditions_of(status, "ContainersReady")
     kept_spec = pick(spec, "nodeName")

@@ -62,6 +62,7 @@ class Pods:
 
     `count` is the field of the workload's spec that says how many there are, `default` how many without it. Pods that
     are not `lasting` end by themselves. `rolled_out`: when the template changes, the controller replaces the pods.
+    `name_suffix` is a regular expression for what follows the workload's name in those of its pods.
     """
 
     template: tuple[str, ...] = ("spec", "template")
@@ -69,6 +70,7 @@ class Pods:
     default: int = 1
     lasting: bool = True
     rolled_out: bool = False
+    name_suffix: str = ""
 
 
 @dataclass(frozen=True)
@@ -103,23 +105,26 @@ class Kind:
         return Resource(self.api_version, self.plural or f"{self.name.lower()}s", self.namespaced)
 
 
+_RANDOM = "-[a-z0-9]{5}"  # what the API server appends to a generated name
+
 KINDS = (
     # Workloads. Of several with one name, the first kind is the one that a package speaks of.
     Kind(
         "StatefulSet", "apps/v1", health=workloads.stateful_set, trim=health_inputs.stateful_set,
-        watched=True, awaited=True, pods=Pods(count="replicas", rolled_out=True),
+        watched=True, awaited=True, pods=Pods(count="replicas", rolled_out=True, name_suffix="-[0-9]+"),
     ),
     Kind(
         "Deployment", "apps/v1", health=workloads.deployment, trim=health_inputs.deployment,
-        watched=True, awaited=True, pods=Pods(count="replicas", rolled_out=True),
+        watched=True, awaited=True, pods=Pods(count="replicas", rolled_out=True, name_suffix=f"-[a-z0-9]+{_RANDOM}"),
     ),
     Kind(
         "DaemonSet", "apps/v1", health=workloads.daemon_set, trim=health_inputs.daemon_set,
-        watched=True, awaited=True, pods=Pods(rolled_out=True),  # one pod stands for those of all nodes
+        watched=True, awaited=True,
+        pods=Pods(rolled_out=True, name_suffix=_RANDOM),  # one pod stands for those of all nodes
     ),
     Kind(
         "ReplicaSet", "apps/v1", owner="Deployment", health=workloads.replica_set, trim=health_inputs.replica_set,
-        awaited=True, pods=Pods(count="replicas"),
+        awaited=True, pods=Pods(count="replicas", name_suffix=_RANDOM),
     ),
     Kind(
         "ReplicationController", "v1", health=workloads.replica_set, trim=health_inputs.replica_set,
@@ -127,11 +132,13 @@ KINDS = (
     ),
     Kind(
         "Job", "batch/v1", owner="CronJob", health=jobs.job, trim=health_inputs.job,
-        watched=True, awaited=True, pods=Pods(count="parallelism", lasting=False),
+        watched=True, awaited=True, pods=Pods(count="parallelism", lasting=False, name_suffix="-([0-9]+-)?[a-z0-9]{5}"),
     ),
     Kind(
         "CronJob", "batch/v1", health=jobs.cron_job, trim=health_inputs.cron_job,
-        pods=Pods(("spec", "jobTemplate", "spec", "template"), default=0, lasting=False),
+        pods=Pods(
+            ("spec", "jobTemplate", "spec", "template"), default=0, lasting=False, name_suffix=f"-[0-9]+{_RANDOM}",
+        ),
     ),
     Kind("Pod", "v1", health=pods.pod, trim=health_inputs.pod, watched=True, awaited=True, pods=Pods(template=())),
     Kind("ControllerRevision", "apps/v1"),
@@ -212,9 +219,11 @@ RESOURCES = {
     for version in (row.api_version, *row.older_versions)
 }
 POD_KINDS = tuple(_PODS)  # whose objects are pods, or make some
-WORKLOADS = tuple(name for name, asked in _PODS.items() if asked.lasting and asked.template)  # which keep pods running
-SCALABLE = tuple(name for name, asked in _PODS.items() if asked.count == "replicas")
-ROLLED_OUT = tuple(name for name, asked in _PODS.items() if asked.rolled_out)
+WORKLOADS = tuple(
+    name for name, wanted in _PODS.items() if wanted.lasting and wanted.template
+)  # which keep pods running
+SCALABLE = tuple(name for name, wanted in _PODS.items() if wanted.count == "replicas")
+ROLLED_OUT = tuple(name for name, wanted in _PODS.items() if wanted.rolled_out)
 
 
 def find(api_version: str, name: str) -> Kind | None:
@@ -257,8 +266,8 @@ def trim(obj: Raw) -> dict[str, Any]:
 
 def pod_template(obj: Raw) -> Raw | None:
     """Return the object whose `spec` is that of a workload's pods, or None for objects that make none."""
-    asked = _PODS.get(kind_of(obj))
-    return mapping_at(obj, *asked.template) if asked else None
+    wanted = _PODS.get(kind_of(obj))
+    return mapping_at(obj, *wanted.template) if wanted else None
 
 
 def pod_spec(obj: Raw) -> Raw | None:
@@ -267,13 +276,23 @@ def pod_spec(obj: Raw) -> Raw | None:
     return None if template is None else mapping_at(template, "spec")
 
 
+def conventional_pod_spec(obj: Raw) -> Raw:
+    """Return the pod spec where most workloads have it, whatever the kind: custom ones, such as a Rollout, do too."""
+    return mapping_at(obj, *Pods().template, "spec")
+
+
+def pod_name_suffix(workload: str) -> str:
+    """Return a regular expression for what a workload of this kind appends to its name for a pod, "" when unknown."""
+    return _PODS[workload].name_suffix if workload in _PODS else ""
+
+
 def pod_count(obj: Raw) -> int:
     """Return how many pods an object asks for; a DaemonSet counts as one, a CronJob as none."""
-    asked = _PODS.get(kind_of(obj))
-    if asked is None:
+    wanted = _PODS.get(kind_of(obj))
+    if wanted is None:
         return 0
-    count = value_at(obj, "spec", asked.count) if asked.count else None
-    return asked.default if count is None else int(count)
+    count = value_at(obj, "spec", wanted.count) if wanted.count else None
+    return wanted.default if count is None else int(count)
 
 
 def pod_owner(workload: str) -> Kind:

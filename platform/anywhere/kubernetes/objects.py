@@ -52,6 +52,11 @@ def is_condition_true(obj: Raw, kind: str) -> bool:
     return condition(obj, kind).get("status") == "True"
 
 
+def is_running_and_ready(pod: Raw) -> bool:
+    """Return whether a pod runs and is ready; one that has ended may still have the condition."""
+    return text_at(pod, "status", "phase") == "Running" and is_condition_true(pod, "Ready")
+
+
 def has_unobserved_changes(obj: Raw) -> bool:
     """Return whether the controller has not seen the newest spec yet."""
     return number_at(obj, "metadata", "generation") > number_at(obj, "status", "observedGeneration")

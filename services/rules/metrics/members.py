@@ -7,14 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-_ENDINGS = {  # of the names of pods, after that of their workload
-    "StatefulSet": "-[0-9]+",
-    "Deployment": "-[a-z0-9]+-[a-z0-9]{5}",
-    "ReplicaSet": "-[a-z0-9]{5}",
-    "DaemonSet": "-[a-z0-9]{5}",
-    "Job": "-([0-9]+-)?[a-z0-9]{5}",
-    "CronJob": "-[0-9]+-[a-z0-9]{5}",
-}
+from anywhere.kubernetes.kinds import pod_name_suffix
 
 
 @dataclass(frozen=True)
@@ -33,8 +26,8 @@ def members_of(objects_seen: Mapping[str, Any]) -> Members:
     """Return the members of a service by the objects that were seen of it last."""
     patterns: list[str] = []
     for workload in objects_seen.get("workloads") or []:
-        if ending := _ENDINGS.get(workload["kind"]) if workload["name"] else None:
-            patterns.append(_plain(workload["name"]) + ending)
+        if suffix := pod_name_suffix(workload["kind"]) if workload["name"] else None:
+            patterns.append(_plain(workload["name"]) + suffix)
     known = re.compile("|".join(patterns)) if patterns else None
     for workload in objects_seen.get("workloads") or []:
         names = [str(pod["name"]) for pod in workload.get("pods") or []]

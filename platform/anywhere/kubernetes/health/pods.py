@@ -16,6 +16,7 @@ from anywhere.kubernetes.objects import (
     condition,
     elapsed,
     is_condition_true,
+    is_running_and_ready,
     mappings_at,
     name_of,
     namespace_of,
@@ -60,7 +61,7 @@ def pod(obj: Raw, now: datetime | None = None) -> Health:
     if found is not None:
         verdict = FAILED if phase in ("Failed", "Pending") or found.certain else DEGRADED
         return Health(verdict, found.code, sentence(found.title), cause=found)
-    if phase == "Running" and is_condition_true(obj, "Ready"):
+    if is_running_and_ready(obj):
         return Health(HEALTHY)
     if phase in ("Pending", "Running"):
         return Health(PROGRESSING, "pod.starting", f"{phrase(obj).capitalize()}.")
