@@ -259,16 +259,16 @@ def corrections_unfit(reasons: Mapping[str, str]) -> CorrectionsUnfit:
     return CorrectionsUnfit(next(iter(reasons.values())), fields={place: [why] for place, why in reasons.items()})
 
 
-class TooManyChannels(ConflictFault):
+class TooManyReleaseChannels(ConflictFault):
     """A package has as many channels as it can have."""
 
     code = "package.too_many_channels"
     title = "There are too many channels"
 
 
-def too_many_channels(most: int) -> TooManyChannels:
+def too_many_channels(most: int) -> TooManyReleaseChannels:
     """Return the error of one channel too many."""
-    return TooManyChannels(f"A package has at most {most} channels. Remove one.")
+    return TooManyReleaseChannels(f"A package has at most {most} channels. Remove one.")
 
 
 def channel_not_found(package: str, channel: str, known: Sequence[str]) -> NotFoundFault:

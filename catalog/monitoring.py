@@ -28,7 +28,7 @@ def alerts_of(version: Version) -> list[dict[str, Any]]:
     return _of(version, "alerts", monitoring.read_alerts)
 
 
-Read = Callable[[archives.Archive, Mapping[str, Any], Mapping[str, Any]], list[dict[str, Any]]]
+Read = Callable[[archives.ChartFiles, Mapping[str, Any], Mapping[str, Any]], list[dict[str, Any]]]
 
 
 def _of(version: Version, part: str, read: Read) -> list[dict[str, Any]]:

@@ -35,7 +35,7 @@ from catalog.rules import (
     release_notes,
     stack,
 )
-from catalog.rules.archive import Archive
+from catalog.rules.archive import ChartFiles
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.packing import pack
 from catalog.rules.requests import total_requests
@@ -126,7 +126,7 @@ def read(data: bytes, definition: Mapping[str, Any] | None = None) -> Chart:
         raise InvalidPackage(refusal.detail, code=refusal.code) from None
 
 
-def _read(archive: Archive, definition: Mapping[str, Any] | None) -> Chart:
+def _read(archive: ChartFiles, definition: Mapping[str, Any] | None) -> Chart:
     metadata = definitions.check_metadata(documents.load(archive.files["Chart.yaml"], "Chart.yaml"), archive.name)
     is_ours = definition is not None or "package.yaml" in archive.files
     repeated: list[str] = []  # the publisher of a third-party chart cannot fix it
@@ -167,7 +167,7 @@ def _read(archive: Archive, definition: Mapping[str, Any] | None) -> Chart:
     )
 
 
-def _examples(archive: Archive, is_ours: bool) -> list[dict[str, Any]]:
+def _examples(archive: ChartFiles, is_ours: bool) -> list[dict[str, Any]]:
     """Return values to render the chart with, the first that works: a chart may need some that have no default."""
     if is_ours:
         return [documents.load_values(archive.files.get(archives.REQUIRED_VALUES, b""), archives.REQUIRED_VALUES)]
@@ -182,7 +182,7 @@ def _examples(archive: Archive, is_ours: bool) -> list[dict[str, Any]]:
 
 
 def _schema(
-    archive: Archive, values: dict[str, Any], is_ours: bool, metadata: Mapping[str, Any]
+    archive: ChartFiles, values: dict[str, Any], is_ours: bool, metadata: Mapping[str, Any]
 ) -> tuple[dict[str, Any], list[str]]:
     """Return (the schema to use, why the chart's own is not used)."""
     text = archive.text("values.yaml")
@@ -208,7 +208,7 @@ def _schema(
     return (schema if is_ours else with_form(schema)), []
 
 
-def _questions(archive: Archive) -> list[dict[str, Any]]:
+def _questions(archive: ChartFiles) -> list[dict[str, Any]]:
     """Return what Rancher would ask a person, [] when questions.yaml is not there or not right."""
     name = next((name for name in ("questions.yaml", "questions.yml") if name in archive.files), "")
     try:

@@ -31,7 +31,7 @@ SCORE = """
 """  # a whole number, after which the next page goes on
 
 
-class Found(NamedTuple):
+class SearchResult(NamedTuple):
     """The packages that fit, each with its `score`, how they divide, and the words meant where some were corrected."""
 
     rows: QuerySet[Package]
@@ -44,7 +44,7 @@ def words_of(query: str) -> list[str]:
     return re.findall(r"[^\W_]+", query.lower())[:MAX_WORDS]
 
 
-def search(rows: QuerySet[Package], query: str, nearest: Collection[UUID]) -> Found:
+def search(rows: QuerySet[Package], query: str, nearest: Collection[UUID]) -> SearchResult:
     """Return those of the rows that fit every word; packages of the `nearest` providers score higher.
 
     Words of others are not told.
@@ -65,7 +65,7 @@ def search(rows: QuerySet[Package], query: str, nearest: Collection[UUID]) -> Fo
     shown = [near[0] for near in meant]
     fitting = rows.filter(document=SearchQuery(_begins(meant), search_type="raw", config="simple"))
     scored = fitting.annotate(score=_score(_begins(meant), "-".join(shown), nearest))
-    return Found(scored, cells, None if shown == words else " ".join(shown))
+    return SearchResult(scored, cells, None if shown == words else " ".join(shown))
 
 
 def _begins(meant: list[list[str]]) -> str:

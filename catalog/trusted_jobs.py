@@ -111,7 +111,7 @@ def _checked(given: str, issuer: str, key_id: str) -> dict[str, Any]:
     return claims
 
 
-def _fits(job: TrustedJob, run: run_claims.Run) -> bool:
+def _fits(job: TrustedJob, run: run_claims.JobRun) -> bool:
     """Return whether the run is one of this job, and who trusts it is still an owner."""
     is_same = (job.repository_id, job.workflow) == (run.repository_id, run.workflow)
     is_there = job.environment in ("", run.environment)

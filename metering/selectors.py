@@ -70,7 +70,7 @@ def _sold(provider: Provider) -> QuerySet[UsageSpan]:
     return UsageSpan.objects.filter(package__provider=provider, service__cluster__is_practice=False)
 
 
-def _organization_lines(organization: Organization, month: str) -> dict[Any, bill.Line]:
+def _organization_lines(organization: Organization, month: str) -> dict[Any, bill.BillLine]:
     def key(span: UsageSpan) -> ServiceKey:
         service = span.service
         return ServiceKey(
@@ -81,13 +81,13 @@ def _organization_lines(organization: Organization, month: str) -> dict[Any, bil
     return _lines(UsageSpan.objects.filter(organization=organization), month, key)
 
 
-def _provider_lines(provider: Provider, month: str) -> dict[Any, bill.Line]:
+def _provider_lines(provider: Provider, month: str) -> dict[Any, bill.BillLine]:
     return _lines(
         _sold(provider), month, lambda span: CustomerKey(span.organization.slug, span.package.name, span.plan)
     )
 
 
-def _lines(rows: QuerySet[UsageSpan], month: str, key: Any) -> dict[Any, bill.Line]:
+def _lines(rows: QuerySet[UsageSpan], month: str, key: Any) -> dict[Any, bill.BillLine]:
     start, end = bill.month_of(month)
     now = timezone.now()
     rows = rows.filter(Q(end=None) | Q(end__gt=start), start__lt=end)
@@ -115,7 +115,7 @@ def _tariff(price: Price) -> bill.Tariff:
     )  # fmt: skip
 
 
-def _answer(lines: dict[Any, bill.Line], first: datetime, month: str) -> dict[str, Any]:
+def _answer(lines: dict[Any, bill.BillLine], first: datetime, month: str) -> dict[str, Any]:
     order = sorted(lines, key=lambda key: (-max(lines[key].costs.values(), default=0), -lines[key].hours, key))
     shown = [{**key._asdict(), **_numbers(lines[key])} for key in order[:MAX_LINES]]
     total = _numbers(bill.total(lines.values()))
@@ -143,13 +143,13 @@ def _months(first: datetime) -> list[str]:
     return found[::-1]
 
 
-def _numbers(line: bill.Line) -> dict[str, Any]:
+def _numbers(line: bill.BillLine) -> dict[str, Any]:
     amounts = (line.hours, line.cpu_hours, line.memory_hours, line.storage_hours)
     costs = [{"currency": currency, "amount": amount} for currency, amount in line.costs.items()]
     return {**{name: round(amount, 2) for name, amount in zip(NUMBERS, amounts, strict=True)}, "costs": costs}
 
 
-def _table(names: tuple[str, ...], lines: dict[Any, bill.Line], month: str) -> str:
+def _table(names: tuple[str, ...], lines: dict[Any, bill.BillLine], month: str) -> str:
     """Return a row for each line and currency, so that a column can be summed."""
     rows = []
     for key, line in sorted(lines.items()):

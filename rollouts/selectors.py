@@ -16,7 +16,7 @@ from catalog.models import Package, Provider, Version
 from catalog.rules import versions
 from catalog.selectors import LARGE_FIELDS
 from rollouts.models import ACTIVE, UNDER_WAY, Offer, OfferState, Rollout, UpdateChoice
-from rollouts.rules.progress import Counts
+from rollouts.rules.progress import RolloutCounts
 from services.models import Revision, Service, ServiceState
 from services.rules.causes import title_of
 
@@ -62,11 +62,11 @@ class Tally:
     states: dict[str, int] = field(default_factory=lambda: {state.value: 0 for state in OfferState})
     causes: list[dict[str, Any]] = field(default_factory=list)
 
-    def counts(self, awaited: int = 0) -> Counts:
+    def counts(self, awaited: int = 0) -> RolloutCounts:
         """Return the states as the rules count them."""
         under_way = sum(self.states[state] for state in UNDER_WAY)
         offered = sum(self.states.values()) - self.states["left"]
-        return Counts(offered, awaited, under_way, self.states["works"], self.states["failed"])
+        return RolloutCounts(offered, awaited, under_way, self.states["works"], self.states["failed"])
 
 
 def tallies(offers: QuerySet[Offer]) -> dict[UUID, Tally]:

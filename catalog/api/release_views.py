@@ -61,7 +61,7 @@ class ReleaseNotes(ApiView):
         return self.show(shapes.ReleaseNotesListOut, {"results": selectors.release_notes(rows, after, until)})
 
 
-class Channels(ApiView):
+class ReleaseChannels(ApiView):
     """The channels of a package."""
 
     is_paged = True

@@ -5,7 +5,7 @@ from __future__ import annotations
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
-from anywhere.lib.api.serializers import ChangeIn, In, Out
+from anywhere.lib.api.serializers import In, Out, PartialIn
 from catalog import references
 from catalog.models import Repository, RepositoryKind
 from catalog.repositories import signatures
@@ -58,7 +58,7 @@ class RepositoryIn(_SettingsIn):
     url = serializers.CharField(max_length=500, help_text="https://example.org/charts or oci://example.org/charts")
 
 
-class RepositoryChangeIn(_SettingsIn, ChangeIn):
+class RepositoryChangeIn(_SettingsIn, PartialIn):
     """What changes of a repository; what is left out stays."""
 
     url = serializers.CharField(required=False, max_length=500)

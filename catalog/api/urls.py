@@ -57,7 +57,7 @@ urlpatterns = [
         put="correct",
     ),
     *_package("release-notes/", release_views.ReleaseNotes, get="release_notes"),
-    *_package("channels/", release_views.Channels, get="channels", post="move_channel"),
+    *_package("channels/", release_views.ReleaseChannels, get="channels", post="move_channel"),
     *_package("channels/<slug:channel>/", release_views.OneChannel, delete="remove_channel"),
     *_package("organizations/", listing_views.Shares, get="shares", post="share_with"),
     *_package("organizations/<slug:org>/", listing_views.OneShare, delete="end_share"),

@@ -27,7 +27,7 @@ from catalog.models import PackageKind, Provider, Version
 from catalog.reach import Reach
 from catalog.rules import icon
 from catalog.rules.definition import CATEGORIES
-from catalog.search import Found, search, words_of
+from catalog.search import SearchResult, search, words_of
 
 SANDBOX = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
 SEARCH = [
@@ -79,13 +79,13 @@ class Packages(ApiView):
         return self.page(selectors.cards(rows), shapes.PackageCardOut, extra)
 
     @staticmethod
-    def _found(request: ApiRequest, reach: Reach) -> Found:
+    def _found(request: ApiRequest, reach: Reach) -> SearchResult:
         """Return what fits name and words."""
         query, name = request.query_params.get("q", "")[:200], request.query_params.get("name", "")
         rows = reach.packages().filter(name=name) if name else reach.packages()
         if words_of(query):
             return search(rows, query, reach.nearest)
-        return Found(rows, facets.cells(rows) if name else facets.of_catalogue(reach), None)
+        return SearchResult(rows, facets.cells(rows) if name else facets.of_catalogue(reach), None)
 
     @staticmethod
     def _order(sort: str, is_search: bool) -> tuple[str, ...]:

@@ -24,7 +24,7 @@ REDIRECTS = frozenset({301, 302, 303, 307, 308})
 
 
 @dataclass
-class Answer:
+class StreamedAnswer:
     """An answer whose body is read piece by piece; `url` is the address that gave it, after all redirects."""
 
     status: int
@@ -60,7 +60,7 @@ class Answer:
 
 
 @dataclass(frozen=True)
-class Client:
+class RepositoryClient:
     """Reads from one repository. `user` and `password` go to the host of `home` and to no other."""
 
     home: str
@@ -77,7 +77,7 @@ class Client:
         limit: int,
         sign_in: bool = True,
         method: str = "GET",
-    ) -> Iterator[Answer]:
+    ) -> Iterator[StreamedAnswer]:
         """Open the answer to a request, whatever its status; raise RepositoryFault when there is none.
 
         Headers of the caller that hold a secret (Authorization) go to the first host only.
@@ -96,7 +96,7 @@ class Client:
                 if response.status not in REDIRECTS or not place:
                     is_packed = response.headers.get("Content-Encoding", "").lower() == "gzip"
                     packer = zlib.decompressobj(wbits=31) if is_packed else None
-                    yield Answer(response.status, response.headers, url, response, limit, packer)
+                    yield StreamedAnswer(response.status, response.headers, url, response, limit, packer)
                     return
             following = urljoin(url, place)
             if url.startswith("https:") and not following.startswith("https:"):
@@ -114,7 +114,7 @@ class Client:
         return "Basic " + base64.b64encode(f"{self.user}:{self.password}".encode()).decode()
 
     @staticmethod
-    def _target(url: str) -> outgoing.Target:
+    def _target(url: str) -> outgoing.Destination:
         try:
             return outgoing.parse(url)
         except AddressRefused as refused:
@@ -122,7 +122,7 @@ class Client:
 
     @contextmanager
     def _ask(
-        self, method: str, url: str, target: outgoing.Target, headers: Mapping[str, str]
+        self, method: str, url: str, target: outgoing.Destination, headers: Mapping[str, str]
     ) -> Iterator[http.client.HTTPResponse]:
         try:
             sock = outgoing.connect(target, self._tls() if target.is_tls else None)

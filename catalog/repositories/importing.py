@@ -22,7 +22,7 @@ MAX_NAMED = 50  # refused versions that a report names
 ASKED_WITH = ("url", "mirror", "charts", "plain_http", "ca", "auth_host", "credentials_blob")
 
 
-class Item(Protocol):
+class ImportItem(Protocol):
     """A version as the repository has it; it is read only when its mark is new."""
 
     @property
@@ -73,7 +73,7 @@ def as_asked(repository: Repository) -> QuerySet[Repository]:
     return Repository.objects.filter(pk=repository.pk, **{name: getattr(repository, name) for name in ASKED_WITH})
 
 
-def import_versions(repository: Repository, items: Iterable[Item], *, accept_removals: bool = False) -> Report:
+def import_versions(repository: Repository, items: Iterable[ImportItem], *, accept_removals: bool = False) -> Report:
     """Bring in all versions that a repository has now, in one transaction, and return what came of it.
 
     Raise AskedOtherwise when they came from where the repository is no longer.
@@ -104,7 +104,7 @@ class _Import:
         self.writer = csv.writer(self.rows)
         self.waiting = 0
 
-    def run(self, items: Iterable[Item], accept_removals: bool) -> Report:
+    def run(self, items: Iterable[ImportItem], accept_removals: bool) -> Report:
         """Carry it out."""
         self.cursor.execute(statements.FRESH)
         missing = self._read(items)
@@ -133,7 +133,7 @@ class _Import:
         self.cursor.execute(statement, arguments)
         return self.cursor.fetchone()
 
-    def _read(self, items: Iterable[Item]) -> list[int]:
+    def _read(self, items: Iterable[ImportItem]) -> list[int]:
         """Write what is new to the table of fresh rows, and return the ids of known rows that were not found again."""
         left = dict(self.known)
         package, versions = "", set[str]()

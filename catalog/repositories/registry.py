@@ -11,7 +11,7 @@ from typing import Any
 from urllib.parse import urlencode, urljoin, urlsplit
 
 from catalog.repositories import errors
-from catalog.repositories.client import Answer, Client
+from catalog.repositories.client import RepositoryClient, StreamedAnswer
 
 MANIFESTS = "application/vnd.oci.image.manifest.v1+json, application/vnd.docker.distribution.manifest.v2+json"
 INDEX = "application/vnd.oci.image.index.v1+json"
@@ -48,10 +48,10 @@ class Artifact:
 
 
 @dataclass
-class Registry:
+class OciRegistry:
     """The registry at `host`, read through a client that has its credentials."""
 
-    client: Client
+    client: RepositoryClient
     auth_host: str = ""
     _tokens: dict[str, str] = field(default_factory=dict, repr=False)
 
@@ -156,7 +156,7 @@ class Registry:
             given["Authorization"] = token
         return self.client.get(url, given, limit=limit, sign_in=False, method=method)
 
-    def _authorization(self, refused: Answer, scope: str) -> str:
+    def _authorization(self, refused: StreamedAnswer, scope: str) -> str:
         """Return what to send in Authorization: a token for the scope, or user and password where that is asked for."""
         challenge = refused.headers.get("WWW-Authenticate", "")
         if challenge.lower().startswith("basic"):
@@ -187,7 +187,7 @@ def _pull(name: str) -> str:
     return f"repository:{name}:pull"
 
 
-def _checked(answer: Answer) -> Answer:
+def _checked(answer: StreamedAnswer) -> StreamedAnswer:
     if answer.status != 200:
         raise errors.repository_status(answer.url, answer.status)
     return answer

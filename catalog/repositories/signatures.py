@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.serialization import load_pem_public_key
 
 from anywhere.helm import provenance
 from catalog.repositories import errors
-from catalog.repositories.registry import Artifact, Registry
+from catalog.repositories.registry import Artifact, OciRegistry
 
 PGP = "-----BEGIN PGP PUBLIC KEY BLOCK-----"
 SIGNATURE = "dev.cosignproject.cosign/signature"
@@ -46,7 +46,7 @@ def check_provenance(name: str, file_name: str, archive: bytes, signature: bytes
         raise errors.wrong_signature(name, why)
 
 
-def check_cosign(registry: Registry, name: str, artifact: Artifact, key: str) -> None:
+def check_cosign(registry: OciRegistry, name: str, artifact: Artifact, key: str) -> None:
     """Return nothing when the artifact has a cosign signature made with the key; raise WrongSignature otherwise."""
     public, count = _cosign_key(key), 0
     for signed in _signatures(registry, name, artifact.digest):
@@ -77,7 +77,7 @@ class _Signed:
     digests: list[str]
 
 
-def _signatures(registry: Registry, name: str, digest: str) -> Iterator[_Signed]:
+def _signatures(registry: OciRegistry, name: str, digest: str) -> Iterator[_Signed]:
     """Return all signatures of a manifest: those of cosign 2 under a tag, those of cosign 3 attached as bundles."""
     tagged = registry.artifact(name, digest.replace(":", "-") + ".sig")
     attached = (registry.artifact(name, each) for each in registry.attached(name, digest))

@@ -13,9 +13,9 @@ from urllib.parse import urljoin, urlsplit, urlunsplit
 
 from catalog.models import ListedVersion, Repository, RepositoryKind, Version
 from catalog.repositories import errors
-from catalog.repositories.client import Client
-from catalog.repositories.importing import Item
-from catalog.repositories.registry import Artifact, Registry
+from catalog.repositories.client import RepositoryClient
+from catalog.repositories.importing import ImportItem
+from catalog.repositories.registry import Artifact, OciRegistry
 from catalog.rules import index, listed, versions
 from catalog.rules.listed import Listed
 
@@ -32,10 +32,10 @@ class Unchanged:
 
 
 @dataclass(frozen=True)
-class Found:
+class RepositoryContents:
     """What the repository has now."""
 
-    items: Iterable[Item]
+    items: Iterable[ImportItem]
     validators: dict[str, str]
 
 
@@ -44,24 +44,26 @@ def source_of(repository: Repository) -> str:
     return str(repository.mirror or repository.url).rstrip("/")
 
 
-def client_of(repository: Repository, home: str = "") -> Client:
+def client_of(repository: Repository, home: str = "") -> RepositoryClient:
     """Return a client with the repository's credentials; `home` is the host that gets them."""
     known = repository.credentials or {}
-    return Client(home or source_of(repository), known.get("user", ""), known.get("password", ""), repository.ca)
+    return RepositoryClient(
+        home or source_of(repository), known.get("user", ""), known.get("password", ""), repository.ca
+    )
 
 
 @contextmanager
-def read(repository: Repository) -> Iterator[Found | Unchanged]:
+def read(repository: Repository) -> Iterator[RepositoryContents | Unchanged]:
     """Open what the repository has now; raise RepositoryFault when it does not tell."""
     if repository.kind == RepositoryKind.OCI:
-        yield Found(_charts(repository), {})
+        yield RepositoryContents(_charts(repository), {})
         return
     with tempfile.TemporaryFile() as file:
         validators = _download_index(repository, file)
         if validators.get("digest") == repository.validators.get("digest"):
             yield Unchanged(validators)
         else:
-            yield Found(_entries(repository, file), validators)
+            yield RepositoryContents(_entries(repository, file), validators)
 
 
 def _download_index(repository: Repository, file: IO[bytes]) -> dict[str, str]:
@@ -87,7 +89,7 @@ def _download_index(repository: Repository, file: IO[bytes]) -> dict[str, str]:
         }
 
 
-def _entries(repository: Repository, file: IO[bytes]) -> Iterator[Item]:
+def _entries(repository: Repository, file: IO[bytes]) -> Iterator[ImportItem]:
     """Return the entries of an index, of one in an unusual layout when it is small."""
     try:
         for _ in index.entries(file.read):
@@ -146,23 +148,23 @@ class Tag:
         return listed.read(self.name, {**self.data, "version": self.version, "urls": [self.url], "digest": self.digest})
 
 
-def registry_of(repository: Repository, host: str = "") -> Registry:
+def registry_of(repository: Repository, host: str = "") -> OciRegistry:
     """Return the registry of a repository, or another one without its credentials."""
     own = urlsplit(source_of(repository)).netloc
     scheme = "http" if repository.plain_http else "https"
     if host and host != own:
-        return Registry(Client(f"https://{host}", ca=repository.ca))
-    return Registry(client_of(repository, f"{scheme}://{own}"), repository.auth_host)
+        return OciRegistry(RepositoryClient(f"https://{host}", ca=repository.ca))
+    return OciRegistry(client_of(repository, f"{scheme}://{own}"), repository.auth_host)
 
 
-def _charts(repository: Repository) -> Iterator[Item]:
+def _charts(repository: Repository) -> Iterator[ImportItem]:
     registry, place = registry_of(repository), urlsplit(source_of(repository))
     path = place.path.strip("/")
     for full_name in _names(registry, path, repository.charts):
         yield from _tags(repository, registry, f"{OCI}{place.netloc}/{full_name}", full_name)
 
 
-def _names(registry: Registry, path: str, charts: list[str]) -> list[str]:
+def _names(registry: OciRegistry, path: str, charts: list[str]) -> list[str]:
     if charts:
         return [f"{path}/{chart}".strip("/") for chart in charts]
     if path and registry.tags(path):
@@ -173,7 +175,7 @@ def _names(registry: Registry, path: str, charts: list[str]) -> list[str]:
     return found
 
 
-def _tags(repository: Repository, registry: Registry, address: str, full_name: str) -> Iterator[Item]:
+def _tags(repository: Repository, registry: OciRegistry, address: str, full_name: str) -> Iterator[ImportItem]:
     """Return the versions of one chart. The registry is asked about the newest and those that were opened."""
     name = full_name.rpartition("/")[2]
     tags = {tag.replace("_", "+"): tag for tag in registry.tags(full_name)}
@@ -200,7 +202,7 @@ def _tags(repository: Repository, registry: Registry, address: str, full_name: s
             yield _described(registry, full_name, Tag(name, version, f"{url}@{artifact.digest}"), artifact)
 
 
-def _described(registry: Registry, full_name: str, tag: Tag, artifact: Artifact) -> Tag:
+def _described(registry: OciRegistry, full_name: str, tag: Tag, artifact: Artifact) -> Tag:
     data = registry.metadata(full_name, artifact)
     chart = artifact.chart()
     return Tag(tag.name, tag.version, tag.url, data, str(chart.get("digest", "")))

@@ -24,7 +24,7 @@ _PAX = frozenset({"path", "mtime", "atime", "ctime", "uid", "gid", "uname", "gna
 
 
 @dataclass
-class Archive:
+class ChartFiles:
     """The files of a chart, by path below the chart's folder; those of packed subcharts are only looked through."""
 
     name: str
@@ -49,18 +49,18 @@ class _Budget:
             raise ArchiveRefused("archive.too_many_files", f"It has more than {MAX_ENTRIES} files.")
 
 
-def scan(data: bytes) -> Archive:
+def scan(data: bytes) -> ChartFiles:
     """Return the chart's files; raise ArchiveRefused when anything in the archive is not as in a plain chart."""
     if len(data) > MAX_PACKED:
         raise ArchiveRefused("archive.too_large", "The archive is larger than 16 MB.")
     return _scan(data, _Budget(), 1)
 
 
-def _scan(data: bytes, budget: _Budget, level: int) -> Archive:
+def _scan(data: bytes, budget: _Budget, level: int) -> ChartFiles:
     if level > MAX_LEVELS:
         raise ArchiveRefused("archive.nested", f"Charts are packed in one another more than {MAX_LEVELS} times.")
     tar = _unpack(data, budget.bytes)
-    archive = Archive("")
+    archive = ChartFiles("")
     seen: dict[str, str] = {}
     try:
         with tarfile.open(fileobj=io.BytesIO(tar), mode="r:") as reader:
@@ -103,7 +103,7 @@ def _unpack(data: bytes, limit: int) -> bytes:
     return tar
 
 
-def _path(member: tarfile.TarInfo, archive: Archive) -> str:
+def _path(member: tarfile.TarInfo, archive: ChartFiles) -> str:
     """Return the path below the chart's folder of an entry that may be there."""
     name = member.name
     shown = repr(name[:80])

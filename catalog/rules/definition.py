@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from catalog.rules import clients, documents, pages, validation
-from catalog.rules.archive import Archive
+from catalog.rules.archive import ChartFiles
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.ranges import is_in_range
 from catalog.rules.schema import properties
@@ -53,7 +53,7 @@ def check_metadata(metadata: Any, folder: str) -> Mapping[str, Any]:
     return metadata
 
 
-def read(archive: Archive, package_schema: Mapping[str, Any]) -> dict[str, Any]:
+def read(archive: ChartFiles, package_schema: Mapping[str, Any]) -> dict[str, Any]:
     """Return package.yaml of the archive, checked for its shape; raise ArchiveRefused when it is not right."""
     data = documents.load(archive.files["package.yaml"], "package.yaml")
     check_shape(data, package_schema)
@@ -70,7 +70,7 @@ def check_shape(data: Any, package_schema: Mapping[str, Any]) -> None:
         raise ArchiveRefused("package.invalid", f"package.yaml: {details}")
 
 
-def read_plans(definition: Mapping[str, Any], archive: Archive) -> list[dict[str, Any]]:
+def read_plans(definition: Mapping[str, Any], archive: ChartFiles) -> list[dict[str, Any]]:
     """Return the plans with their values; each is an overlay that lies in the archive."""
     plans: list[dict[str, Any]] = []
     for entry in definition.get("plans") or []:

@@ -34,7 +34,7 @@ _HIDDEN = re.compile(  # what only operators of clusters set, and switches of th
 
 
 @dataclass(frozen=True)
-class Wanted:
+class CommonField:
     """What a person decides: the ends of the paths it has, how it is called and asked for."""
 
     pattern: re.Pattern[str]
@@ -42,8 +42,8 @@ class Wanted:
     form: Mapping[str, Any] = field(default_factory=dict)
 
 
-def _wanted(pattern: str, title: str, group: str, **form: Any) -> Wanted:
-    return Wanted(re.compile(pattern, re.I), title, {"group": group, **form})
+def _wanted(pattern: str, title: str, group: str, **form: Any) -> CommonField:
+    return CommonField(re.compile(pattern, re.I), title, {"group": group, **form})
 
 
 _WANTED = (
@@ -221,7 +221,7 @@ def _choose(schema: dict[str, Any], values: Mapping[str, Any], subcharts: Collec
                 node["writeOnly"] = True
 
 
-def _is_wanted(keys: tuple[str, ...], wanted: Wanted, value: Any) -> bool:
+def _is_wanted(keys: tuple[str, ...], wanted: CommonField, value: Any) -> bool:
     path = ".".join(keys)
     return not isinstance(value, Mapping | list) and not _HIDDEN.search(path) and bool(wanted.pattern.search(path))
 

@@ -44,7 +44,7 @@ class Unreadable(ValueError):
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class IndexEntry:
     """The text of one version of one package."""
 
     name: str
@@ -99,7 +99,7 @@ def _load(text: bytes) -> Any:
     return yaml.load(text, Loader=yaml.CBaseLoader)  # noqa: S506 - it makes text, lists and maps only
 
 
-def entries(read: Callable[[int], bytes]) -> Iterator[Entry]:
+def entries(read: Callable[[int], bytes]) -> Iterator[IndexEntry]:
     """Return the versions one by one, from a function that reads so many bytes of an index; raise Unusual."""
     inside, seen, name = False, False, ""
     for piece in _pieces(read):
@@ -111,7 +111,7 @@ def entries(read: Callable[[int], bytes]) -> Iterator[Entry]:
         elif piece.startswith((b"  - ", b"    - ")):
             if not name:
                 raise Unusual("A version stands without a package.")
-            yield Entry(name, piece)
+            yield IndexEntry(name, piece)
         elif found := _NAME.fullmatch(piece):
             name = next(part for part in found.groups() if part).decode(errors="replace")
         else:
@@ -148,7 +148,7 @@ def _pieces(read: Callable[[int], bytes]) -> Iterator[bytes]:
         yield rest
 
 
-def read_whole(data: bytes) -> Iterator[Entry]:
+def read_whole(data: bytes) -> Iterator[IndexEntry]:
     """Return the versions of an index in any layout; raise Unreadable when it is none."""
     try:
         index = json.loads(data) if data.lstrip()[:1] == b"{" else _load(data)
@@ -162,4 +162,4 @@ def read_whole(data: bytes) -> Iterator[Entry]:
     for name, versions in found.items():
         for version in versions if isinstance(versions, list) else []:
             known = {key: version[key] for key in KEYS if key in version} if isinstance(version, dict) else None
-            yield Entry(str(name), json.dumps(known).encode() if known is not None else b"- ")
+            yield IndexEntry(str(name), json.dumps(known).encode() if known is not None else b"- ")

@@ -6,11 +6,11 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from catalog.rules import documents, promql, validation
-from catalog.rules.archive import Archive
+from catalog.rules.archive import ChartFiles
 from catalog.rules.faults import ArchiveRefused
 
 
-def read_panels(archive: Archive, definition: Mapping[str, Any], schema: Mapping[str, Any]) -> list[dict[str, Any]]:
+def read_panels(archive: ChartFiles, definition: Mapping[str, Any], schema: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the panels of the dashboard that package.yaml names, none without one; raise ArchiveRefused."""
     try:
         panels = _read(archive, definition, schema, "dashboard", "panels")
@@ -20,7 +20,7 @@ def read_panels(archive: Archive, definition: Mapping[str, Any], schema: Mapping
     return panels
 
 
-def read_alerts(archive: Archive, definition: Mapping[str, Any], schema: Mapping[str, Any]) -> list[dict[str, Any]]:
+def read_alerts(archive: ChartFiles, definition: Mapping[str, Any], schema: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the alert rules that package.yaml names, none without any; raise ArchiveRefused."""
     try:
         alerts = _read(archive, definition, schema, "alerts", "alerts")
@@ -35,7 +35,7 @@ class _Wrong(ValueError):
 
 
 def _read(
-    archive: Archive, definition: Mapping[str, Any], schema: Mapping[str, Any], part: str, key: str
+    archive: ChartFiles, definition: Mapping[str, Any], schema: Mapping[str, Any], part: str, key: str
 ) -> list[dict[str, Any]]:
     """Return what is listed under a key of the file that package.yaml names for this part."""
     path = str((definition.get("monitoring") or {}).get(part) or "")

@@ -8,7 +8,7 @@ from typing import Any
 
 
 @dataclass(frozen=True)
-class Run:
+class JobRun:
     """A run of a CI job, as its signed token describes it."""
 
     repository_id: str
@@ -22,7 +22,7 @@ class Run:
         return f"repository {self.repository} (id {self.repository_id}), workflow {self.workflow or '?'}{environment}"
 
 
-def of_claims(claims: Mapping[str, Any]) -> Run:
+def of_claims(claims: Mapping[str, Any]) -> JobRun:
     """Return the run of a token's claims.
 
     GitHub names the file as OWNER/NAME/PATH@REF in `workflow_ref`, GitLab as HOST/GROUP/NAME//PATH@REF in
@@ -39,7 +39,7 @@ def of_claims(claims: Mapping[str, Any]) -> Run:
     else:
         folder, _, workflow = place.partition("//")
         is_own = folder.endswith(f"/{repository}")
-    return Run(
+    return JobRun(
         repository_id=text("repository_id") or text("project_id"),
         repository=repository,
         workflow=workflow if repository and is_own else "",

@@ -5,7 +5,7 @@ from django.urls import path
 from metering.api import views
 
 urlpatterns = [
-    path("organizations/<slug:org>/usage/", views.Usage.as_view()),
+    path("organizations/<slug:org>/usage/", views.MonthlyUsage.as_view()),
     path("organizations/<slug:org>/usage/export/", views.UsageExport.as_view()),
     path("providers/<slug:slug>/usage/", views.ProviderUsage.as_view()),
     path("providers/<slug:slug>/usage/export/", views.ProviderUsageExport.as_view()),

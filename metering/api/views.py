@@ -116,7 +116,7 @@ def _month(request: ApiRequest) -> str:
     return text
 
 
-class Usage(ApiView):
+class MonthlyUsage(ApiView):
     """What an organization's services used in a month."""
 
     is_compressed = True

@@ -44,7 +44,7 @@ class Tariff:
 
 
 @dataclass
-class Line:
+class BillLine:
     """What was used in all, and what it costs by currency."""
 
     hours: float = 0.0
@@ -67,25 +67,25 @@ def next_month(start: datetime) -> datetime:
 
 def make_lines(
     spans: Iterable[Span], tariffs: Sequence[Tariff], start: datetime, end: datetime
-) -> dict[Hashable, Line]:
+) -> dict[Hashable, BillLine]:
     """Return the lines of a bill by their keys, for what lies between `start` and `end`. Costs are whole cents."""
     of_plan: dict[tuple[Hashable, str], list[Tariff]] = {}
     for tariff in sorted(tariffs, key=lambda one: one.since):
         of_plan.setdefault((tariff.package, tariff.plan), []).append(tariff)
-    lines: dict[Hashable, Line] = {}
+    lines: dict[Hashable, BillLine] = {}
     for span in spans:
         first, last = max(span.start, start), min(span.end, end)
         if first < last:
             known = of_plan.get((span.package, span.plan), []), of_plan.get((span.package, ""), [])
-            _add(lines.setdefault(span.key, Line()), span, first, last, known)
+            _add(lines.setdefault(span.key, BillLine()), span, first, last, known)
     for line in lines.values():
         line.costs = {name: cost.quantize(CENT, ROUND_HALF_UP) for name, cost in sorted(line.costs.items())}
     return lines
 
 
-def total(lines: Iterable[Line]) -> Line:
+def total(lines: Iterable[BillLine]) -> BillLine:
     """Return the sum of lines, which is that of their rounded costs."""
-    found = Line()
+    found = BillLine()
     for line in lines:
         found.hours += line.hours
         found.cpu_hours += line.cpu_hours
@@ -96,7 +96,7 @@ def total(lines: Iterable[Line]) -> Line:
     return found
 
 
-def _add(line: Line, span: Span, first: datetime, last: datetime, known: tuple[list[Tariff], list[Tariff]]) -> None:
+def _add(line: BillLine, span: Span, first: datetime, last: datetime, known: tuple[list[Tariff], list[Tariff]]) -> None:
     hours = (last - first).total_seconds() / 3600
     line.hours += hours if span.is_installed else 0
     line.cpu_hours += hours * span.cpu

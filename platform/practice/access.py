@@ -10,9 +10,9 @@ import time
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from practice.kinds import Obj, Resource
+from practice.kinds import Obj, ServedResource
 from practice.status import ApiError, forbidden
-from practice.store import Change, Store
+from practice.store import Store, StoreChange
 
 MASTERS = "system:masters"
 _RBAC = ".rbac.authorization.k8s.io"
@@ -20,7 +20,7 @@ ISSUER = "https://kubernetes.default.svc.cluster.local"
 
 
 @dataclass(frozen=True)
-class User:
+class Identity:
     """Somebody the cluster knows."""
 
     name: str
@@ -28,7 +28,7 @@ class User:
     uid: str = ""
 
 
-SYSTEM = User("system:kube-controller-manager", (MASTERS,))
+SYSTEM = Identity("system:kube-controller-manager", (MASTERS,))
 
 
 def _encode(data: bytes) -> str:
@@ -44,23 +44,23 @@ def token_digest(token: str) -> str:
     return hashlib.sha256(token.encode()).hexdigest()
 
 
-class Access:
+class Authorizer:
     """The credentials and rules of one cluster."""
 
     def __init__(self, store: Store) -> None:
         self._store = store
         self._key = bytes.fromhex(store.facts["signing_key"])
-        self._rules: dict[tuple[User, str], list[Obj]] = {}
+        self._rules: dict[tuple[Identity, str], list[Obj]] = {}
         store.listeners.append(self._forget)
 
-    def _forget(self, change: Change) -> None:
+    def _forget(self, change: StoreChange) -> None:
         if change.entry.key.endswith(_RBAC):
             self._rules.clear()
 
-    def user(self, token: str) -> User | None:
+    def user(self, token: str) -> Identity | None:
         """Whoever holds this token, or None."""
         if hmac.compare_digest(token_digest(token), self._store.facts["admin_digest"]):
-            return User("practice-admin", (MASTERS, "system:authenticated"))
+            return Identity("practice-admin", (MASTERS, "system:authenticated"))
         claims = self._claims(token)
         if not claims or claims["exp"] < time.time():
             return None
@@ -70,7 +70,7 @@ class Access:
         if entry is None or entry.uid != account["uid"]:
             return None
         groups = ("system:serviceaccounts", f"system:serviceaccounts:{space}", "system:authenticated")
-        return User(f"system:serviceaccount:{space}:{account['name']}", groups, entry.uid)
+        return Identity(f"system:serviceaccount:{space}:{account['name']}", groups, entry.uid)
 
     def _claims(self, token: str) -> Obj | None:
         parts = token.split(".")
@@ -103,13 +103,13 @@ class Access:
         body = f"{head}.{_encode(json.dumps(claims).encode())}"
         return f"{body}.{_encode(self._sign(body))}", float(now + seconds)
 
-    def rules(self, user: User, namespace: str) -> list[Obj]:
+    def rules(self, user: Identity, namespace: str) -> list[Obj]:
         """The rules a user has in a namespace ("" for the whole cluster)."""
         if (user, namespace) not in self._rules:
             self._rules[user, namespace] = list(self._find_rules(user, namespace))
         return self._rules[user, namespace]
 
-    def _find_rules(self, user: User, namespace: str) -> Iterator[Obj]:
+    def _find_rules(self, user: Identity, namespace: str) -> Iterator[Obj]:
         if MASTERS in user.groups:
             yield {"verbs": ["*"], "apiGroups": ["*"], "resources": ["*"]}
             yield {"verbs": ["*"], "nonResourceURLs": ["*"]}
@@ -129,7 +129,7 @@ class Access:
         )
         return (entry.obj().get("rules") or []) if entry else []
 
-    def allows(self, user: User, verb: str, group: str, resource: str, namespace: str = "", name: str = "") -> bool:
+    def allows(self, user: Identity, verb: str, group: str, resource: str, namespace: str = "", name: str = "") -> bool:
         """Whether a user may do this; `resource` may carry a subresource: `pods/log`."""
         if group == "authorization.k8s.io" and resource.startswith("selfsubject"):
             return True
@@ -137,7 +137,9 @@ class Access:
             return True
         return any(_covers(rule, verb, group, resource, name) for rule in self.rules(user, namespace))
 
-    def check(self, user: User, verb: str, resource: Resource, namespace: str, name: str, sub: str = "") -> None:
+    def check(
+        self, user: Identity, verb: str, resource: ServedResource, namespace: str, name: str, sub: str = ""
+    ) -> None:
         """Raise 403 in the API's words when a user may not do this."""
         full = f"{resource.plural}/{sub}" if sub else resource.plural
         if self.allows(user, verb, resource.group, full, namespace, name):
@@ -152,7 +154,7 @@ class Access:
             {"name": name, "group": resource.group, "kind": resource.plural},
         )
 
-    def check_grant(self, user: User, resource: Resource, obj: Obj) -> None:
+    def check_grant(self, user: Identity, resource: ServedResource, obj: Obj) -> None:
         """Raise 403 when a role or binding would grant more than the user has."""
         space = obj["metadata"].get("namespace", "")
         if resource.key.startswith(("roles.", "clusterroles.")):
@@ -175,7 +177,7 @@ class Access:
                 f"attempting to grant RBAC permissions not currently held:\n{json.dumps(missing)}",
             )
 
-    def _holds(self, user: User, rule: Obj, namespace: str) -> bool:
+    def _holds(self, user: Identity, rule: Obj, namespace: str) -> bool:
         return all(
             self.allows(user, verb, group, resource, namespace)
             for verb in rule.get("verbs") or []
@@ -184,7 +186,7 @@ class Access:
         )
 
 
-def _is(subject: Obj, user: User, namespace: str) -> bool:
+def _is(subject: Obj, user: Identity, namespace: str) -> bool:
     kind, name = subject.get("kind"), subject.get("name")
     if kind == "ServiceAccount":
         return user.name == f"system:serviceaccount:{subject.get('namespace') or namespace}:{name}"

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from practice.store import Change, Entry, Store
+from practice.store import Entry, Store, StoreChange
 
 
 class Addresses:
@@ -19,7 +19,7 @@ class Addresses:
         ports = [p["nodePort"] for p in spec.get("ports") or [] if p.get("nodePort")]
         self._held[entry.uid] = (spec.get("clusterIP", ""), ports)
 
-    def _follow(self, change: Change) -> None:
+    def _follow(self, change: StoreChange) -> None:
         if change.entry.key != "services":
             return
         if change.type == "DELETED":

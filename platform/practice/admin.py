@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import base64
 
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 from practice.seed import seed
 from practice.status import ApiError, bad_request
@@ -32,7 +32,9 @@ def kubeconfig(server: str, authority: str, token: str) -> Obj:
     }
 
 
-def administer(world: World, cluster: Cluster | None, method: str, parts: list[str], values: Obj, url: str) -> Obj:
+def administer(
+    world: World, cluster: SimulatedCluster | None, method: str, parts: list[str], values: Obj, url: str
+) -> Obj:
     """Do what the administrator asks and answer; raises ApiError."""
     if not isinstance(values, dict):
         raise bad_request("the body is an object")
@@ -53,11 +55,11 @@ def administer(world: World, cluster: Cluster | None, method: str, parts: list[s
     return _control(world, cluster, method, "/".join(parts[2:]), values)
 
 
-def _facts(cluster: Cluster) -> Obj:
+def _facts(cluster: SimulatedCluster) -> Obj:
     return {"id": cluster.id, "created": cluster.store.facts.get("created"), "settings": cluster.settings.document()}
 
 
-def _control(world: World, cluster: Cluster, method: str, what: str, values: Obj) -> Obj:
+def _control(world: World, cluster: SimulatedCluster, method: str, what: str, values: Obj) -> Obj:
     if what == "" and method == "GET":
         return cluster.settings.document()
     if what == "" and method in ("PUT", "PATCH"):

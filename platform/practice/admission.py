@@ -6,8 +6,8 @@ import ipaddress
 
 from practice import limits, quota, security
 from practice.clock import quantity
-from practice.cluster import Cluster
-from practice.kinds import Obj, Resource
+from practice.cluster import SimulatedCluster
+from practice.kinds import Obj, ServedResource
 from practice.status import forbidden, invalid
 
 DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
@@ -16,7 +16,7 @@ SERVICE_RANGE = ipaddress.ip_network("10.96.0.0/16")
 NODE_PORTS = range(30000, 32768)
 
 
-def admit_create(cluster: Cluster, resource: Resource, obj: Obj) -> None:
+def admit_create(cluster: SimulatedCluster, resource: ServedResource, obj: Obj) -> None:
     """Complete a new object in place; raises 403 or 422 when it may not be."""
     key = resource.key
     if key == "pods":
@@ -33,7 +33,7 @@ def admit_create(cluster: Cluster, resource: Resource, obj: Obj) -> None:
         quota.check(cluster.store, resource, obj)
 
 
-def admit_update(cluster: Cluster, resource: Resource, old: Obj, new: Obj) -> None:
+def admit_update(cluster: SimulatedCluster, resource: ServedResource, old: Obj, new: Obj) -> None:
     """Complete a changed object in place; raises 403 when it may not be."""
     if resource.key == "persistentvolumeclaims":
         _grown_claim(cluster, resource, old, new)
@@ -48,14 +48,14 @@ def admit_update(cluster: Cluster, resource: Resource, old: Obj, new: Obj) -> No
         )
 
 
-def _default(cluster: Cluster, key: str, annotation: str) -> str | None:
+def _default(cluster: SimulatedCluster, key: str, annotation: str) -> str | None:
     for entry in cluster.store.each(key):
         if (entry.obj()["metadata"].get("annotations") or {}).get(annotation) == "true":
             return entry.name
     return None
 
 
-def _pod(cluster: Cluster, resource: Resource, pod: Obj) -> None:
+def _pod(cluster: SimulatedCluster, resource: ServedResource, pod: Obj) -> None:
     meta, spec = pod["metadata"], pod["spec"]
     space = meta["namespace"]
     if cluster.store.get("serviceaccounts", space, spec["serviceAccountName"]) is None:
@@ -78,7 +78,7 @@ def _pod(cluster: Cluster, resource: Resource, pod: Obj) -> None:
         raise forbidden(resource, meta["name"], f'violates PodSecurity "{level}:{version}": {why}')
 
 
-def _claim(cluster: Cluster, claim: Obj) -> None:
+def _claim(cluster: SimulatedCluster, claim: Obj) -> None:
     spec = claim["spec"]
     if spec.get("storageClassName") is None and (
         name := _default(cluster, "storageclasses.storage.k8s.io", DEFAULT_CLASS)
@@ -87,7 +87,7 @@ def _claim(cluster: Cluster, claim: Obj) -> None:
     claim["metadata"]["finalizers"] = [*(claim["metadata"].get("finalizers") or []), "kubernetes.io/pvc-protection"]
 
 
-def _grown_claim(cluster: Cluster, resource: Resource, old: Obj, new: Obj) -> None:
+def _grown_claim(cluster: SimulatedCluster, resource: ServedResource, old: Obj, new: Obj) -> None:
     was, now = (quantity(o["spec"]["resources"]["requests"]["storage"]) for o in (old, new))
     if now <= was:
         return
@@ -104,7 +104,7 @@ def _grown_claim(cluster: Cluster, resource: Resource, old: Obj, new: Obj) -> No
         raise forbidden(resource, name, "spec is immutable after creation except resources.requests for bound claims")
 
 
-def _service(cluster: Cluster, resource: Resource, service: Obj) -> None:
+def _service(cluster: SimulatedCluster, resource: ServedResource, service: Obj) -> None:
     spec = service["spec"]
     if spec["type"] == "ExternalName":
         return
@@ -127,11 +127,11 @@ def _service(cluster: Cluster, resource: Resource, service: Obj) -> None:
     _node_ports(cluster, spec, {})
 
 
-def _addresses(cluster: Cluster) -> set[str]:
+def _addresses(cluster: SimulatedCluster) -> set[str]:
     return cluster.addresses.taken()
 
 
-def _address(cluster: Cluster) -> str:
+def _address(cluster: SimulatedCluster) -> str:
     taken = _addresses(cluster)
     offset = 10 + len(taken)
     for step in range(SERVICE_RANGE.num_addresses - 20):
@@ -141,7 +141,7 @@ def _address(cluster: Cluster) -> str:
     raise RuntimeError("no service address is left")
 
 
-def _node_ports(cluster: Cluster, spec: Obj, before: dict[tuple[object, object], int | None]) -> None:
+def _node_ports(cluster: SimulatedCluster, spec: Obj, before: dict[tuple[object, object], int | None]) -> None:
     if spec.get("type") not in ("NodePort", "LoadBalancer"):
         return
     taken = cluster.addresses.ports()

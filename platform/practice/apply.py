@@ -6,7 +6,7 @@ import copy
 import json
 from typing import Any
 
-from practice.kinds import Obj, Resource
+from practice.kinds import Obj, ServedResource
 from practice.patch import SETS, item_key, merge_keys
 from practice.status import ApiError
 
@@ -167,7 +167,7 @@ def subtract(fields: Fields, gone: Fields) -> Fields:
     return result
 
 
-def conflict_error(resource: Resource, name: str, found: list[tuple[str, list[str]]]) -> ApiError:
+def conflict_error(resource: ServedResource, name: str, found: list[tuple[str, list[str]]]) -> ApiError:
     """409 that names every field and its owner."""
     count = sum(len(paths) for _, paths in found)
     lines = []

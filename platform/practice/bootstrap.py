@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from practice.admission import DEFAULT_CLASS, DEFAULT_INGRESS
 from practice.clock import micro_stamp, stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.kinds import BY_KEY, Obj
 from practice.resources import create
 
@@ -124,7 +124,7 @@ def _classes() -> list[tuple[str, Obj]]:
     ]
 
 
-def fill(cluster: Cluster) -> None:
+def fill(cluster: SimulatedCluster) -> None:
     """Make the first objects of a cluster."""
     with cluster.store.disk.together():
         for name in ("default", "kube-system", "kube-public", "kube-node-lease"):

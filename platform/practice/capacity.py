@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from anywhere.lib import pod_resources
 from practice import pods
-from practice.store import Change, Entry, Store
+from practice.store import Entry, Store, StoreChange
 
 Amounts = dict[str, Decimal]
 
@@ -21,7 +21,7 @@ class Capacity:
             self._hold(entry)
         store.listeners.append(self._follow)
 
-    def _follow(self, change: Change) -> None:
+    def _follow(self, change: StoreChange) -> None:
         if change.entry.key == "pods":
             self._release(change.entry.uid)
             if change.type != "DELETED":

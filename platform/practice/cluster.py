@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import asyncio
 
-from practice.access import Access
+from practice.access import Authorizer
 from practice.addresses import Addresses
 from practice.controller_state import ControllerState
 from practice.counting import Counting
-from practice.kinds import Obj, Registry, Resource
+from practice.kinds import Obj, ResourceRegistry, ServedResource
 from practice.settings import Settings
 from practice.status import ApiError
 from practice.store import Store
@@ -16,14 +16,14 @@ from practice.store import Store
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"
 
 
-class Cluster:
+class SimulatedCluster:
     """Everything one practice cluster is."""
 
     def __init__(self, store: Store, authority: str = "") -> None:
         self.store, self.id, self.authority = store, store.cluster, authority
         self.settings = Settings().change(store.facts.get("settings") or {})
-        self.registry, self.counting = Registry(), Counting()
-        self.access, self.addresses = Access(store), Addresses(store)
+        self.registry, self.counting = ResourceRegistry(), Counting()
+        self.access, self.addresses = Authorizer(store), Addresses(store)
         for entry in store.each(CRDS):
             self.registry.define(entry.obj())
         self.controllers = ControllerState(store)
@@ -45,14 +45,14 @@ class Cluster:
                 one.abort()
         self.connections.clear()
 
-    def resource(self, key: str) -> Resource:
+    def resource(self, key: str) -> ServedResource:
         """The resource of a table that is known to be served."""
         found = self.registry.by_key(key)
         if found is None:
             raise ApiError(404, "NotFound", "the server could not find the requested resource")
         return found
 
-    def remove(self, resource: Resource, namespace: str, name: str) -> None:
+    def remove(self, resource: ServedResource, namespace: str, name: str) -> None:
         """Take an object away, and what it defined with it."""
         if resource.key == CRDS:
             for gone in self.registry.undefine(name):
@@ -60,7 +60,7 @@ class Cluster:
                     self.store.remove(gone.key, entry.namespace, entry.name)
         self.store.remove(resource.key, namespace, name)
 
-    def defined(self, resource: Resource, obj: Obj) -> None:
+    def defined(self, resource: ServedResource, obj: Obj) -> None:
         """Serve what a stored custom resource definition names."""
         if resource.key == CRDS:
             self.registry.define(obj)

@@ -9,13 +9,13 @@ from typing import Any
 from aiohttp import web
 
 from practice import consoles, simulated
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 
 PROTOCOLS = ("v5.channel.k8s.io", "v4.channel.k8s.io")
 STATUS = 3
 
 
-async def serve(raw: web.Request, cluster: Cluster, command: tuple[str, ...]) -> web.WebSocketResponse:
+async def serve(raw: web.Request, cluster: SimulatedCluster, command: tuple[str, ...]) -> web.WebSocketResponse:
     """Answer a request to run a command: its output and its end over a WebSocket."""
     socket = web.WebSocketResponse(protocols=PROTOCOLS)
     await socket.prepare(raw)

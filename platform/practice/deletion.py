@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from practice.clock import stamp
-from practice.cluster import Cluster
-from practice.kinds import Obj, Resource
+from practice.cluster import SimulatedCluster
+from practice.kinds import Obj, ServedResource
 from practice.status import conflict, forbidden, success
 from practice.store import Entry
 
 FOREGROUND = "foregroundDeletion"
 
 
-def delete(cluster: Cluster, resource: Resource, entry: Entry, options: Obj, dry_run: bool = False) -> Obj:
+def delete(
+    cluster: SimulatedCluster, resource: ServedResource, entry: Entry, options: Obj, dry_run: bool = False
+) -> Obj:
     """Delete an object; returns a Status when it is gone, the object when it is on its way."""
     wanted = options.get("preconditions") or {}
     if wanted.get("uid") and wanted["uid"] != entry.uid:
@@ -40,7 +42,7 @@ def delete(cluster: Cluster, resource: Resource, entry: Entry, options: Obj, dry
     return _mark(cluster, resource, obj, finalizers, grace)
 
 
-def _grace(resource: Resource, obj: Obj, options: Obj) -> int:
+def _grace(resource: ServedResource, obj: Obj, options: Obj) -> int:
     if resource.key != "pods":
         return 0
     spec, status = obj["spec"], obj.get("status") or {}
@@ -50,7 +52,7 @@ def _grace(resource: Resource, obj: Obj, options: Obj) -> int:
     return int(spec.get("terminationGracePeriodSeconds", 30) if asked is None else asked)
 
 
-def _mark(cluster: Cluster, resource: Resource, obj: Obj, finalizers: list[str], grace: int) -> Obj:
+def _mark(cluster: SimulatedCluster, resource: ServedResource, obj: Obj, finalizers: list[str], grace: int) -> Obj:
     meta = obj["metadata"]
     if finalizers:
         meta["finalizers"] = finalizers
@@ -65,7 +67,7 @@ def _mark(cluster: Cluster, resource: Resource, obj: Obj, finalizers: list[str],
     return obj
 
 
-def _orphan(cluster: Cluster, owner: Entry) -> None:
+def _orphan(cluster: SimulatedCluster, owner: Entry) -> None:
     for one in cluster.store.owned(owner.uid):
         obj = one.obj()
         kept = [o for o in obj["metadata"].get("ownerReferences") or [] if o.get("uid") != owner.uid]

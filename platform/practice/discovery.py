@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from itertools import groupby
 
-from practice.kinds import Obj, Registry, Resource
+from practice.kinds import Obj, ResourceRegistry, ServedResource
 from practice.status import no_such_path
 
 VERSION = {
@@ -54,7 +54,7 @@ _SUB_VERBS = {
 }
 
 
-def _by_version(registry: Registry) -> list[tuple[str, str, list[Resource]]]:
+def _by_version(registry: ResourceRegistry) -> list[tuple[str, str, list[ServedResource]]]:
     rows = sorted(registry.all(), key=lambda r: (r.group, r.version))
     return [(group, version, list(some)) for (group, version), some in groupby(rows, lambda r: (r.group, r.version))]
 
@@ -68,7 +68,7 @@ def core_versions() -> Obj:
     }
 
 
-def groups(registry: Registry) -> Obj:
+def groups(registry: ResourceRegistry) -> Obj:
     """The answer to /apis."""
     found: dict[str, list[str]] = {}
     for group, version, _ in _by_version(registry):
@@ -83,7 +83,7 @@ def group_document(name: str, versions: list[str]) -> Obj:
     return {"name": name, "versions": rows, "preferredVersion": rows[0]}
 
 
-def group(registry: Registry, name: str) -> Obj:
+def group(registry: ResourceRegistry, name: str) -> Obj:
     """The answer to /apis/<group>; raises 404."""
     versions = [version for one, version, _ in _by_version(registry) if one == name]
     if not versions:
@@ -91,7 +91,7 @@ def group(registry: Registry, name: str) -> Obj:
     return {"kind": "APIGroup", "apiVersion": "v1", **group_document(name, versions)}
 
 
-def resources(registry: Registry, group_name: str, version: str) -> Obj:
+def resources(registry: ResourceRegistry, group_name: str, version: str) -> Obj:
     """The answer to a group version's path; raises 404."""
     rows = [r for r in registry.all() if (r.group, r.version) == (group_name, version)]
     if not rows:
@@ -124,7 +124,7 @@ def resources(registry: Registry, group_name: str, version: str) -> Obj:
     return {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": rows[0].group_version, "resources": listed}
 
 
-def aggregated(registry: Registry, core: bool) -> Obj:
+def aggregated(registry: ResourceRegistry, core: bool) -> Obj:
     """The answer to /api or /apis in the aggregated form."""
     items: dict[str, list[Obj]] = {}
     for group_name, version, rows in _by_version(registry):
@@ -146,7 +146,7 @@ def aggregated(registry: Registry, core: bool) -> Obj:
     }
 
 
-def _aggregated(one: Resource) -> Obj:
+def _aggregated(one: ServedResource) -> Obj:
     scope = "Namespaced" if one.namespaced else "Cluster"
     row: Obj = {
         "resource": one.plural,
@@ -177,7 +177,7 @@ def _aggregated(one: Resource) -> Obj:
     return row
 
 
-def openapi_index(registry: Registry, prefix: str) -> Obj:
+def openapi_index(registry: ResourceRegistry, prefix: str) -> Obj:
     """The answer to /openapi/v3."""
     paths = {
         rows[0].path: {"serverRelativeURL": f"{prefix}/openapi/v3/{rows[0].path}?hash={len(rows)}"}
@@ -192,7 +192,7 @@ _PARAMETERS = [
 ]
 
 
-def openapi(registry: Registry, path: str) -> Obj:
+def openapi(registry: ResourceRegistry, path: str) -> Obj:
     """The OpenAPI document of one group version, as far as clients read it; raises 404."""
     rows = [r for r in registry.all() if r.path == path]
     if not rows:

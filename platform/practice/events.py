@@ -7,13 +7,15 @@ import time
 import uuid
 
 from practice.clock import seconds, stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 
 KEPT_SECONDS = 3600
 
 
-def tell(cluster: Cluster, obj: Obj, kind: str, reason: str, message: str, component: str, path: str = "") -> None:
+def tell(
+    cluster: SimulatedCluster, obj: Obj, kind: str, reason: str, message: str, component: str, path: str = ""
+) -> None:
     """Record an event about an object; the same words again raise its count."""
     meta = obj["metadata"]
     space = meta.get("namespace") or "default"
@@ -58,7 +60,7 @@ def tell(cluster: Cluster, obj: Obj, kind: str, reason: str, message: str, compo
     cluster.store.put("events", event)
 
 
-def sweep(cluster: Cluster) -> None:
+def sweep(cluster: SimulatedCluster) -> None:
     """Forget events older than an hour."""
     floor = time.time() - KEPT_SECONDS
     for entry in list(cluster.store.each("events")):

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from practice import deletion, discovery, prometheus, readings, resources, reviews, watch
-from practice.access import User
-from practice.cluster import Cluster
-from practice.messages import Answer, Request, Target, as_json, manner, number, object_of
+from practice.access import Identity
+from practice.cluster import SimulatedCluster
+from practice.messages import ApiAnswer, ApiTarget, Request, as_json, manner, number, object_of
 from practice.selectors import entry_test
 from practice.status import ApiError, no_such_path, not_found, unauthorized
 from practice.subresources import patched, subresource
@@ -13,14 +13,14 @@ from practice.subresources import patched, subresource
 _VERBS = {"POST": "create", "PUT": "update", "PATCH": "patch"}
 
 
-def answer(cluster: Cluster, request: Request) -> Answer:
+def answer(cluster: SimulatedCluster, request: Request) -> ApiAnswer:
     """The answer to a request; raises ApiError for refusals."""
     token = request.headers.get("Authorization", "").removeprefix("Bearer ").strip()
     user = cluster.access.user(token) if token else None
     if request.path == "version":
         return as_json(discovery.VERSION)
     if request.path in ("healthz", "livez", "readyz"):
-        return Answer(b"ok", content_type="text/plain")
+        return ApiAnswer(b"ok", content_type="text/plain")
     if user is None:
         raise unauthorized()
     request.user = user
@@ -33,7 +33,7 @@ def answer(cluster: Cluster, request: Request) -> Answer:
     return _act(cluster, request, user, target)
 
 
-def _told(cluster: Cluster, request: Request) -> Answer | None:
+def _told(cluster: SimulatedCluster, request: Request) -> ApiAnswer | None:
     parts = request.path.split("/")
     registry = cluster.registry
     request.what = f"{request.method.lower()} discovery"
@@ -57,7 +57,7 @@ def _told(cluster: Cluster, request: Request) -> Answer | None:
     return None
 
 
-def locate(cluster: Cluster, path: str) -> Target | None:
+def locate(cluster: SimulatedCluster, path: str) -> ApiTarget | None:
     """The resource a path names, or None."""
     parts = path.split("/")
     if parts[0] == "api" and len(parts) > 2:
@@ -77,10 +77,10 @@ def locate(cluster: Cluster, path: str) -> Target | None:
         return None
     if not resource.namespaced:
         namespace = None
-    return Target(resource, namespace, name, sub)
+    return ApiTarget(resource, namespace, name, sub)
 
 
-def _act(cluster: Cluster, request: Request, user: User, target: Target) -> Answer:
+def _act(cluster: SimulatedCluster, request: Request, user: Identity, target: ApiTarget) -> ApiAnswer:
     resource, name, sub = target.resource, target.name, target.sub
     watching = request.query.get("watch") in ("true", "1")
     if sub in ("exec", "portforward"):
@@ -108,7 +108,7 @@ def _act(cluster: Cluster, request: Request, user: User, target: Target) -> Answ
     return _write(cluster, request, user, target, verb)
 
 
-def _metrics(cluster: Cluster, request: Request, target: Target) -> Answer:
+def _metrics(cluster: SimulatedCluster, request: Request, target: ApiTarget) -> ApiAnswer:
     found = readings.metrics(
         cluster, target.resource.plural, target.namespace, target.name, request.query.get("labelSelector", "")
     )
@@ -117,18 +117,18 @@ def _metrics(cluster: Cluster, request: Request, target: Target) -> Answer:
     return as_json(found)
 
 
-def _get(cluster: Cluster, request: Request, target: Target) -> Answer:
+def _get(cluster: SimulatedCluster, request: Request, target: ApiTarget) -> ApiAnswer:
     entry = resources.fetch(cluster, target.resource, target.namespace or "", target.name)
     asked = request.headers.get("Accept", "")
     if watch.PARTIAL in asked and watch.PARTIAL_LIST not in asked:
-        return Answer(entry.partial())
-    return Answer(entry.raw)
+        return ApiAnswer(entry.partial())
+    return ApiAnswer(entry.raw)
 
 
-def _many(cluster: Cluster, request: Request, target: Target, watching: bool) -> Answer:
+def _many(cluster: SimulatedCluster, request: Request, target: ApiTarget, watching: bool) -> ApiAnswer:
     given = request.query
     namespace = target.namespace if target.resource.namespaced else ""
-    query = watch.Query(
+    query = watch.ListQuery(
         target.resource,
         namespace,
         given.get("labelSelector", ""),
@@ -143,11 +143,11 @@ def _many(cluster: Cluster, request: Request, target: Target, watching: bool) ->
     )
     if watching:
         query.test()
-        return Answer(stream=watch.stream(cluster, query))
-    return Answer(watch.listing(cluster, query))
+        return ApiAnswer(stream=watch.stream(cluster, query))
+    return ApiAnswer(watch.listing(cluster, query))
 
 
-def _write(cluster: Cluster, request: Request, user: User, target: Target, verb: str) -> Answer:
+def _write(cluster: SimulatedCluster, request: Request, user: Identity, target: ApiTarget, verb: str) -> ApiAnswer:
     resource, space, name = target.resource, target.namespace or "", target.name
     how = manner(request, user)
     if verb == "create":

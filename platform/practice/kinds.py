@@ -11,7 +11,7 @@ VERBS = ("create", "delete", "deletecollection", "get", "list", "patch", "update
 
 
 @dataclass(frozen=True)
-class Resource:
+class ServedResource:
     """One served resource: its place in the API and what it can do."""
 
     group: str
@@ -95,24 +95,26 @@ _ROWS: dict[tuple[str, str], tuple[tuple[str, str, bool, str, str], ...]] = {
 }
 _READ = ("get", "list")
 _REVIEWS = (
-    Resource("authentication.k8s.io", "v1", "tokenreviews", "TokenReview", False, verbs=("create",)),
-    Resource("authentication.k8s.io", "v1", "selfsubjectreviews", "SelfSubjectReview", False, verbs=("create",)),
-    Resource(
+    ServedResource("authentication.k8s.io", "v1", "tokenreviews", "TokenReview", False, verbs=("create",)),
+    ServedResource("authentication.k8s.io", "v1", "selfsubjectreviews", "SelfSubjectReview", False, verbs=("create",)),
+    ServedResource(
         "authorization.k8s.io", "v1", "selfsubjectaccessreviews", "SelfSubjectAccessReview", False, verbs=("create",)
     ),
-    Resource(
+    ServedResource(
         "authorization.k8s.io", "v1", "selfsubjectrulesreviews", "SelfSubjectRulesReview", False, verbs=("create",)
     ),
-    Resource("authorization.k8s.io", "v1", "subjectaccessreviews", "SubjectAccessReview", False, verbs=("create",)),
-    Resource("metrics.k8s.io", "v1beta1", "nodes", "NodeMetrics", False, verbs=_READ),
-    Resource("metrics.k8s.io", "v1beta1", "pods", "PodMetrics", True, verbs=_READ),
+    ServedResource(
+        "authorization.k8s.io", "v1", "subjectaccessreviews", "SubjectAccessReview", False, verbs=("create",)
+    ),
+    ServedResource("metrics.k8s.io", "v1beta1", "nodes", "NodeMetrics", False, verbs=_READ),
+    ServedResource("metrics.k8s.io", "v1beta1", "pods", "PodMetrics", True, verbs=_READ),
 )
 
 
-def _builtin() -> Iterator[Resource]:
+def _builtin() -> Iterator[ServedResource]:
     for (group, version), rows in _ROWS.items():
         for plural, kind, namespaced, subs, short in rows:
-            yield Resource(
+            yield ServedResource(
                 group,
                 version,
                 plural,
@@ -124,39 +126,39 @@ def _builtin() -> Iterator[Resource]:
     yield from _REVIEWS
 
 
-BUILTIN: tuple[Resource, ...] = tuple(_builtin())
-BY_KEY: dict[str, Resource] = {one.key: one for one in BUILTIN}
+BUILTIN: tuple[ServedResource, ...] = tuple(_builtin())
+BY_KEY: dict[str, ServedResource] = {one.key: one for one in BUILTIN}
 
 
-class Registry:
+class ResourceRegistry:
     """The resources of one cluster: the built-in ones and those of its custom resource definitions."""
 
     def __init__(self) -> None:
-        self._table: dict[tuple[str, str, str], Resource] = {}
-        self._kinds: dict[tuple[str, str], Resource] = {}
-        self._custom: dict[str, list[Resource]] = {}
+        self._table: dict[tuple[str, str, str], ServedResource] = {}
+        self._kinds: dict[tuple[str, str], ServedResource] = {}
+        self._custom: dict[str, list[ServedResource]] = {}
         self._add(BUILTIN)
 
-    def _add(self, resources: Iterable[Resource]) -> None:
+    def _add(self, resources: Iterable[ServedResource]) -> None:
         for one in resources:
             self._table[one.group, one.version, one.plural] = one
             self._kinds.setdefault((one.group_version, one.kind), one)
 
-    def find(self, group: str, version: str, plural: str) -> Resource | None:
+    def find(self, group: str, version: str, plural: str) -> ServedResource | None:
         """The resource served at this place, or None."""
         return self._table.get((group, version, plural))
 
-    def of_kind(self, api_version: str, kind: str) -> Resource | None:
+    def of_kind(self, api_version: str, kind: str) -> ServedResource | None:
         """The resource that serves objects of this apiVersion and kind, or None."""
         return self._kinds.get((api_version, kind))
 
-    def by_key(self, key: str) -> Resource | None:
+    def by_key(self, key: str) -> ServedResource | None:
         """The resource stored in this table, or None (custom ones: the first version served)."""
         if key in BY_KEY:
             return BY_KEY[key]
         return next((rows[0] for rows in self._custom.values() if rows and rows[0].key == key), None)
 
-    def all(self) -> list[Resource]:
+    def all(self) -> list[ServedResource]:
         """Every resource served."""
         return list(self._table.values())
 
@@ -169,7 +171,7 @@ class Registry:
             if version.get("served", True):
                 subs = tuple(sorted(version.get("subresources") or {}))
                 rows.append(
-                    Resource(
+                    ServedResource(
                         spec.get("group", ""),
                         version["name"],
                         names.get("plural", ""),
@@ -183,7 +185,7 @@ class Registry:
         self._custom[crd["metadata"]["name"]] = rows
         self._add(rows)
 
-    def undefine(self, name: str) -> list[Resource]:
+    def undefine(self, name: str) -> list[ServedResource]:
         """Serve no more what this definition named; returns what went."""
         rows = self._custom.pop(name, [])
         for one in rows:

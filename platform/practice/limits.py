@@ -7,14 +7,14 @@ from decimal import Decimal
 
 from anywhere.lib import pod_resources
 from practice.clock import quantity, quantity_text
-from practice.kinds import Obj, Resource
+from practice.kinds import Obj, ServedResource
 from practice.status import forbidden
 from practice.store import Store
 
 Amounts = dict[str, Decimal]
 
 
-def admit(store: Store, resource: Resource, obj: Obj) -> None:
+def admit(store: Store, resource: ServedResource, obj: Obj) -> None:
     """Fill the namespace's defaults into a pod, in place; raise 403 when a pod or a claim is out of bounds."""
     rules = [
         rule

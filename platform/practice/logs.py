@@ -11,7 +11,7 @@ from functools import lru_cache
 from anywhere.lib.times import second_prefix
 from practice import images
 from practice.clock import seconds
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers.containers import will_crash
 from practice.kinds import Obj
 from practice.status import bad_request
@@ -70,7 +70,7 @@ def _stamp(whole: int) -> str:
     return second_prefix(whole)
 
 
-def printed(cluster: Cluster, pod: Obj, query: Mapping[str, str]) -> Printed:
+def printed(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str]) -> Printed:
     """What the container of a query printed; raises 400 when it never ran."""
     name, meta = query.get("container", ""), pod["metadata"]
     everyone = [*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or [])]
@@ -117,7 +117,7 @@ def _begin(log: Printed, query: Mapping[str, str], now: int) -> int:
     return max(begin, min(log.at(since), count)) if since > log.began else begin
 
 
-async def stream(cluster: Cluster, namespace: str, pod: Obj, query: Mapping[str, str]) -> AsyncIterator[bytes]:
+async def stream(cluster: SimulatedCluster, namespace: str, pod: Obj, query: Mapping[str, str]) -> AsyncIterator[bytes]:
     """The lines that are asked for; with `follow` until the container ends."""
     log, name = printed(cluster, pod, query), pod["metadata"]["name"]
     with_times, left = query.get("timestamps") == "true", query.get("limitBytes", "")
@@ -143,7 +143,7 @@ async def stream(cluster: Cluster, namespace: str, pod: Obj, query: Mapping[str,
         log = _as_now(cluster, entry.obj(), query, log)
 
 
-def _as_now(cluster: Cluster, pod: Obj, query: Mapping[str, str], log: Printed) -> Printed:
+def _as_now(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str], log: Printed) -> Printed:
     """The same run as it is now; ended, when another has begun."""
     now = printed(cluster, pod, query)
     return now if now.began == log.began else printed(cluster, pod, {**query, "previous": "true"})

@@ -9,8 +9,8 @@ from typing import Any
 
 from anywhere.lib import helm_yaml
 from practice import protobuf
-from practice.access import User
-from practice.kinds import Obj, Resource
+from practice.access import Identity
+from practice.kinds import Obj, ServedResource
 from practice.resources import Write
 from practice.status import bad_request
 from practice.store import dumps
@@ -26,7 +26,7 @@ class Request:
     headers: Mapping[str, str]
     body: bytes = b""
     prefix: str = ""
-    user: User | None = None
+    user: Identity | None = None
     what: str = ""
 
     def document(self) -> Any:
@@ -48,7 +48,7 @@ class Request:
 
 
 @dataclass
-class Answer:
+class ApiAnswer:
     """What is sent back: bytes, or a stream of them."""
 
     body: bytes = b""
@@ -62,18 +62,18 @@ class Answer:
 
 
 @dataclass(frozen=True)
-class Target:
+class ApiTarget:
     """Where in the API a request points."""
 
-    resource: Resource
+    resource: ServedResource
     namespace: str | None
     name: str = ""
     sub: str = ""
 
 
-def as_json(obj: Any, code: int = 200, content_type: str = "application/json") -> Answer:
+def as_json(obj: Any, code: int = 200, content_type: str = "application/json") -> ApiAnswer:
     """An answer that shows an object."""
-    return Answer(dumps(obj), code, content_type)
+    return ApiAnswer(dumps(obj), code, content_type)
 
 
 def number(query: Mapping[str, str], name: str) -> int:
@@ -82,7 +82,7 @@ def number(query: Mapping[str, str], name: str) -> int:
     return int(text) if text.isdigit() else 0
 
 
-def manner(request: Request, user: User) -> Write:
+def manner(request: Request, user: Identity) -> Write:
     """How a write is made, from the query and headers."""
     query = request.query
     manager = query.get("fieldManager") or (

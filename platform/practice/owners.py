@@ -7,12 +7,12 @@ from typing import Any
 
 from practice import apply
 from practice.apply import Fields
-from practice.kinds import Obj, Resource
+from practice.kinds import Obj, ServedResource
 
 UNTRACKED = {"events", "leases.coordination.k8s.io", "endpoints", "endpointslices.discovery.k8s.io"}
 
 
-def _row(resource: Resource, manager: str, operation: str, fields: Fields, now: str, sub: str = "") -> Obj:
+def _row(resource: ServedResource, manager: str, operation: str, fields: Fields, now: str, sub: str = "") -> Obj:
     row: Obj = {
         "manager": manager,
         "operation": operation,
@@ -34,7 +34,7 @@ def _without_nulls(value: Any) -> Any:
     return [_without_nulls(v) for v in value] if isinstance(value, list) else value
 
 
-def apply_object(resource: Resource, live: Obj | None, applied: Obj, manager: str, force: bool, now: str) -> Obj:
+def apply_object(resource: ServedResource, live: Obj | None, applied: Obj, manager: str, force: bool, now: str) -> Obj:
     """The object after a server-side apply; raises 409 when another manager owns a field with another value."""
     if not resource.custom:
         applied = _without_nulls(applied)
@@ -86,7 +86,9 @@ def _clashing(live: Any, applied: Any, mine: Fields, theirs: Fields) -> Fields:
     return result
 
 
-def record_update(resource: Resource, before: Obj | None, after: Obj, manager: str, now: str, sub: str = "") -> None:
+def record_update(
+    resource: ServedResource, before: Obj | None, after: Obj, manager: str, now: str, sub: str = ""
+) -> None:
     """Note, in place, that this manager set the fields in which two versions differ."""
     if resource.key in UNTRACKED or sub == "status":
         return

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 
 from aiohttp import WSMsgType, web
 
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 from practice.status import bad_request
 
@@ -45,7 +45,7 @@ def listens(pod: Obj, port: int) -> bool:
     return any(name in running and number == port for name, number in declared) if declared else bool(running)
 
 
-async def serve(raw: web.Request, cluster: Cluster, port: int, is_open: bool) -> web.WebSocketResponse:
+async def serve(raw: web.Request, cluster: SimulatedCluster, port: int, is_open: bool) -> web.WebSocketResponse:
     """Answer one forwarded connection."""
     socket = web.WebSocketResponse(protocols=(PROTOCOL,))
     await socket.prepare(raw)

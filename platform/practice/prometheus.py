@@ -11,9 +11,9 @@ from typing import Any
 from anywhere.lib import pod_resources
 from practice import series
 from practice.clock import quantity, seconds
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.kinds import BY_KEY, Obj
-from practice.messages import Answer, as_json
+from practice.messages import ApiAnswer, as_json
 from practice.series import Shape
 from practice.status import not_found
 
@@ -35,7 +35,7 @@ class _Subject:
     amounts: Mapping[str, Any]
 
 
-def answer(cluster: Cluster, path: str, query: Mapping[str, str]) -> Answer | None:
+def answer(cluster: SimulatedCluster, path: str, query: Mapping[str, str]) -> ApiAnswer | None:
     """The answer to a question sent through the service proxy; None for any other path.
 
     Whoever is signed in may ask: accounts of clusters registered before have no right to services/proxy.
@@ -49,7 +49,7 @@ def answer(cluster: Cluster, path: str, query: Mapping[str, str]) -> Answer | No
     if rest == "api/v1/status/buildinfo":
         return _success({"version": "3.5.3", "revision": "practice"})
     if rest != "api/v1/query_range":
-        return Answer(b"404 page not found", 404, "text/plain")
+        return ApiAnswer(b"404 page not found", 404, "text/plain")
     try:
         start, end, step = (float(query[name]) for name in ("start", "end", "step"))
         expression = query["query"]
@@ -62,15 +62,15 @@ def answer(cluster: Cluster, path: str, query: Mapping[str, str]) -> Answer | No
     return _success({"resultType": "matrix", "result": _matrix(cluster, expression, start, end, step)})
 
 
-def _success(data: Obj) -> Answer:
+def _success(data: Obj) -> ApiAnswer:
     return as_json({"status": "success", "data": data})
 
 
-def _bad_data(message: str) -> Answer:
+def _bad_data(message: str) -> ApiAnswer:
     return as_json({"status": "error", "errorType": "bad_data", "error": message}, 400)
 
 
-def _matrix(cluster: Cluster, expression: str, start: float, end: float, step: float) -> list[Obj]:
+def _matrix(cluster: SimulatedCluster, expression: str, start: float, end: float, step: float) -> list[Obj]:
     result = []
     for labels, since, shape in _results(expression, _subjects(cluster, expression)):
         first = start + max(0, -(-(since - start) // step)) * step
@@ -110,7 +110,7 @@ def _shape(expression: str, subject: _Subject) -> Shape:
     return series.shape_of(expression)
 
 
-def _subjects(cluster: Cluster, expression: str) -> list[_Subject]:
+def _subjects(cluster: SimulatedCluster, expression: str) -> list[_Subject]:
     """Return the pods, or else the volume claims, that the first matchers of an expression select."""
     matchers: dict[str, tuple[str, str]] = {}
     for label, sign, value in _MATCHER.findall(expression):

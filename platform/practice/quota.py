@@ -7,7 +7,7 @@ from decimal import Decimal
 from anywhere.lib import quota as rules
 from practice import pods
 from practice.clock import quantity, quantity_text
-from practice.kinds import Obj, Resource
+from practice.kinds import Obj, ServedResource
 from practice.status import forbidden
 from practice.store import Store
 
@@ -43,7 +43,7 @@ def _tables(names: set[str]) -> set[str]:
     return tables
 
 
-def check(store: Store, resource: Resource, obj: Obj, before: Obj | None = None) -> None:
+def check(store: Store, resource: ServedResource, obj: Obj, before: Obj | None = None) -> None:
     """Raise 403 in the quota's words when an object does not fit into its namespace."""
     meta = obj["metadata"]
     for entry in store.each("resourcequotas", meta.get("namespace", "")):
@@ -73,7 +73,7 @@ def check(store: Store, resource: Resource, obj: Obj, before: Obj | None = None)
             )
 
 
-def _need_values(resource: Resource, pod: Obj, quota: str, hard: Amounts) -> None:
+def _need_values(resource: ServedResource, pod: Obj, quota: str, hard: Amounts) -> None:
     missing = []
     for name in sorted(hard):
         group, _, what = name.partition(".") if "." in name else ("requests", ".", name)

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from anywhere.lib import pod_resources
 from practice.clock import quantity, stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 from practice.selectors import label_test
 from practice.status import ApiError, bad_request
@@ -39,7 +39,7 @@ def _usage(requests: Mapping[str, Decimal]) -> dict[str, str]:
     return {"cpu": f"{max(int(cpu), 1)}m", "memory": f"{int(memory)}Ki"}
 
 
-def metrics(cluster: Cluster, plural: str, namespace: str | None, name: str, labels: str) -> Obj | None:
+def metrics(cluster: SimulatedCluster, plural: str, namespace: str | None, name: str, labels: str) -> Obj | None:
     """The metrics of nodes or pods, one when it is named; None when that one is not there."""
     test = label_test(labels)
     rows: list[Obj] = []

@@ -8,10 +8,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from practice import admission, defaults, owners, patch, shapes, validation
-from practice.access import SYSTEM, User
+from practice.access import SYSTEM, Identity
 from practice.clock import stamp
-from practice.cluster import Cluster
-from practice.kinds import Obj, Resource
+from practice.cluster import SimulatedCluster
+from practice.kinds import Obj, ServedResource
 from practice.status import ApiError, already_exists, bad_request, conflict, forbidden, not_found
 from practice.store import Entry
 
@@ -33,7 +33,7 @@ _NO_GENERATION = {"pods", "services", "namespaces", "nodes", "persistentvolumecl
 class Write:
     """How a write is made: by whom, under which field manager, and whether it is only tried."""
 
-    user: User = SYSTEM
+    user: Identity = SYSTEM
     manager: str = ""
     dry_run: bool = False
     force: bool = False
@@ -48,7 +48,7 @@ def suffix(length: int = 5) -> str:
     return "".join(secrets.choice(_LETTERS) for _ in range(length))
 
 
-def fetch(cluster: Cluster, resource: Resource, namespace: str, name: str) -> Entry:
+def fetch(cluster: SimulatedCluster, resource: ServedResource, namespace: str, name: str) -> Entry:
     """A stored object; raises 404."""
     entry = cluster.store.get(resource.key, namespace, name)
     if entry is None:
@@ -56,7 +56,7 @@ def fetch(cluster: Cluster, resource: Resource, namespace: str, name: str) -> En
     return entry
 
 
-def _prepare(cluster: Cluster, resource: Resource, namespace: str, obj: Obj) -> None:
+def _prepare(cluster: SimulatedCluster, resource: ServedResource, namespace: str, obj: Obj) -> None:
     meta = obj["metadata"]
     obj.update(apiVersion=resource.group_version, kind=resource.kind)
     if not meta.get("name") and meta.get("generateName"):
@@ -87,7 +87,9 @@ def _prepare(cluster: Cluster, resource: Resource, namespace: str, obj: Obj) -> 
         meta["generation"] = 1
 
 
-def create(cluster: Cluster, resource: Resource, namespace: str, obj: Obj, write: Write = BY_SYSTEM) -> Obj:
+def create(
+    cluster: SimulatedCluster, resource: ServedResource, namespace: str, obj: Obj, write: Write = BY_SYSTEM
+) -> Obj:
     """Store a new object and return it as stored."""
     if not isinstance(obj.get("metadata"), dict):
         raise bad_request("metadata: Required value")
@@ -116,7 +118,7 @@ def create(cluster: Cluster, resource: Resource, namespace: str, obj: Obj, write
 
 
 def update(
-    cluster: Cluster, resource: Resource, entry: Entry, new: Obj, sub: str = "", write: Write = BY_SYSTEM
+    cluster: SimulatedCluster, resource: ServedResource, entry: Entry, new: Obj, sub: str = "", write: Write = BY_SYSTEM
 ) -> Obj:
     """Replace a stored object (or its status) and return it as stored; raises 409 for an outdated version."""
     old = entry.obj()
@@ -148,7 +150,9 @@ def update(
     return _finish(cluster, resource, entry, old, result, sub, write)
 
 
-def _finish(cluster: Cluster, resource: Resource, entry: Entry, old: Obj, result: Obj, sub: str, write: Write) -> Obj:
+def _finish(
+    cluster: SimulatedCluster, resource: ServedResource, entry: Entry, old: Obj, result: Obj, sub: str, write: Write
+) -> Obj:
     if write.manager and write.manager != "\0":
         owners.record_update(resource, old, result, write.manager, stamp(), sub)
     result["metadata"]["resourceVersion"] = str(entry.version)
@@ -162,7 +166,7 @@ def _finish(cluster: Cluster, resource: Resource, entry: Entry, old: Obj, result
     return result
 
 
-def _merged(resource: Resource, old: Obj, new: Obj, sub: str) -> Obj:
+def _merged(resource: ServedResource, old: Obj, new: Obj, sub: str) -> Obj:
     if sub == "status":
         return {**old, "status": new.get("status", {})} if "status" in new else old
     result = {**new, "apiVersion": resource.group_version, "kind": resource.kind}
@@ -181,7 +185,7 @@ def _merged(resource: Resource, old: Obj, new: Obj, sub: str) -> Obj:
     return result
 
 
-def _bump(resource: Resource, old: Obj, new: Obj) -> None:
+def _bump(resource: ServedResource, old: Obj, new: Obj) -> None:
     def content(obj: Obj) -> Obj:
         return {k: v for k, v in obj.items() if k not in ("metadata", "status", "apiVersion", "kind")}
 
@@ -190,7 +194,13 @@ def _bump(resource: Resource, old: Obj, new: Obj) -> None:
 
 
 def apply_patch(
-    cluster: Cluster, resource: Resource, namespace: str, name: str, body: Obj, write: Write, sub: str = ""
+    cluster: SimulatedCluster,
+    resource: ServedResource,
+    namespace: str,
+    name: str,
+    body: Obj,
+    write: Write,
+    sub: str = "",
 ) -> tuple[Obj, bool]:
     """Server-side apply; returns the object and whether it is new."""
     if not write.manager:
@@ -214,8 +224,8 @@ def apply_patch(
 
 
 def change(
-    cluster: Cluster,
-    resource: Resource,
+    cluster: SimulatedCluster,
+    resource: ServedResource,
     namespace: str,
     name: str,
     content_type: str,
@@ -245,14 +255,16 @@ def change(
     return update(cluster, resource, entry, new, sub, write)
 
 
-def edit(cluster: Cluster, resource: Resource, entry: Entry, editor: Callable[[Obj], None], sub: str = "") -> Obj:
+def edit(
+    cluster: SimulatedCluster, resource: ServedResource, entry: Entry, editor: Callable[[Obj], None], sub: str = ""
+) -> Obj:
     """Change a stored object in the name of the system, by a function that works in place."""
     obj = entry.obj()
     editor(obj)
     return update(cluster, resource, entry, obj, sub)
 
 
-def scale_of(resource: Resource, obj: Obj) -> Obj:
+def scale_of(resource: ServedResource, obj: Obj) -> Obj:
     """The Scale document of a workload."""
     meta = obj["metadata"]
     labels = ((obj.get("spec") or {}).get("selector") or {}).get("matchLabels") or {}

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from practice.access import User
+from practice.access import Identity
 from practice.clock import stamp
-from practice.cluster import Cluster
-from practice.kinds import Obj, Resource
+from practice.cluster import SimulatedCluster
+from practice.kinds import Obj, ServedResource
 from practice.status import invalid
 from practice.store import Entry
 
@@ -18,11 +18,11 @@ REVIEWS = {
 }
 
 
-def _info(user: User) -> Obj:
+def _info(user: Identity) -> Obj:
     return {"username": user.name, "groups": list(user.groups), **({"uid": user.uid} if user.uid else {})}
 
 
-def review(cluster: Cluster, resource: Resource, user: User, body: Obj) -> Obj:
+def review(cluster: SimulatedCluster, resource: ServedResource, user: Identity, body: Obj) -> Obj:
     """The body with its status filled in."""
     spec = body.get("spec") or {}
     answer = {
@@ -45,12 +45,12 @@ def review(cluster: Cluster, resource: Resource, user: User, body: Obj) -> Obj:
         }
     else:
         if resource.plural == "subjectaccessreviews":
-            user = User(spec.get("user", ""), tuple(spec.get("groups") or ()))
+            user = Identity(spec.get("user", ""), tuple(spec.get("groups") or ()))
         answer["status"] = {"allowed": _allowed(cluster, user, spec)}
     return answer
 
 
-def _allowed(cluster: Cluster, user: User, spec: Obj) -> bool:
+def _allowed(cluster: SimulatedCluster, user: Identity, spec: Obj) -> bool:
     wanted = spec.get("resourceAttributes")
     if wanted is None:
         return any("*" in (rule.get("nonResourceURLs") or []) for rule in cluster.access.rules(user, ""))
@@ -65,12 +65,12 @@ def _allowed(cluster: Cluster, user: User, spec: Obj) -> bool:
     )
 
 
-def token_request(cluster: Cluster, resource: Resource, entry: Entry, body: Obj) -> Obj:
+def token_request(cluster: SimulatedCluster, resource: ServedResource, entry: Entry, body: Obj) -> Obj:
     """A new token for a service account."""
     spec = body.get("spec") or {}
     seconds = spec.get("expirationSeconds") or 3600
     if seconds < 600:
-        request = Resource("authentication.k8s.io", "v1", "tokenrequests", "TokenRequest", True)
+        request = ServedResource("authentication.k8s.io", "v1", "tokenrequests", "TokenRequest", True)
         raise invalid(
             request,
             "",

@@ -10,7 +10,7 @@ import uuid
 
 from practice import pods
 from practice.clock import stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers import containers
 from practice.controllers.pod import pod_address
 from practice.controllers.templates import dumps_copy, template_hash
@@ -25,7 +25,7 @@ _IMAGE = "docker.io/library/nginx:1.29"
 _SPEED = 1
 
 
-def seed(cluster: Cluster, releases: int = 100, revisions: int = 1, pods: int = 2, namespaces: int = 0) -> Obj:
+def seed(cluster: SimulatedCluster, releases: int = 100, revisions: int = 1, pods: int = 2, namespaces: int = 0) -> Obj:
     """Fill a cluster with releases of one Deployment each, as if they had run for a while; says what was made."""
     if not 0 < releases <= MOST or not 0 < revisions <= 20 or not 0 <= pods <= 10:
         raise bad_request(f"releases is 1 to {MOST}, revisions 1 to 20, pods 0 to 10")
@@ -47,7 +47,7 @@ def seed(cluster: Cluster, releases: int = 100, revisions: int = 1, pods: int = 
     return {"releases": releases, "namespaces": spaces, "pods": releases * pods, "nodes": len(nodes)}
 
 
-def _nodes(cluster: Cluster, count: int) -> list[str]:
+def _nodes(cluster: SimulatedCluster, count: int) -> list[str]:
     names = []
     for number in range(count):
         name = f"seed-{number:03d}"
@@ -82,7 +82,7 @@ def _nodes(cluster: Cluster, count: int) -> list[str]:
     return names
 
 
-def _put(cluster: Cluster, key: str, namespace: str, obj: Obj) -> Obj:
+def _put(cluster: SimulatedCluster, key: str, namespace: str, obj: Obj) -> Obj:
     resource = BY_KEY[key]
     obj.update(apiVersion=resource.group_version, kind=resource.kind)
     obj["metadata"].update(namespace=namespace, uid=str(uuid.uuid4()), creationTimestamp=stamp())
@@ -91,7 +91,7 @@ def _put(cluster: Cluster, key: str, namespace: str, obj: Obj) -> Obj:
     return obj
 
 
-def _release(cluster: Cluster, number: int, space: str, revisions: int, count: int, nodes: list[str]) -> None:
+def _release(cluster: SimulatedCluster, number: int, space: str, revisions: int, count: int, nodes: list[str]) -> None:
     name = f"release-{number:05d}"
     labels = {
         "app.kubernetes.io/name": "seed",
@@ -131,7 +131,7 @@ def _release(cluster: Cluster, number: int, space: str, revisions: int, count: i
     )
 
 
-def _secret(cluster: Cluster, name: str, space: str, manifest: str, revision: int, live: bool) -> None:
+def _secret(cluster: SimulatedCluster, name: str, space: str, manifest: str, revision: int, live: bool) -> None:
     now, status = stamp(), "deployed" if live else "superseded"
     document = {
         "name": name,
@@ -187,7 +187,7 @@ def _secret(cluster: Cluster, name: str, space: str, manifest: str, revision: in
     )
 
 
-def _workload(cluster: Cluster, name: str, space: str, deployment: Obj, count: int, nodes: list[str]) -> None:
+def _workload(cluster: SimulatedCluster, name: str, space: str, deployment: Obj, count: int, nodes: list[str]) -> None:
     now = stamp()
     deployment["metadata"].update(
         generation=1,

@@ -14,8 +14,8 @@ from aiohttp import web
 
 from practice import commands, http, ports
 from practice.admin import administer
-from practice.cluster import Cluster
-from practice.messages import Answer, Request
+from practice.cluster import SimulatedCluster
+from practice.messages import ApiAnswer, Request
 from practice.status import ApiError, unauthorized
 from practice.store import dumps
 from practice.world import World
@@ -74,7 +74,9 @@ class Server:
         request = Request(raw.method, rest.rstrip("/"), raw.query, raw.headers, body, f"/clusters/{cluster.id}")
         return await self._serve(raw, cluster, request)
 
-    def _administer(self, raw: web.Request, cluster: Cluster | None, parts: list[str], body: bytes) -> web.Response:
+    def _administer(
+        self, raw: web.Request, cluster: SimulatedCluster | None, parts: list[str], body: bytes
+    ) -> web.Response:
         given = raw.headers.get("Authorization", "").removeprefix("Bearer ").strip()
         if not hmac.compare_digest(given.encode(), self._token.encode()):
             return _refusal(unauthorized())
@@ -87,18 +89,18 @@ class Server:
             return _refusal(ApiError(400, "BadRequest", "the body is not JSON"))
         return web.Response(body=dumps(done), content_type="application/json")
 
-    async def _serve(self, raw: web.Request, cluster: Cluster, request: Request) -> web.StreamResponse:
+    async def _serve(self, raw: web.Request, cluster: SimulatedCluster, request: Request) -> web.StreamResponse:
         spoiled = await _fault(raw, cluster)
         if spoiled is not None:
             return spoiled
         try:
             answer = http.answer(cluster, request)
         except ApiError as refusal:
-            answer = Answer(dumps(refusal.body()), refusal.code)
+            answer = ApiAnswer(dumps(refusal.body()), refusal.code)
         except (KeyError, TypeError, AttributeError, ValueError) as exc:
             logger.exception("practice.request_failed", extra={"path": request.path})
             unreadable = ApiError(400, "BadRequest", f"the object cannot be read: {type(exc).__name__} {exc}")
-            answer = Answer(dumps(unreadable.body()), unreadable.code)
+            answer = ApiAnswer(dumps(unreadable.body()), unreadable.code)
         client = request.headers.get("User-Agent", "unknown").split("/")[0].split(" ")[0]
         cluster.counting.add(client, request.what or request.path, len(request.body), len(answer.body))
         if request.method in _WRITES and _spend(cluster, "drop_after_request"):
@@ -112,7 +114,7 @@ class Server:
         return _whole(raw, cluster, answer, client)
 
 
-def _spend(cluster: Cluster, name: str) -> bool:
+def _spend(cluster: SimulatedCluster, name: str) -> bool:
     left = getattr(cluster.settings, name)
     if left > 0:
         cluster.configure({name: left - 1})
@@ -125,7 +127,7 @@ def _cut(raw: web.Request) -> web.Response:
     return web.Response(status=500)
 
 
-async def _fault(raw: web.Request, cluster: Cluster) -> web.Response | None:
+async def _fault(raw: web.Request, cluster: SimulatedCluster) -> web.Response | None:
     settings = cluster.settings
     if settings.fail == "unreachable":
         return _cut(raw)
@@ -150,7 +152,7 @@ def _refusal(refusal: ApiError) -> web.Response:
     return web.Response(status=refusal.code, body=dumps(refusal.body()), content_type="application/json")
 
 
-def _whole(raw: web.Request, cluster: Cluster, answer: Answer, client: str) -> web.Response:
+def _whole(raw: web.Request, cluster: SimulatedCluster, answer: ApiAnswer, client: str) -> web.Response:
     headers = {"Content-Type": answer.content_type, "Cache-Control": "no-cache, private"}
     body = answer.body
     if len(body) > COMPRESSED_FROM and "gzip" in raw.headers.get("Accept-Encoding", ""):
@@ -161,7 +163,7 @@ def _whole(raw: web.Request, cluster: Cluster, answer: Answer, client: str) -> w
     return web.Response(status=answer.code, body=body, headers=headers)
 
 
-async def _stream(raw: web.Request, cluster: Cluster, answer: Answer, client: str) -> web.StreamResponse:
+async def _stream(raw: web.Request, cluster: SimulatedCluster, answer: ApiAnswer, client: str) -> web.StreamResponse:
     response = web.StreamResponse(headers={"Content-Type": answer.content_type, "Cache-Control": "no-cache, private"})
     assert answer.stream is not None
     await response.prepare(raw)

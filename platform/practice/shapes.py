@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from practice.clock import quantity
-from practice.kinds import Obj, Resource
+from practice.kinds import Obj, ServedResource
 from practice.status import bad_request
 
 _MAPS = frozenset(
@@ -51,7 +51,7 @@ _LIMIT_AMOUNTS = ("default", "defaultRequest", "max", "min")
 _FREE = {"schema", "status", "managedFields", "webhooks", "parameters", "csi", "conversion"}
 
 
-def check(resource: Resource, obj: Obj) -> None:
+def check(resource: ServedResource, obj: Obj) -> None:
     """Drop fields without a value, in place; raises 400 for values of another type than their field's."""
     if not resource.custom and resource.key != "controllerrevisions.apps":
         _walk(resource, obj, "")
@@ -59,7 +59,7 @@ def check(resource: Resource, obj: Obj) -> None:
             _limits(resource, obj)
 
 
-def _wrong(resource: Resource, path: str, value: Any, wanted: str) -> Exception:
+def _wrong(resource: ServedResource, path: str, value: Any, wanted: str) -> Exception:
     have = {dict: "object", list: "array", str: "string", bool: "bool"}.get(type(value), "number")
     return bad_request(
         f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}: json: cannot '
@@ -67,7 +67,7 @@ def _wrong(resource: Resource, path: str, value: Any, wanted: str) -> Exception:
     )
 
 
-def _walk(resource: Resource, obj: Obj, path: str) -> None:
+def _walk(resource: ServedResource, obj: Obj, path: str) -> None:
     for name in [name for name, value in obj.items() if value is None]:
         del obj[name]
     for name, value in obj.items():
@@ -85,7 +85,7 @@ def _walk(resource: Resource, obj: Obj, path: str) -> None:
             _items(resource, name, value, here)
 
 
-def _typed(resource: Resource, name: str, value: Any, here: str) -> None:
+def _typed(resource: ServedResource, name: str, value: Any, here: str) -> None:
     number = isinstance(value, int) and not isinstance(value, bool)
     if name in _MAPS and not isinstance(value, dict):
         raise _wrong(resource, here, value, "object")
@@ -107,14 +107,14 @@ def _typed(resource: Resource, name: str, value: Any, here: str) -> None:
         _share(resource, value, here)
 
 
-def _share(resource: Resource, value: Any, here: str) -> None:
+def _share(resource: ServedResource, value: Any, here: str) -> None:
     if isinstance(value, str) and value.endswith("%") and value[:-1].isdigit():
         return
     if isinstance(value, bool) or not isinstance(value, int):
         raise _wrong(resource, here, value, "IntOrString")
 
 
-def _texts(resource: Resource, name: str, value: Obj, here: str) -> None:
+def _texts(resource: ServedResource, name: str, value: Obj, here: str) -> None:
     for key in [key for key, one in value.items() if one is None]:
         value[key] = ""
     for key, one in value.items():
@@ -122,7 +122,7 @@ def _texts(resource: Resource, name: str, value: Obj, here: str) -> None:
             raise _wrong(resource, f"{here}.{key}", one, "string")
 
 
-def _amounts(resource: Resource, value: Any, here: str) -> None:
+def _amounts(resource: ServedResource, value: Any, here: str) -> None:
     if not isinstance(value, dict):
         raise _wrong(resource, here, value, "ResourceList")
     for name, amount in value.items():
@@ -137,7 +137,7 @@ def _amounts(resource: Resource, value: Any, here: str) -> None:
             ) from exc
 
 
-def _items(resource: Resource, name: str, value: list[Any], here: str) -> None:
+def _items(resource: ServedResource, name: str, value: list[Any], here: str) -> None:
     for at, one in enumerate(value):
         if isinstance(one, dict):
             if name == "env" and not isinstance(one.get("value", ""), str | None):
@@ -147,7 +147,7 @@ def _items(resource: Resource, name: str, value: list[Any], here: str) -> None:
             raise _wrong(resource, f"{here}[{at}]", one, "object")
 
 
-def _limits(resource: Resource, obj: Obj) -> None:
+def _limits(resource: ServedResource, obj: Obj) -> None:
     rules = (obj.get("spec") or {}).get("limits") or []
     if not isinstance(rules, list) or not all(isinstance(rule, dict) for rule in rules):
         raise _wrong(resource, ".spec.limits", rules, "[]v1.LimitRangeItem")

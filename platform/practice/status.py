@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from practice.kinds import Obj, Resource
+from practice.kinds import Obj, ServedResource
 
 
 class ApiError(Exception):
@@ -28,14 +28,14 @@ class ApiError(Exception):
         }
 
 
-def _details(resource: Resource, name: str, **more: Any) -> Obj:
+def _details(resource: ServedResource, name: str, **more: Any) -> Obj:
     details: Obj = {"name": name, "kind": resource.plural}
     if resource.group:
         details["group"] = resource.group
     return details | more
 
 
-def not_found(resource: Resource, name: str) -> ApiError:
+def not_found(resource: ServedResource, name: str) -> ApiError:
     """404 for an object that is not there."""
     return ApiError(404, "NotFound", f'{resource.key} "{name}" not found', _details(resource, name))
 
@@ -45,12 +45,12 @@ def no_such_path() -> ApiError:
     return ApiError(404, "NotFound", "the server could not find the requested resource")
 
 
-def already_exists(resource: Resource, name: str) -> ApiError:
+def already_exists(resource: ServedResource, name: str) -> ApiError:
     """409 for a name that is taken."""
     return ApiError(409, "AlreadyExists", f'{resource.key} "{name}" already exists', _details(resource, name))
 
 
-def conflict(resource: Resource, name: str, why: str = "") -> ApiError:
+def conflict(resource: ServedResource, name: str, why: str = "") -> ApiError:
     """409 for a write on an outdated version."""
     why = why or "the object has been modified; please apply your changes to the latest version and try again"
     return ApiError(
@@ -58,12 +58,12 @@ def conflict(resource: Resource, name: str, why: str = "") -> ApiError:
     )
 
 
-def forbidden(resource: Resource, name: str, why: str) -> ApiError:
+def forbidden(resource: ServedResource, name: str, why: str) -> ApiError:
     """403 with the admission's words."""
     return ApiError(403, "Forbidden", f'{resource.key} "{name}" is forbidden: {why}', _details(resource, name))
 
 
-def invalid(resource: Resource, name: str, causes: list[tuple[str, str, str]]) -> ApiError:
+def invalid(resource: ServedResource, name: str, causes: list[tuple[str, str, str]]) -> ApiError:
     """422 with one cause per (field, reason, message)."""
     texts = [f"{field}: {message}" for field, _, message in causes]
     text = texts[0] if len(texts) == 1 else "[" + ", ".join(texts) + "]"
@@ -93,7 +93,7 @@ def unauthorized() -> ApiError:
     return ApiError(401, "Unauthorized", "Unauthorized")
 
 
-def success(resource: Resource, name: str, uid: str) -> Obj:
+def success(resource: ServedResource, name: str, uid: str) -> Obj:
     """The answer to a deletion that is done."""
     return {
         "kind": "Status",

@@ -50,7 +50,7 @@ class Entry:
         return self._partial
 
 
-class Change(NamedTuple):
+class StoreChange(NamedTuple):
     """One step of a table's history."""
 
     version: int
@@ -63,11 +63,11 @@ class Feed:
     """The recent history of one table, and who waits for more of it."""
 
     def __init__(self, floor: int) -> None:
-        self.changes: deque[Change] = deque(maxlen=HISTORY)
+        self.changes: deque[StoreChange] = deque(maxlen=HISTORY)
         self.floor = floor
         self.waiters: set[asyncio.Future[None]] = set()
 
-    def add(self, change: Change) -> None:
+    def add(self, change: StoreChange) -> None:
         """Append a change and wake those who wait."""
         if len(self.changes) == HISTORY:
             self.floor = self.changes[0].version
@@ -77,11 +77,11 @@ class Feed:
                 waiter.set_result(None)
         self.waiters.clear()
 
-    def since(self, version: int) -> list[Change] | None:
+    def since(self, version: int) -> list[StoreChange] | None:
         """The changes after a version, or None when they are forgotten."""
         if version < self.floor:
             return None
-        found: list[Change] = []
+        found: list[StoreChange] = []
         for change in reversed(self.changes):
             if change.version <= version:
                 break
@@ -95,7 +95,7 @@ def dumps(obj: Any) -> bytes:
     return json.dumps(obj, separators=(",", ":"), ensure_ascii=False).encode()
 
 
-Listener = Callable[[Change], None]
+Listener = Callable[[StoreChange], None]
 
 
 class Store:
@@ -172,7 +172,7 @@ class Store:
         if before:
             self._drop(before)
         self._keep(entry)
-        self._tell(Change(entry.version, "MODIFIED" if before else "ADDED", entry, before))
+        self._tell(StoreChange(entry.version, "MODIFIED" if before else "ADDED", entry, before))
         return entry
 
     def remove(self, key: str, namespace: str, name: str) -> Entry | None:
@@ -185,7 +185,7 @@ class Store:
         obj = before.obj()
         obj["metadata"]["resourceVersion"] = str(self.next_version())
         entry = Entry(key, obj, dumps(obj))
-        self._tell(Change(entry.version, "DELETED", entry, before))
+        self._tell(StoreChange(entry.version, "DELETED", entry, before))
         return entry
 
     def _keep(self, entry: Entry) -> None:
@@ -203,7 +203,7 @@ class Store:
             if not rows:
                 self._owned.pop(uid, None)
 
-    def _tell(self, change: Change) -> None:
+    def _tell(self, change: StoreChange) -> None:
         self.feed(change.entry.key).add(change)
         for listener in self.listeners:
             listener(change)

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from practice import deletion, logs, patch, ports, readings, resources, reviews
-from practice.access import User
-from practice.cluster import Cluster
-from practice.kinds import Obj, Resource
-from practice.messages import Answer, Request, Target, as_json, manner, object_of
+from practice.access import Identity
+from practice.cluster import SimulatedCluster
+from practice.kinds import Obj, ServedResource
+from practice.messages import ApiAnswer, ApiTarget, Request, as_json, manner, object_of
 from practice.resources import Write
 from practice.selectors import selector_matches
 from practice.status import ApiError, no_such_path
@@ -14,7 +14,7 @@ from practice.status import ApiError, no_such_path
 _STREAMED = {"attach", "proxy"}
 
 
-def patched(cluster: Cluster, request: Request, target: Target, how: Write) -> Answer:
+def patched(cluster: SimulatedCluster, request: Request, target: ApiTarget, how: Write) -> ApiAnswer:
     """The answer to a patch of an object or one of its parts."""
     resource, space, name, sub = target.resource, target.namespace or "", target.name, target.sub
     if request.content_type == "application/apply-patch+yaml":
@@ -23,7 +23,7 @@ def patched(cluster: Cluster, request: Request, target: Target, how: Write) -> A
     return as_json(resources.change(cluster, resource, space, name, request.content_type, request.document(), how, sub))
 
 
-def subresource(cluster: Cluster, request: Request, user: User, target: Target) -> Answer:
+def subresource(cluster: SimulatedCluster, request: Request, user: Identity, target: ApiTarget) -> ApiAnswer:
     """The answer to a request for a part of an object: its status, scale, log, token or eviction."""
     resource, space, name, sub = target.resource, target.namespace or "", target.name, target.sub
     entry = resources.fetch(cluster, resource, space, name)
@@ -41,24 +41,26 @@ def subresource(cluster: Cluster, request: Request, user: User, target: Target) 
         return _scale(cluster, request, user, target)
     how = manner(request, user)
     if request.method == "GET":
-        return Answer(entry.raw)
+        return ApiAnswer(entry.raw)
     if request.method == "PATCH":
         return patched(cluster, request, target, how)
     return as_json(resources.update(cluster, resource, entry, object_of(request), sub if sub == "status" else "", how))
 
 
-def _from_container(cluster: Cluster, request: Request, user: User, target: Target, pod: Obj) -> Answer:
+def _from_container(
+    cluster: SimulatedCluster, request: Request, user: Identity, target: ApiTarget, pod: Obj
+) -> ApiAnswer:
     if target.sub == "exec":
-        return Answer(command=readings.command_of(pod, request.query, request.headers))
+        return ApiAnswer(command=readings.command_of(pod, request.query, request.headers))
     if target.sub == "portforward":  # by WebSocket it takes the right to get beside the one to create
         cluster.access.check(user, "get", target.resource, target.namespace or "", target.name, target.sub)
         port = ports.port_of(request.query, request.headers)
-        return Answer(port=port, is_open=ports.listens(pod, port))
+        return ApiAnswer(port=port, is_open=ports.listens(pod, port))
     logs.printed(cluster, pod, request.query)  # refused before the answer begins
-    return Answer(content_type="text/plain", stream=logs.stream(cluster, target.namespace or "", pod, request.query))
+    return ApiAnswer(content_type="text/plain", stream=logs.stream(cluster, target.namespace or "", pod, request.query))
 
 
-def _scale(cluster: Cluster, request: Request, user: User, target: Target) -> Answer:
+def _scale(cluster: SimulatedCluster, request: Request, user: Identity, target: ApiTarget) -> ApiAnswer:
     resource, how = target.resource, manner(request, user)
     entry = resources.fetch(cluster, resource, target.namespace or "", target.name)
     obj = entry.obj()
@@ -74,7 +76,7 @@ def _scale(cluster: Cluster, request: Request, user: User, target: Target) -> An
     return as_json(resources.scale_of(resource, resources.update(cluster, resource, entry, obj, "", how)))
 
 
-def _evict(cluster: Cluster, resource: Resource, target: Target) -> Answer:
+def _evict(cluster: SimulatedCluster, resource: ServedResource, target: ApiTarget) -> ApiAnswer:
     entry = resources.fetch(cluster, resource, target.namespace or "", target.name)
     for one in cluster.store.each("poddisruptionbudgets.policy", entry.namespace):
         budget = one.obj()

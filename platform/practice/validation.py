@@ -7,7 +7,7 @@ from typing import Any
 
 from practice.clock import quantity
 from practice.immutability import FIXED
-from practice.kinds import Obj, Resource
+from practice.kinds import Obj, ServedResource
 from practice.status import bad_request, invalid
 
 Causes = list[tuple[str, str, str]]
@@ -67,20 +67,20 @@ _LABEL_NAMED = {"services", "namespaces"}
 _FREE_NAMED = "rbac.authorization.k8s.io"
 
 
-def check_create(resource: Resource, obj: Obj) -> None:
+def check_create(resource: ServedResource, obj: Obj) -> None:
     """Raise 422 when a new object is not valid."""
     causes = _labels(obj) + _spec(resource, obj)
     if causes:
         raise invalid(resource, obj["metadata"].get("name", ""), causes)
 
 
-def check_name(resource: Resource, obj: Obj) -> None:
+def check_name(resource: ServedResource, obj: Obj) -> None:
     """Raise 422 when a new object's name is missing or not valid."""
     if causes := _name(resource, obj):
         raise invalid(resource, obj["metadata"].get("name", ""), causes)
 
 
-def check_update(resource: Resource, old: Obj, new: Obj) -> None:
+def check_update(resource: ServedResource, old: Obj, new: Obj) -> None:
     """Raise 422 when a change is not valid, or of something that cannot change."""
     causes = _labels(new) + _spec(resource, new)
     if rule := FIXED.get(resource.key):
@@ -89,7 +89,7 @@ def check_update(resource: Resource, old: Obj, new: Obj) -> None:
         raise invalid(resource, new["metadata"]["name"], causes)
 
 
-def _name(resource: Resource, obj: Obj) -> Causes:
+def _name(resource: ServedResource, obj: Obj) -> Causes:
     name = obj["metadata"].get("name", "")
     if not name:
         return [("metadata.name", "FieldValueRequired", "Required value: name or generateName is required")]
@@ -128,7 +128,7 @@ def _labels(obj: Obj) -> Causes:
     return causes
 
 
-def _spec(resource: Resource, obj: Obj) -> Causes:
+def _spec(resource: ServedResource, obj: Obj) -> Causes:
     spec = obj.get("spec") or {}
     if resource.key in _WORKLOADS:
         return (
@@ -204,7 +204,7 @@ def _replicas(spec: Obj) -> Causes:
     )
 
 
-def _selector(resource: Resource, spec: Obj) -> Causes:
+def _selector(resource: ServedResource, spec: Obj) -> Causes:
     wanted = (spec.get("selector") or {}).get("matchLabels") or {}
     labels = ((spec.get("template") or {}).get("metadata") or {}).get("labels") or {}
     if not spec.get("selector"):

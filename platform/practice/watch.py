@@ -10,11 +10,11 @@ import time
 from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
 
-from practice.cluster import Cluster
-from practice.kinds import Obj, Resource
+from practice.cluster import SimulatedCluster
+from practice.kinds import Obj, ServedResource
 from practice.selectors import entry_test
 from practice.status import ApiError, bad_request, expired
-from practice.store import Change, Entry, dumps
+from practice.store import Entry, StoreChange, dumps
 
 BOOKMARK_SECONDS = 30.0
 PARTIAL_LIST = "as=PartialObjectMetadataList"
@@ -22,10 +22,10 @@ PARTIAL = "as=PartialObjectMetadata"
 
 
 @dataclass(frozen=True)
-class Query:
+class ListQuery:
     """What a list or watch asks for."""
 
-    resource: Resource
+    resource: ServedResource
     namespace: str | None
     labels: str = ""
     fields: str = ""
@@ -50,7 +50,7 @@ class Query:
         return self.body(entry) if self.partial or self.resource.custom else entry.bare()
 
 
-def listing(cluster: Cluster, query: Query) -> bytes:
+def listing(cluster: SimulatedCluster, query: ListQuery) -> bytes:
     """The list document of one page."""
     test, start = query.test(), _start(query.token)
     if query.version.isdigit() and int(query.version) > cluster.store.version:
@@ -100,7 +100,7 @@ def _line(kind: str, body: bytes) -> bytes:
     return b'{"type":"' + kind.encode() + b'","object":' + body + b"}\n"
 
 
-def _bookmark(query: Query, version: int, end_of_initial: bool = False) -> bytes:
+def _bookmark(query: ListQuery, version: int, end_of_initial: bool = False) -> bytes:
     meta: Obj = {"resourceVersion": str(version), "creationTimestamp": None}
     if end_of_initial:
         meta["annotations"] = {"k8s.io/initial-events-end": "true"}
@@ -112,7 +112,7 @@ def _bookmark(query: Query, version: int, end_of_initial: bool = False) -> bytes
     return _line("BOOKMARK", dumps({"kind": kind, "apiVersion": api, "metadata": meta}))
 
 
-def _event(query: Query, change: Change, test: Callable[[Entry], bool] | None) -> bytes | None:
+def _event(query: ListQuery, change: StoreChange, test: Callable[[Entry], bool] | None) -> bytes | None:
     if query.namespace is not None and change.entry.namespace != query.namespace:
         return None
     if test is None:
@@ -126,7 +126,7 @@ def _event(query: Query, change: Change, test: Callable[[Entry], bool] | None) -
     return _line("DELETED", query.body(change.entry)) if was else None
 
 
-async def stream(cluster: Cluster, query: Query) -> AsyncIterator[bytes]:
+async def stream(cluster: SimulatedCluster, query: ListQuery) -> AsyncIterator[bytes]:
     """The lines of a watch until its time is over or its version is forgotten."""
     test, feed = query.test(), cluster.store.feed(query.resource.key)
     ends = time.monotonic() + (query.timeout or 1800 + hash(query.resource.key) % 1800)

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from practice import bootstrap
 from practice.access import token_digest
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers.manager import Manager
 from practice.disk import Disk
 from practice.kinds import Obj
@@ -22,17 +22,17 @@ class World:
 
     def __init__(self, disk: Disk, authority: str = "", ready_seconds: float = 3.0) -> None:
         self._disk, self._authority, self._ready_seconds = disk, authority, ready_seconds
-        self.clusters: dict[str, Cluster] = {}
+        self.clusters: dict[str, SimulatedCluster] = {}
         self._managers: dict[str, Manager] = {}
         for cluster, facts, reserved in disk.clusters():
             self._add(Store(cluster, disk, facts, reserved))
 
-    def _add(self, store: Store) -> Cluster:
-        cluster = Cluster(store, self._authority)
+    def _add(self, store: Store) -> SimulatedCluster:
+        cluster = SimulatedCluster(store, self._authority)
         self.clusters[cluster.id], self._managers[cluster.id] = cluster, Manager(cluster)
         return cluster
 
-    def create(self, settings: Obj | None = None) -> tuple[Cluster, str]:
+    def create(self, settings: Obj | None = None) -> tuple[SimulatedCluster, str]:
         """A new cluster and its administrator's token."""
         token = secrets.token_urlsafe(32)
         facts: Obj = {
@@ -47,7 +47,7 @@ class World:
         self._managers[cluster.id].start()
         return cluster, token
 
-    def configure(self, cluster: Cluster, values: Obj) -> Settings:
+    def configure(self, cluster: SimulatedCluster, values: Obj) -> Settings:
         """Change the behaviour of a cluster and reconcile its objects; raises 400 for what is no setting."""
         settings = cluster.configure(values)
         self._managers[cluster.id].resync()

@@ -21,8 +21,8 @@ from rollouts import selectors
 from rollouts.actions import steering, upgrades
 from rollouts.models import UNDER_WAY, Offer, OfferState, Rollout, RolloutState, StopReason
 from rollouts.rules import progress, shares, windows
-from rollouts.rules.outcomes import STOPPED, Outcome, Seen, assess
-from rollouts.rules.progress import Step
+from rollouts.rules.outcomes import STOPPED, Seen, UpgradeOutcome, assess
+from rollouts.rules.progress import NextStep
 from services.models import Service, ServiceState, Verdict
 
 LARGE = tuple(f"service__{name}" for name in ("values", "secrets_blob", "objects_seen", "binding", "data_kept"))
@@ -83,10 +83,10 @@ def _follow_one(offer: Offer, rollout: Rollout, now: datetime) -> None:
     before = offer.state
     seen = _seen(offer, rollout)
     outcome, cause = assess(seen, now, timedelta(seconds=rollout.watch_seconds))
-    if outcome == Outcome.FAILED and practice.is_told_to_fail(offer.service.cluster):
-        outcome, cause = Outcome.LEFT, ""
+    if outcome == UpgradeOutcome.FAILED and practice.is_told_to_fail(offer.service.cluster):
+        outcome, cause = UpgradeOutcome.LEFT, ""
     offer.state, offer.cause = OfferState(outcome.value), cause[:60]
-    if offer.is_automatic and (outcome == Outcome.FAILED or seen.operation == State.FAILED):
+    if offer.is_automatic and (outcome == UpgradeOutcome.FAILED or seen.operation == State.FAILED):
         upgrades.roll_back(offer, rollout)
     if offer.state != before:
         offer.save()
@@ -157,8 +157,8 @@ def _take_step(rollout: Rollout, awaited: int, now: datetime) -> None:
     counts = selectors.tally(rollout).counts(awaited)
     is_watched = not counts.offered or now - rollout.stage_since >= timedelta(seconds=rollout.watch_seconds)
     step = progress.next_step(counts, rollout.max_failures, is_last=rollout.is_last_stage, is_watched=is_watched)
-    if step == Step.NEXT_STAGE:
+    if step == NextStep.NEXT_STAGE:
         rollout.stage, rollout.stage_since = rollout.stage + 1, now
         rollout.save(update_fields=["stage", "stage_since"])
-    elif step == Step.FINISH:
+    elif step == NextStep.FINISH:
         steering.finish(rollout)

@@ -12,7 +12,7 @@ WORKS = ("healthy", "suspended")
 STOPPED = ("cancelled", "superseded")
 
 
-class Outcome(StrEnum):
+class UpgradeOutcome(StrEnum):
     """Where the upgrade of a service is."""
 
     UPGRADING = "upgrading"
@@ -37,7 +37,7 @@ class Seen:
     is_touched: bool = False  # somebody has done something with it since the upgrade
 
 
-def assess(seen: Seen, now: datetime, watch: timedelta) -> tuple[Outcome, str]:
+def assess(seen: Seen, now: datetime, watch: timedelta) -> tuple[UpgradeOutcome, str]:
     """Return where the upgrade is, and the code of the cause when it failed.
 
     It failed when its operation did, or when a service that was healthy before is sick for a while. One that neither
@@ -45,21 +45,21 @@ def assess(seen: Seen, now: datetime, watch: timedelta) -> tuple[Outcome, str]:
     alone, since nothing was changed there, and so is one that is sick after somebody did something else with it.
     """
     if seen.operation == "failed" and seen.error.startswith("preflight."):
-        return Outcome.LEFT, ""
+        return UpgradeOutcome.LEFT, ""
     if seen.operation == "failed":
-        return Outcome.FAILED, seen.error or "operation.failed"
+        return UpgradeOutcome.FAILED, seen.error or "operation.failed"
     if not seen.has_version or seen.operation in STOPPED:
-        return Outcome.LEFT, ""
+        return UpgradeOutcome.LEFT, ""
     if seen.finished_at is None:
-        return Outcome.UPGRADING, ""
+        return UpgradeOutcome.UPGRADING, ""
     is_sick = seen.was_healthy and seen.verdict in SICK
     if is_sick and seen.is_touched:
-        return Outcome.LEFT, ""
+        return UpgradeOutcome.LEFT, ""
     if is_sick and now - max(seen.finished_at, seen.since or seen.finished_at) >= SICK_FOR:
-        return Outcome.FAILED, seen.cause or f"health.{seen.verdict}"
+        return UpgradeOutcome.FAILED, seen.cause or f"health.{seen.verdict}"
     watched = now - seen.finished_at
     if watched < watch or is_sick:
-        return Outcome.WATCHED, ""
+        return UpgradeOutcome.WATCHED, ""
     if not seen.was_healthy or seen.verdict in WORKS:
-        return Outcome.WORKS, ""
-    return (Outcome.LEFT if watched >= 2 * watch else Outcome.WATCHED), ""
+        return UpgradeOutcome.WORKS, ""
+    return (UpgradeOutcome.LEFT if watched >= 2 * watch else UpgradeOutcome.WATCHED), ""

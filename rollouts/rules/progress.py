@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 
-class Step(StrEnum):
+class NextStep(StrEnum):
     """What comes next."""
 
     WAIT = "wait"
@@ -20,7 +20,7 @@ class Step(StrEnum):
 
 
 @dataclass(frozen=True)
-class Counts:
+class RolloutCounts:
     """How many services of a rollout are where. `awaited` are those that the portal will upgrade by itself."""
 
     offered: int = 0
@@ -30,20 +30,20 @@ class Counts:
     failed: int = 0
 
 
-def free_places(max_failures: int, counts: Counts) -> int:
+def free_places(max_failures: int, counts: RolloutCounts) -> int:
     """Return how many upgrades may begin now."""
     return max(0, max_failures - counts.failed - counts.under_way)
 
 
-def next_step(counts: Counts, max_failures: int, *, is_last: bool, is_watched: bool) -> Step:
+def next_step(counts: RolloutCounts, max_failures: int, *, is_last: bool, is_watched: bool) -> NextStep:
     """Return what to do; `is_watched`: the stage has lasted as long as it has to.
 
     A stage in which nobody has upgraded yet says nothing, so the next one waits for the first upgrade to end.
     """
     if counts.failed >= max_failures:
-        return Step.STOP
+        return NextStep.STOP
     if not is_watched or counts.under_way or counts.awaited:
-        return Step.WAIT
+        return NextStep.WAIT
     if is_last:
-        return Step.FINISH
-    return Step.NEXT_STAGE if counts.works or counts.failed or not counts.offered else Step.WAIT
+        return NextStep.FINISH
+    return NextStep.NEXT_STAGE if counts.works or counts.failed or not counts.offered else NextStep.WAIT

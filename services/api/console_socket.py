@@ -22,8 +22,8 @@ from anywhere.operations.api.stream import who
 from services import access, errors
 from services.actions import consoles as actions
 from services.api.socket_requests import Receive, Scope, Send, SocketSender, query_of, request_of
-from services.live.console import Ended, OpenTerminal, Received, Wanted
-from services.live.logs import Target
+from services.live.console import ConsoleRequest, Ended, OpenTerminal, Received
+from services.live.logs import LogTarget
 from services.live.pods import ServicePods
 from services.models import OpenConsole
 from services.rules import consoles as rules
@@ -96,15 +96,15 @@ def _size(columns: Any, rows: Any) -> tuple[int, int]:
     return min(int(sides[0]), LARGEST_SIDE) or 1, min(int(sides[1]), LARGEST_SIDE) or 1
 
 
-def _allowed(scope: Scope, id_: str) -> tuple[Target, User]:
+def _allowed(scope: Scope, id_: str) -> tuple[LogTarget, User]:
     """Return the service and the person who asks, if they may open its consoles now."""
     user = who(request_of(scope))
     service = access.get_service_for_console(user, id_)
     assert user is not None
-    return Target.of(service), user
+    return LogTarget.of(service), user
 
 
-def _begin(scope: Scope, id_: str, name: str, container: str) -> tuple[Target, User, Console]:
+def _begin(scope: Scope, id_: str, name: str, container: str) -> tuple[LogTarget, User, Console]:
     """Return also the console: without a name a shell where a container is chosen, else the first of the package."""
     target, user = _allowed(scope, id_)
     found = {one.name: one for one in service_details.consoles(target.service)}
@@ -127,7 +127,7 @@ async def _serve(scope: Scope, id_: str, person: SocketPerson) -> Ended:
         if place.state != "running":
             raise errors.container_not_running(place.pod, place.name, place.reason or place.state)
         opened = await in_thread(actions.open_console, target.service, user, console.name, place.pod, place.name)
-        wanted = Wanted(
+        wanted = ConsoleRequest(
             console=console,
             place=place,
             namespace=target.service.namespace,
@@ -140,7 +140,7 @@ async def _serve(scope: Scope, id_: str, person: SocketPerson) -> Ended:
 
 
 async def _run(
-    scope: Scope, opened: OpenConsole, wanted: Wanted, person: SocketPerson, cluster: ClusterStream
+    scope: Scope, opened: OpenConsole, wanted: ConsoleRequest, person: SocketPerson, cluster: ClusterStream
 ) -> Ended:
     def check() -> None:
         _allowed(scope, str(opened.service_id))

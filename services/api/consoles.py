@@ -16,7 +16,7 @@ from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.lib.errors import ForbiddenFault
 from services import access
-from services.live.logs import Target
+from services.live.logs import LogTarget
 from services.live.pods import ServicePods
 from services.rules.consoles import document
 from services.rules.logs.containers import Container
@@ -71,14 +71,14 @@ class ServiceConsoles(ApiView):
         except ForbiddenFault as error:
             refusal = error.detail
         found = service_details.consoles(service)
-        containers = [] if refusal else asyncio.run(_containers(Target.of(service)))
+        containers = [] if refusal else asyncio.run(_containers(LogTarget.of(service)))
         answer: dict[str, Any] = {
             "results": document(found, containers), "refusal": refusal, "idle_minutes": settings.CONSOLE_IDLE_MINUTES,
         }  # fmt: skip
         return self.show(ConsolesOut, answer)
 
 
-async def _containers(target: Target) -> list[Container]:
+async def _containers(target: LogTarget) -> list[Container]:
     async with asyncio.timeout(READ_SECONDS), ClusterStream(target.access) as cluster:
         pods = ServicePods(cluster, target.service)
         await pods.read()

@@ -31,7 +31,7 @@ from services import access, errors
 from services.actions import forwards
 from services.api.socket_requests import Receive, Scope, Send, SocketSender, query_of, request_of
 from services.live import connection
-from services.live.logs import Target
+from services.live.logs import LogTarget
 from services.live.pod_ports import PodPorts
 from services.live.port_stream import Limits, PortStream
 from services.rules import forwarding
@@ -105,15 +105,15 @@ class SocketClient:
             await self._give(message)
 
 
-def _allowed(scope: Scope, id_: str) -> tuple[Target, User]:
+def _allowed(scope: Scope, id_: str) -> tuple[LogTarget, User]:
     """Return the service and the person who asks, if they may see its credentials now."""
     user = who(request_of(scope))
     service = access.get_service(user, id_, to="change")
     assert user is not None
-    return Target.of(service), user
+    return LogTarget.of(service), user
 
 
-def _begin(scope: Scope, id_: str, query: Mapping[str, str]) -> tuple[Target, User, ForwardedPort]:
+def _begin(scope: Scope, id_: str, query: Mapping[str, str]) -> tuple[LogTarget, User, ForwardedPort]:
     """Return also what is behind the port that is asked for."""
     target, user = _allowed(scope, id_)
     found = connection.forwarded_ports(target.service)
@@ -142,7 +142,7 @@ async def _serve(scope: Scope, id_: str, client: SocketClient) -> str:
 
 
 async def _connect(
-    scope: Scope, target: Target, user: User, wanted: ForwardedPort, client: SocketClient, session: UUID | None
+    scope: Scope, target: LogTarget, user: User, wanted: ForwardedPort, client: SocketClient, session: UUID | None
 ) -> str:
     service, id_ = target.service, session or uuid4()
     limits = Limits(settings.FORWARD_IDLE_MINUTES * 60, settings.FORWARD_HOURS * 3600)

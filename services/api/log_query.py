@@ -10,16 +10,16 @@ from django.http import QueryDict
 from anywhere.lib.api import parameters
 from anywhere.lib.api.faults import InvalidRequest
 from anywhere.lib.times import parse_time
-from services.live.logs import Wanted
+from services.live.logs import LogRequest
 from services.rules.logs.cursor import Cursor, parse_cursor
-from services.rules.logs.lines import Filter
+from services.rules.logs.lines import LineFilter
 
 MOST_LINES, USUAL_LINES = 10_000, 1000
 _AGE = re.compile(r"(\d{1,6})(s|m|h|d)", re.ASCII)
 _UNITS = {"s": "seconds", "m": "minutes", "h": "hours", "d": "days"}
 
 
-def parse_query(query: QueryDict, last_event: str = "") -> tuple[Wanted, Cursor | None]:
+def parse_query(query: QueryDict, last_event: str = "") -> tuple[LogRequest, Cursor | None]:
     """Return what is asked for, and after which lines; InvalidRequest."""
     cursor = parse_cursor(last_event) or parse_cursor(query.get("after") or "")
     if query.get("after") and cursor is None:
@@ -28,13 +28,13 @@ def parse_query(query: QueryDict, last_event: str = "") -> tuple[Wanted, Cursor 
     if limit and not (parameters.is_number(limit) and int(limit) > 0):
         raise _invalid("limit", "This has to be a whole number above 0.")
     usual = 0 if since or query.get("download") == "true" else USUAL_LINES
-    wanted = Wanted(
+    wanted = LogRequest(
         pods=frozenset(filter(None, query.getlist("pod"))),
         containers=frozenset(filter(None, query.getlist("container"))),
         previous=query.get("previous") == "true",
         since=since,
         limit=min(int(limit or usual), MOST_LINES),
-        only=Filter(query.get("q") or "", frozenset(filter(None, query.getlist("level")))),
+        only=LineFilter(query.get("q") or "", frozenset(filter(None, query.getlist("level")))),
         follow=query.get("follow") != "false" and query.get("download") != "true",
     )
     return wanted, cursor

@@ -28,7 +28,7 @@ from anywhere.operations.api.stream import ClosedWithResponse, as_stream, page_o
 from services import access
 from services.api.log_query import parse_query
 from services.api.logs import ServiceLogs, line_document
-from services.live.logs import Batch, Reader, Target, Wanted
+from services.live.logs import Batch, LogReader, LogRequest, LogTarget
 from services.rules.logs.cursor import Cursor
 from services.rules.logs.lines import Line
 
@@ -39,13 +39,13 @@ GOES_ON = "The cluster's page has details. The logs continue as soon as it respo
 _open: Counter[Any] = Counter()
 
 
-def _open_service(request: HttpRequest, id_: UUID) -> tuple[Target, User]:
+def _open_service(request: HttpRequest, id_: UUID) -> tuple[LogTarget, User]:
     """Return the service and the person who asks, if they may still see it."""
     request.__dict__.pop("_cached_user", None)
     user = who(request)
     service = access.get_service(user, id_)
     assert user is not None
-    return Target.of(service), user
+    return LogTarget.of(service), user
 
 
 async def _stream(request: HttpRequest, id: UUID) -> HttpResponse | StreamingHttpResponse:
@@ -72,7 +72,7 @@ async def _stream(request: HttpRequest, id: UUID) -> HttpResponse | StreamingHtt
 
 
 async def _batches(
-    request: HttpRequest, target: Target, wanted: Wanted, cursor: Cursor | None
+    request: HttpRequest, target: LogTarget, wanted: LogRequest, cursor: Cursor | None
 ) -> AsyncGenerator[Batch | GatewayError]:
     """Yield what is read, over all cuts of the way to the cluster; an error says why there is nothing just now."""
     clock = asyncio.get_running_loop().time
@@ -81,7 +81,7 @@ async def _batches(
         began, is_read = clock(), False
         try:
             async with ClusterStream(target.access) as cluster:
-                async with aclosing(Reader(cluster, target, wanted, cursor).read()) as batches:
+                async with aclosing(LogReader(cluster, target, wanted, cursor).read()) as batches:
                     async for batch in batches:
                         is_read, cursor = True, batch.cursor or cursor
                         yield batch

@@ -18,7 +18,7 @@ from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
 from services import access
 from services.api.log_query import MOST_LINES, parse_query
-from services.live.logs import Reader, Target, Wanted
+from services.live.logs import LogReader, LogRequest, LogTarget
 from services.rules.logs.cursor import Cursor
 from services.rules.logs.levels import LEVELS
 from services.rules.logs.lines import Line
@@ -111,17 +111,17 @@ class ServiceLogs(ApiView):
         """Return a page of lines."""
         service = access.get_service(request.user, id)
         wanted, cursor = parse_query(request.query_params)
-        return Response(asyncio.run(read_page(Target.of(service), wanted, cursor)))
+        return Response(asyncio.run(read_page(LogTarget.of(service), wanted, cursor)))
 
 
-async def read_page(target: Target, wanted: Wanted, cursor: Cursor | None) -> dict[str, Any]:
+async def read_page(target: LogTarget, wanted: LogRequest, cursor: Cursor | None) -> dict[str, Any]:
     """Return the lines that are there; when they are too many for a page the oldest ones, and where to go on."""
     lines: list[dict[str, str]] = []
     containers: Any = []
     wanted = replace(wanted, follow=False)
     try:
         async with asyncio.timeout(PAGE_SECONDS), ClusterStream(target.access) as cluster:
-            async with aclosing(Reader(cluster, target, wanted, cursor).read()) as batches:
+            async with aclosing(LogReader(cluster, target, wanted, cursor).read()) as batches:
                 async for batch in batches:
                     lines += [line_document(line) for line in batch.lines]
                     containers = batch.containers if batch.containers is not None else containers

@@ -14,7 +14,7 @@ from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.lib.errors import AppError
 from services import access, errors
 from services.actions import page_visits
-from services.live.page_client import Target, check_answers
+from services.live.page_client import PageTarget, check_answers
 from services.live.page_visits import target_of
 from services.models import ServiceState
 from services.selectors import page_links, service_details
@@ -76,7 +76,7 @@ class ServicePageOpen(ApiView):
         return self.show(PageOut, found)
 
 
-async def _check(target: Target) -> None:
+async def _check(target: PageTarget) -> None:
     try:
         async with asyncio.timeout(CHECK_SECONDS):
             await check_answers(target)

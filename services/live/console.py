@@ -65,7 +65,7 @@ class Ended:
 
 
 @dataclass(frozen=True)
-class Wanted:
+class ConsoleRequest:
     """What runs where, and for how long at most."""
 
     console: Console
@@ -80,7 +80,7 @@ class Wanted:
 class OpenTerminal:
     """One console between a person and a container."""
 
-    def __init__(self, wanted: Wanted, person: Person, check: Callable[[], Awaitable[None]]) -> None:
+    def __init__(self, wanted: ConsoleRequest, person: Person, check: Callable[[], Awaitable[None]]) -> None:
         self.wanted, self.person, self._check = wanted, person, check
         self._clock = asyncio.get_running_loop().time
         self._begun = self._heard = self._active = self._clock()

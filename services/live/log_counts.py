@@ -17,7 +17,7 @@ from anywhere.lib.times import format_time, second_prefix
 from services.live.answers import kept
 from services.live.pods import ServicePods
 from services.models import Service
-from services.rules.logs.containers import Container, Run
+from services.rules.logs.containers import Container, ContainerRun
 from services.rules.logs.counts import CountedLog, LogCounts, spikes
 from services.rules.metrics.grid import Grid
 from services.selectors.timeline import Entry, entry
@@ -85,7 +85,7 @@ async def _count(service: Service, access: ClusterAccess, counts: LogCounts) -> 
         await asyncio.gather(*(reading.count(one, run) for one, run in logs))
 
 
-def _logs(containers: Iterable[Container], start: int) -> list[tuple[Container, Run]]:
+def _logs(containers: Iterable[Container], start: int) -> list[tuple[Container, ContainerRun]]:
     """Return the logs to read, those of failing containers first."""
     begin = second_prefix(start)
     found = []
@@ -113,7 +113,7 @@ class _Reading:
         if self._is_until_now:
             self._query["tailLines"] = str(most)
 
-    async def count(self, one: Container, run: Run) -> None:
+    async def count(self, one: Container, run: ContainerRun) -> None:
         """Count the lines of one log; one that its node does not have is left out."""
         log = CountedLog(self.counts)
         try:
@@ -128,7 +128,7 @@ class _Reading:
         if not is_whole:
             self.counts.end(max(log.last, 0))
 
-    async def _read(self, one: Container, run: Run, log: CountedLog) -> bool:
+    async def _read(self, one: Container, run: ContainerRun, log: CountedLog) -> bool:
         """Return whether all lines of the span were read."""
         query = {**self._query, "container": one.name} | ({"previous": "true"} if run.is_previous else {})
         async with aclosing(self.cluster.text(f"{self.path}/{one.pod}/log", query, quiet_seconds=SECONDS)) as chunks:

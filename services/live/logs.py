@@ -17,9 +17,9 @@ from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.times import format_time, second_prefix
 from services.live.pods import ServicePods
 from services.models import Service
-from services.rules.logs.containers import Container, Run
+from services.rules.logs.containers import Container, ContainerRun
 from services.rules.logs.cursor import Cursor, Position
-from services.rules.logs.lines import Filter, Line, Log, Source
+from services.rules.logs.lines import Line, LineFilter, Log, LogSource
 from services.rules.logs.order import MOST as MOST_HELD
 from services.rules.logs.order import HeldLines, LastLines, by_order, share
 
@@ -36,7 +36,7 @@ TOO_MANY = f"Not read: {MOST} containers are read at once. Choose a pod or conta
 
 
 @dataclass(frozen=True)
-class Target:
+class LogTarget:
     """Whose logs are read, over which way, and what is masked in them."""
 
     service: Service
@@ -44,14 +44,14 @@ class Target:
     secrets: tuple[str, ...] = field(repr=False)
 
     @classmethod
-    def of(cls, service: Service) -> Target:
+    def of(cls, service: Service) -> LogTarget:
         """Return the target for a service; to be called where the database may be asked."""
         secrets = (service.secrets or {}).values()
         return cls(service, access_of(service.cluster), tuple(str(secret) for secret in secrets if secret))
 
 
 @dataclass(frozen=True)
-class Wanted:
+class LogRequest:
     """What a reader asks for; without pods or containers, all."""
 
     pods: frozenset[str] = frozenset()
@@ -59,7 +59,7 @@ class Wanted:
     previous: bool = False  # the run before the last restart
     since: int = 0  # seconds since 1970, 0 for all
     limit: int = 0  # how many of the lines that are there, 0 for all
-    only: Filter = field(default_factory=Filter)
+    only: LineFilter = field(default_factory=LineFilter)
     follow: bool = True
 
     def includes(self, one: Container) -> bool:
@@ -73,19 +73,19 @@ class Batch:
 
     lines: Sequence[Line] = ()
     skipped: int = 0
-    gaps: Sequence[Source] = ()
+    gaps: Sequence[LogSource] = ()
     containers: Sequence[dict[str, Any]] | None = None  # told when they changed
     cursor: Cursor | None = None  # from where one goes on after these lines
 
 
-class Reader:
+class LogReader:
     """Reads the logs of a service for one reader, over one connection to the cluster."""
 
     def __init__(
         self,
         stream: ClusterStream,
-        target: Target,
-        wanted: Wanted,
+        target: LogTarget,
+        wanted: LogRequest,
         cursor: Cursor | None = None,
         *,
         most: int = MOST_HELD,
@@ -101,7 +101,7 @@ class Reader:
         self._start = max((at.latest for at in self._given.values()), default=second_prefix(datetime.now(UTC)))
         self._logs: dict[str, Log] = {}  # by run
         self._problems: dict[tuple[str, str], str] = {}
-        self._gaps: list[Source] = []
+        self._gaps: list[LogSource] = []
         self._reading: set[tuple[str, str]] = set()
         self._told: list[dict[str, Any]] | None = None
         self._next_at = 0.0  # when the next part may be taken, by the clock of the loop
@@ -199,20 +199,20 @@ class Reader:
                 return newer
         return None
 
-    def _runs(self, one: Container) -> list[Run]:
+    def _runs(self, one: Container) -> list[ContainerRun]:
         if self.wanted.previous:
             return [one.previous] if one.previous else []
         return one.wanted_runs({*self._given, *self._logs}, self._start)
 
-    def _note_problem(self, one: Container, run: Run, error: GatewayError) -> None:
+    def _note_problem(self, one: Container, run: ContainerRun, error: GatewayError) -> None:
         is_extra = run.is_previous and not self.wanted.previous
         if not is_extra or not isinstance(error, Invalid | NotFound):  # else the node keeps it no longer
             self._problems[one.place] = error.detail
 
-    async def _read(self, one: Container, run: Run, *, follow: bool = False) -> AsyncGenerator[list[Line]]:
+    async def _read(self, one: Container, run: ContainerRun, *, follow: bool = False) -> AsyncGenerator[list[Line]]:
         """Yield the lines of a run that were not read yet."""
         if run.id not in self._logs:
-            source = Source(one.pod, one.name, run.id)
+            source = LogSource(one.pod, one.name, run.id)
             self._logs[run.id] = Log(source, self._secrets, self._given.get(run.id))
         log = self._logs[run.id]
         log.begin(run.ended)

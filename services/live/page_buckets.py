@@ -78,7 +78,7 @@ async def _upload(request: web.Request, client: PageClient, path: str) -> web.Re
         return web.Response(status=204)
 
 
-async def _list(client: PageClient, path: str, query: Mapping[str, str]) -> s3.Listing:
+async def _list(client: PageClient, path: str, query: Mapping[str, str]) -> s3.BucketListing:
     async with _ask(client, "GET", s3.address(path, query)) as found:
         try:
             return s3.listing(await _read(found))

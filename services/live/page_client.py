@@ -34,7 +34,7 @@ LONGEST_HEADER = 64 * 1024
 
 
 @dataclass(frozen=True)
-class Target:
+class PageTarget:
     """A page, and the way to the cluster that has it."""
 
     service: Service
@@ -111,7 +111,7 @@ async def _copy(port: PodPort, reader: asyncio.StreamReader, writer: asyncio.Str
 class PageClient:
     """Asks the pods of one page. `open` comes first and may be repeated, `close` last."""
 
-    def __init__(self, target: Target) -> None:
+    def __init__(self, target: PageTarget) -> None:
         self.target = target
         self._cluster = ClusterStream(target.access, CONNECTIONS + FURTHER_REQUESTS)
         self._ports = PodPorts(self._cluster, target.service)
@@ -192,7 +192,7 @@ class PageClient:
         return {key: b64decode(value).decode(errors="replace") for key, value in (secret.get("data") or {}).items()}
 
 
-async def check_answers(target: Target) -> None:
+async def check_answers(target: PageTarget) -> None:
     """Return when a pod takes connections for the page; an AppError that says what is missing otherwise."""
     client = PageClient(target)
     try:

@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 from typing import Any
 
 from anywhere.kubernetes.errors import Unreachable
-from services.live.page_client import PageClient, Target
+from services.live.page_client import PageClient, PageTarget
 
 IDLE_SECONDS = 120.0
 
@@ -23,7 +23,7 @@ class PageClients:
         self._closing: set[asyncio.Task[None]] = set()
 
     @asynccontextmanager
-    async def using(self, target: Target) -> AsyncIterator[PageClient]:
+    async def using(self, target: PageTarget) -> AsyncIterator[PageClient]:
         """Return the client of a page."""
         key = target.key
         if key not in self._clients:

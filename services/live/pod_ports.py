@@ -10,7 +10,7 @@ from anywhere.kubernetes.gateway import Object
 from anywhere.kubernetes.objects import mapping_at, mappings_at, number_at, text_at, value_at
 from anywhere.kubernetes.watch import ClusterStream
 from services import errors
-from services.live.pods import Members
+from services.live.pods import OwnPods
 from services.models import Service
 
 SLICES = "/apis/discovery.k8s.io/v1/namespaces/{}/endpointslices"
@@ -31,7 +31,7 @@ class PodPorts:
     def __init__(self, stream: ClusterStream, service: Service) -> None:
         self.stream = stream
         self.service = service
-        self._members = Members(service)
+        self._members = OwnPods(service)
 
     async def find(self, name: str, port: int, ordinal: int | None = None) -> PodAddress:
         """Return the first ready pod behind a port of the Kubernetes Service `name`, the same one while it is ready.

@@ -37,7 +37,7 @@ class ServicePods:
         self.path = f"/api/v1/namespaces/{service.namespace}/pods"
         self.containers: dict[tuple[str, str], Container] = {}  # by place, the failing ones first
         self.changed = asyncio.Event()  # a new one after each change
-        self._members = Members(service)
+        self._members = OwnPods(service)
         self._pods: dict[str, list[Container]] = {}
         self._version = ""
 
@@ -94,7 +94,7 @@ class ServicePods:
         self.changed = asyncio.Event()
 
 
-class Members:
+class OwnPods:
     """Which pods are a service's own: the release made them, or something that it made."""
 
     def __init__(self, service: Service) -> None:

@@ -14,7 +14,7 @@ CHECK_SECONDS = 60.0  # between looks whether the person still may
 LINGER_SECONDS = 30.0  # for an answer once the client has said all; a pod's port knows no half-close
 
 
-class Client(Protocol):
+class PortClient(Protocol):
     """The program at the other end."""
 
     async def read(self) -> bytes | None:
@@ -41,7 +41,7 @@ class Limits:
 class PortStream:
     """Carries one connection between a client and a port of a pod."""
 
-    def __init__(self, port: PodPort, client: Client, limits: Limits, check: Callable[[], Awaitable[None]]) -> None:
+    def __init__(self, port: PodPort, client: PortClient, limits: Limits, check: Callable[[], Awaitable[None]]) -> None:
         self.port, self.client, self.limits, self._check = port, client, limits, check
         self.sent = self.received = 0
         self._clock = asyncio.get_running_loop().time

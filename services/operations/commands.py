@@ -16,7 +16,7 @@ from anywhere.operations.errors import OperationFailed, TryAgainLater
 from anywhere.operations.run import Run
 from services.models import Service
 from services.operations import failures
-from services.rules.commands import Place, Task, choose, tasks, workloads
+from services.rules.commands import CommandContext, Task, choose, tasks, workloads
 
 PROGRESS_SECONDS = 1.5  # how often the last line of a running command is shown
 LOGGED_LINES = 10  # of the output, written to the operation's log
@@ -37,9 +37,11 @@ def plan_tasks(
     known = workloads(service.version.definition, service.name)
     found: list[Task] = []
     for number, entry in enumerate(entries):
-        name = Place(service.name, service.namespace, known).workload_of(str(entry.get("component") or "")).name
+        name = (
+            CommandContext(service.name, service.namespace, known).workload_of(str(entry.get("component") or "")).name
+        )
         pods = tuple(p["metadata"]["name"] for p in pods_of(kubernetes, service.namespace, name))
-        place = Place(service.name, service.namespace, known, pods=pods, sizes={name: len(pods)})
+        place = CommandContext(service.name, service.namespace, known, pods=pods, sizes={name: len(pods)})
         found += tasks(f"{prefix}{number}", [entry], place)
     return found
 

@@ -26,7 +26,7 @@ from services.operations.desired_release import DesiredRelease
 from services.operations.rendering import template
 from services.rules import conditions, upgrades
 from services.rules import rounds as rules
-from services.rules.commands import Place, tasks, workloads
+from services.rules.commands import CommandContext, tasks, workloads
 from services.rules.rounds import Live, Round
 from services.selectors import effective_values
 
@@ -158,7 +158,7 @@ def _upgrade_rounds(service: Service, wanted: DesiredRelease, gateways: Gateways
     old = effective_values.last_working_values(service)
     following = upgrades.commands_after(entries, old, wanted.merged)
     if changes_size:  # then the pods are found when their turn comes
-        place = Place(service.name, service.namespace, workloads(service.version.definition, service.name))
+        place = CommandContext(service.name, service.namespace, workloads(service.version.definition, service.name))
         found = tasks("u", following, place)
     else:
         found = commands.plan_tasks(gateways.kubernetes, service, "u", following)

@@ -45,7 +45,7 @@ UNKNOWN = "What changes in the cluster cannot be shown before the missing permis
 class Comparison:
     """What a change would do to one service, what refuses it, and what will not work after it."""
 
-    changes: list[changes.Change]
+    changes: list[changes.ObjectChange]
     refusals: list[dict[str, str]]
     warnings: list[dict[str, str]] = field(default_factory=list)
     is_known: bool = True  # False when the chart cannot be rendered before a right is granted
@@ -176,7 +176,7 @@ def _rendered_again(service: Service, gateways: Gateways, after: DesiredRelease)
 
 def _definitions(
     service: Service, gateways: Gateways, after: DesiredRelease, refused: list[dict[str, str]]
-) -> tuple[list[changes.Change], list[dict[str, str]]]:
+) -> tuple[list[changes.ObjectChange], list[dict[str, str]]]:
     """Return the changes of definitions in `crds/` and warnings about them; what refuses them is added to `refused`."""
     try:
         changed = definitions.changed_definitions(service, gateways, after.request())
@@ -261,7 +261,7 @@ def _live_and_dry_run(
 
 def _change(
     obj: Object, there: Object | None, would_be: Object | GatewayError, namespace: str
-) -> changes.Change | None:
+) -> changes.ObjectChange | None:
     """Return the change of one object, None when nothing changes; one that a dry run cannot answer for is laid over."""
     if there is None:
         return changes.created(obj, namespace)

@@ -6,7 +6,7 @@ import hashlib
 from base64 import b64encode
 from html import escape
 
-from services.rules.s3 import File, Listing, address
+from services.rules.s3 import BucketListing, File, address
 
 FILE = "/file"
 _STYLE = """
@@ -55,7 +55,7 @@ def buckets_text(service: str, buckets: list[str]) -> str:
     return _page(service, escape(service), f"<table><tr><th>Bucket{rows}</table>{note}")
 
 
-def folder_text(service: str, bucket: str, prefix: str, found: Listing) -> str:
+def folder_text(service: str, bucket: str, prefix: str, found: BucketListing) -> str:
     """Return the HTML that lists what is below a prefix of a bucket."""
     way, reached = [_link(service), _link(bucket, bucket=bucket)], ""
     for part in prefix.split("/")[:-1]:

@@ -40,7 +40,7 @@ _KEY = secrets.token_bytes(16)  # digests below only compare values within one p
 
 
 @dataclass(frozen=True)
-class Change:
+class ObjectChange:
     """What happens to one object: action is create, change, delete or replace; severity none, restart or data."""
 
     kind: str
@@ -98,29 +98,29 @@ def _text(obj: Mapping[str, Any]) -> list[str]:
     return yaml.dump(obj, Dumper=_Plain, sort_keys=True, allow_unicode=True, width=1000).splitlines()
 
 
-def created(obj: Object, namespace: str) -> Change:
+def created(obj: Object, namespace: str) -> ObjectChange:
     """Return the change of an object that is not there yet."""
     kind, where, name = key_of(obj, namespace)
-    return Change(kind, name, where, "create", diff(None, obj), _creates(obj), "none")
+    return ObjectChange(kind, name, where, "create", diff(None, obj), _creates(obj), "none")
 
 
-def deleted(obj: Object, namespace: str) -> Change:
+def deleted(obj: Object, namespace: str) -> ObjectChange:
     """Return the change of an object that the new version no longer has."""
     kind, where, name = key_of(obj, namespace)
     severity = "data" if kind == "PersistentVolumeClaim" else "restart" if kind in POD_KINDS else "none"
     kept = ((obj.get("metadata") or {}).get("annotations") or {}).get("helm.sh/resource-policy") == "keep"
     if kept:
-        return Change(kind, name, where, "delete", "", "It is kept in the cluster, but no longer managed", "none")
-    return Change(kind, name, where, "delete", diff(obj, None), f"Deletes the {kind}", severity)
+        return ObjectChange(kind, name, where, "delete", "", "It is kept in the cluster, but no longer managed", "none")
+    return ObjectChange(kind, name, where, "delete", diff(obj, None), f"Deletes the {kind}", severity)
 
 
-def claim_deleted(claim: str, pod: str, namespace: str) -> Change:
+def claim_deleted(claim: str, pod: str, namespace: str) -> ObjectChange:
     """Return the change of the volume of a pod that leaves, deleted after it has handed over what is on it."""
     effect = f"Deletes the volume of {pod} when it has left"
-    return Change("PersistentVolumeClaim", claim, namespace, "delete", "", effect, "data")
+    return ObjectChange("PersistentVolumeClaim", claim, namespace, "delete", "", effect, "data")
 
 
-def changed(live: Object, wanted: Object, namespace: str, refused: str = "") -> Change | None:
+def changed(live: Object, wanted: Object, namespace: str, refused: str = "") -> ObjectChange | None:
     """Return the change from the live object to what it would be, or None when nothing changes.
 
     `refused` is the cluster's word when it does not take the change.
@@ -132,7 +132,7 @@ def changed(live: Object, wanted: Object, namespace: str, refused: str = "") -> 
     effect, severity = _effect(live, wanted)
     if refused:
         effect = f"Cannot be changed, because {refused}"
-    return Change(kind, name, where, "change", text, effect, severity, refused)
+    return ObjectChange(kind, name, where, "change", text, effect, severity, refused)
 
 
 def _creates(obj: Object) -> str:
@@ -295,7 +295,7 @@ def recreated_object(live: Object, wanted: Object) -> dict[str, Any]:
     }
 
 
-def summary(changes: Sequence[Change]) -> str:
+def summary(changes: Sequence[ObjectChange]) -> str:
     """Return one sentence about all changes."""
     if not changes:
         return "Nothing changes."

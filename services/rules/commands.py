@@ -25,7 +25,7 @@ class Workload:
 
 
 @dataclass(frozen=True)
-class Place:
+class CommandContext:
     """Where commands run: the workload they are about, who comes and goes, and what their words stand for.
 
     `pods` are all its pods where they are known before; `joining` ones only for a StatefulSet.
@@ -98,7 +98,7 @@ def facts_of(definition: Mapping[str, Any], release: str) -> dict[str, str]:
     return {"release": release, "fullname": fullname}
 
 
-def tasks(prefix: str, commands: Sequence[Mapping[str, Any]], place: Place) -> list[Task]:
+def tasks(prefix: str, commands: Sequence[Mapping[str, Any]], place: CommandContext) -> list[Task]:
     """Return the steps of some commands: one a pod where the title names the pod and pods are known, else one each."""
     found: list[Task] = []
     for number, entry in enumerate(commands):
@@ -109,7 +109,7 @@ def tasks(prefix: str, commands: Sequence[Mapping[str, Any]], place: Place) -> l
     return found
 
 
-def _task(step: str, entry: Mapping[str, Any], place: Place, pods: tuple[str, ...]) -> Task:
+def _task(step: str, entry: Mapping[str, Any], place: CommandContext, pods: tuple[str, ...]) -> Task:
     workload = place.workload_of(str(entry.get("component") or ""))
     known = {
         "release": place.release, "namespace": place.namespace, "replicas": str(place.sizes.get(workload.name, "")),
@@ -131,13 +131,13 @@ def _task(step: str, entry: Mapping[str, Any], place: Place, pods: tuple[str, ..
     )
 
 
-def _is_elsewhere(entry: Mapping[str, Any], place: Place) -> bool:
+def _is_elsewhere(entry: Mapping[str, Any], place: CommandContext) -> bool:
     """Return whether a command runs in pods of another component than the one that changes."""
     component = str(entry.get("component") or "")
     return bool(component and place.component and component != place.component)
 
 
-def _pods(entry: Mapping[str, Any], place: Place) -> tuple[str, ...]:
+def _pods(entry: Mapping[str, Any], place: CommandContext) -> tuple[str, ...]:
     if entry["pods"] == "leaving":
         return place.leaving
     if entry["pods"] == "joining":
@@ -147,7 +147,7 @@ def _pods(entry: Mapping[str, Any], place: Place) -> tuple[str, ...]:
     return tuple(pod for pod in place.pods if entry["pods"] == "each" or pod not in (*place.leaving, *place.joining))
 
 
-def _others(entry: Mapping[str, Any], place: Place) -> tuple[str, ...]:
+def _others(entry: Mapping[str, Any], place: CommandContext) -> tuple[str, ...]:
     """Return the pods in which a command does not run although they are the workload's."""
     if _is_elsewhere(entry, place) or entry["pods"] == "each":
         return ()

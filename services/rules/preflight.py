@@ -11,7 +11,7 @@ from anywhere.clusters.rules.grants import Right
 from anywhere.lib import quantities
 from services.rules import admission, demands, preflight_findings
 from services.rules.admission import DryRunResult
-from services.rules.quota import Item, shortages
+from services.rules.quota import QuotaItem, shortages
 
 Object = Mapping[str, Any]
 # Codes of findings whose reason is something that the inventory lacks.
@@ -140,11 +140,11 @@ def _answers(facts: Facts, upgrade: bool) -> list[Finding]:
     return found + admission.findings(facts.answers, ignored, facts.brought, facts.denied)
 
 
-def _items(answers: Sequence[DryRunResult]) -> list[Item]:
+def _items(answers: Sequence[DryRunResult]) -> list[QuotaItem]:
     """Return what will count for quotas: what is not there yet and stays; a Deployment also makes a ReplicaSet."""
     new = [answer for answer in answers if not answer.is_there and not answer.question.is_transient]
-    found = [Item(one.resource, one.stored or one.question.obj, one.question.count) for one in new]
-    return found + [Item("replicasets.apps", {}) for one in new if one.resource == "deployments.apps"]
+    found = [QuotaItem(one.resource, one.stored or one.question.obj, one.question.count) for one in new]
+    return found + [QuotaItem("replicasets.apps", {}) for one in new if one.resource == "deployments.apps"]
 
 
 def _names(facts: Facts, upgrade: bool) -> list[Finding]:

@@ -20,7 +20,7 @@ Object = Mapping[str, Any]
 
 
 @dataclass(frozen=True)
-class Item:
+class QuotaItem:
     """An object that will be made `count` times; `resource` is named as in `count/…`: "pods", "deployments.apps"."""
 
     resource: str
@@ -28,7 +28,7 @@ class Item:
     count: int = 1
 
 
-def shortages(quotas: Sequence[Object], items: Sequence[Item]) -> dict[str, Finding]:
+def shortages(quotas: Sequence[Object], items: Sequence[QuotaItem]) -> dict[str, Finding]:
     """Return a finding for each quota that leaves too little, by the quota's name."""
     found = {}
     for quota in quotas:

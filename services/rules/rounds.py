@@ -8,7 +8,7 @@ from typing import Any
 
 from anywhere.kubernetes.kinds import pod_count
 from services.rules import commands
-from services.rules.commands import Place, Task, Workload
+from services.rules.commands import CommandContext, Task, Workload
 from services.rules.connection import expand
 
 Object = Mapping[str, Any]
@@ -147,7 +147,7 @@ def plan(
     moving = [(entry, name) for entry, name in entries if _is_guided_move(entry, now[name].replicas, wanted[name])]
     moving.sort(key=lambda one: wanted[one[1]] > now[one[1]].replicas)
     sizes = {name: wanted.get(name, now[name].replicas) for name in now}
-    place = Place(release, namespace, commands.workloads(definition, release), sizes=sizes)
+    place = CommandContext(release, namespace, commands.workloads(definition, release), sizes=sizes)
     numbers = {entry["path"]: now[name].replicas for entry, name in moving}
     found: list[Round] = []
     for entry, name in moving:
@@ -179,7 +179,7 @@ def _round(
     live: Live,
     change: tuple[int, int],
     numbers: Mapping[str, Any],
-    place: Place,
+    place: CommandContext,
     proven: int,
 ) -> Round:
     before, after = change
@@ -191,7 +191,7 @@ def _round(
     joining: tuple[str, ...] = ()
     if after > before and live.kind == "StatefulSet":
         joining = _numbered(workload, live.first_ordinal, after)[before:]
-    during = Place(
+    during = CommandContext(
         place.release, place.namespace, place.workloads, entry["component"],
         (*pods[:before], *joining),
         leaving, joining, pods[proven:before], {**place.sizes, workload: after},

@@ -24,7 +24,7 @@ class File:
 
 
 @dataclass(frozen=True)
-class Listing:
+class BucketListing:
     """The buckets of a store, or a part of one folder; with `more` the store gives the next part."""
 
     buckets: list[str]
@@ -54,12 +54,12 @@ def signed(method: str, host: str, target: str, binding: Mapping[str, str], now:
     return headers | {"authorization": f"{ALGORITHM} Credential={who}, SignedHeaders={names}, Signature={key.hex()}"}
 
 
-def listing(answer: bytes) -> Listing:
+def listing(answer: bytes) -> BucketListing:
     """Return what an answer to ListBuckets or ListObjectsV2 lists; ValueError for any other."""
     root = _document(answer)
     if not root.tag.endswith(("ListAllMyBucketsResult", "ListBucketResult")):
         raise ValueError(root.tag)
-    return Listing(
+    return BucketListing(
         buckets=[one.text or "" for one in root.iterfind("{*}Buckets/{*}Bucket/{*}Name")],
         folders=[one.text or "" for one in root.iterfind("{*}CommonPrefixes/{*}Prefix")],
         files=[

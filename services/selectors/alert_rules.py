@@ -11,7 +11,7 @@ from anywhere.clusters.models import Cluster
 from catalog.models import Version
 from catalog.monitoring import alerts_of
 from services.models import RuleRound, Service, ServiceState, Verdict
-from services.rules.alerting.alert_rules import Place, Rule, of_objects, of_package
+from services.rules.alerting.alert_rules import Rule, ServiceScope, of_objects, of_package
 from services.selectors.effective_values import plan_values
 
 VERSION_COLUMNS = ("id", "package_id", "version", "digest", "definition", "values", "plans")
@@ -40,7 +40,7 @@ def others_by_namespace(cluster: Cluster) -> Mapping[str, Collection[str]]:
 
 def rules_of(service: Service, others: Collection[str], objects: Sequence[Mapping[str, Any]]) -> list[Rule]:
     """Return the rules of a service: those that its package brings as data, else those of its objects."""
-    place = Place(service.namespace, service.name, frozenset(others))
+    place = ServiceScope(service.namespace, service.name, frozenset(others))
     return of_package(alerts_of(service.version), place) or of_objects(objects, place)
 
 

@@ -19,7 +19,7 @@ from services.watcher.cluster import ClusterWatch
 from services.watcher.health_updates import HealthUpdate
 from services.watcher.intervals import DEFAULT, Intervals
 from services.watcher.object_cache import Manifest
-from services.watcher.records import Target
+from services.watcher.records import WatchTarget
 from services.watcher.release_cache import ReleaseCache
 from services.watcher.writer import Reachability, ServiceEvent
 
@@ -123,7 +123,7 @@ class Watcher:
     def _is_running(self, cluster: UUID) -> bool:
         return cluster in self.tasks and not self.tasks[cluster].done()
 
-    async def _prepare(self, target: Target) -> None:
+    async def _prepare(self, target: WatchTarget) -> None:
         await self._stop(target.id)
         access = await self._db(records.access_for, target.id)
         self.stamps[target.id] = target.stamp

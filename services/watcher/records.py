@@ -25,7 +25,7 @@ WATCHED = (ClusterState.REGISTERED, ClusterState.REMOVING)
 
 
 @dataclass(frozen=True)
-class Target:
+class WatchTarget:
     """A cluster to watch. `stamp` changes when the watcher has to reconnect."""
 
     id: UUID
@@ -51,7 +51,7 @@ def stamp_of_services() -> str:
         return str(cursor.fetchone())
 
 
-def targets() -> list[Target]:
+def targets() -> list[WatchTarget]:
     """Return the registered clusters that have a credential."""
     close_old_connections()
     credentials = {
@@ -66,7 +66,7 @@ def targets() -> list[Target]:
     for id_, server, namespace, mode, reachable, since, insecure, nodes in rows:
         zones = {n.get("name", ""): n.get("zone") or "" for n in nodes or [] if isinstance(n, dict)}
         stamp = f"{server} {insecure} {credentials[id_]}"
-        found.append(Target(id_, stamp, namespace if mode == "namespace" else "", reachable, since, zones))
+        found.append(WatchTarget(id_, stamp, namespace if mode == "namespace" else "", reachable, since, zones))
     return found
 
 

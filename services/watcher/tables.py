@@ -7,37 +7,37 @@ from django.apps import AppConfig
 from django.conf import settings
 
 
-class Accounts(AppConfig):
+class AccountTables(AppConfig):
     """The tables of accounts."""
 
     name, label, default_auto_field = "anywhere.accounts", "accounts", "django.db.models.BigAutoField"
 
 
-class Operations(AppConfig):
+class OperationTables(AppConfig):
     """The tables of operations."""
 
     name, label, default_auto_field = "anywhere.operations", "operations", "django.db.models.BigAutoField"
 
 
-class Alerts(AppConfig):
+class AlertTables(AppConfig):
     """The tables of alerts."""
 
     name, label, default_auto_field = "anywhere.alerts", "alerts", "django.db.models.BigAutoField"
 
 
-class Clusters(AppConfig):
+class ClusterTables(AppConfig):
     """The tables of clusters."""
 
     name, label, default_auto_field = "anywhere.clusters", "clusters", "django.db.models.BigAutoField"
 
 
-class Catalog(AppConfig):
+class CatalogTables(AppConfig):
     """The tables of the catalog."""
 
     name, label, default_auto_field = "catalog", "catalog", "django.db.models.BigAutoField"
 
 
-class Services(AppConfig):
+class ServiceTables(AppConfig):
     """The tables of services."""
 
     name, label, default_auto_field = "services", "services", "django.db.models.BigAutoField"
@@ -45,7 +45,10 @@ class Services(AppConfig):
 
 def set_up() -> None:
     """Set up Django with the tables only, in half the memory."""
-    own = [f"{__name__}.{one.__name__}" for one in (Accounts, Operations, Alerts, Clusters, Catalog, Services)]
+    own = [
+        f"{__name__}.{one.__name__}"
+        for one in (AccountTables, OperationTables, AlertTables, ClusterTables, CatalogTables, ServiceTables)
+    ]
     django_apps = ("auth", "contenttypes", "sessions")
     settings.INSTALLED_APPS = [*(f"django.contrib.{name}" for name in django_apps), *own]
     django.setup()

@@ -17,7 +17,7 @@ from catalog import access as catalog
 from services import access as services
 from services.api.logs import LogsOut, read_page
 from services.api.serializers import ObjectsOut, ServiceEventOut
-from services.live.logs import Target, Wanted
+from services.live.logs import LogRequest, LogTarget
 from services.models import Verdict
 from services.selectors import service_details
 from support import access
@@ -202,8 +202,8 @@ class ProviderSupportLogs(ApiView):
         """Return the last 1000 lines, with secrets masked. Each call is recorded, and its organization sees that."""
         found = access.get_for_provider(catalog.get_provider(request.user, slug, to="change"), id)
         requests.record_view(found, request.user, "logs")
-        wanted = Wanted(previous=request.query_params.get("previous") == "true", limit=LOG_LINES)
-        return Response(asyncio.run(read_page(Target.of(access.shown_service(found)), wanted, None)))
+        wanted = LogRequest(previous=request.query_params.get("previous") == "true", limit=LOG_LINES)
+        return Response(asyncio.run(read_page(LogTarget.of(access.shown_service(found)), wanted, None)))
 
 
 class ProviderSupportMessages(ApiView):

@@ -8,8 +8,8 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from rollouts.rules.outcomes import Outcome, Seen, assess
-from rollouts.rules.progress import Counts, Step, free_places, next_step
+from rollouts.rules.outcomes import Seen, UpgradeOutcome, assess
+from rollouts.rules.progress import NextStep, RolloutCounts, free_places, next_step
 from rollouts.rules.shares import chosen, size
 from rollouts.rules.windows import is_open
 
@@ -44,55 +44,64 @@ def test_another_rollout_begins_with_other_services() -> None:
     ("failed", "under_way", "free"), [(0, 0, 3), (0, 2, 1), (1, 2, 0), (2, 0, 1), (3, 0, 0), (2, 4, 0)]
 )
 def test_no_more_upgrades_are_under_way_than_may_fail(failed: int, under_way: int, free: int) -> None:
-    assert free_places(3, Counts(offered=20, failed=failed, under_way=under_way)) == free
+    assert free_places(3, RolloutCounts(offered=20, failed=failed, under_way=under_way)) == free
 
 
 @pytest.mark.parametrize(
     ("counts", "is_last", "is_watched", "step"),
     [
-        (Counts(offered=5, failed=3), False, False, Step.STOP),
-        (Counts(offered=5, failed=3, works=2), True, True, Step.STOP),
-        (Counts(offered=5, works=5), False, False, Step.WAIT),
-        (Counts(offered=5, works=4, under_way=1), False, True, Step.WAIT),
-        (Counts(offered=5, works=4, awaited=1), False, True, Step.WAIT),
-        (Counts(offered=5, works=1), False, True, Step.NEXT_STAGE),
-        (Counts(offered=1, failed=1), False, True, Step.NEXT_STAGE),
-        (Counts(offered=5), False, True, Step.WAIT),  # nobody has upgraded yet
-        (Counts(), False, True, Step.NEXT_STAGE),
-        (Counts(offered=5), True, True, Step.FINISH),
-        (Counts(offered=5, works=3, failed=2), True, True, Step.FINISH),
+        (RolloutCounts(offered=5, failed=3), False, False, NextStep.STOP),
+        (RolloutCounts(offered=5, failed=3, works=2), True, True, NextStep.STOP),
+        (RolloutCounts(offered=5, works=5), False, False, NextStep.WAIT),
+        (RolloutCounts(offered=5, works=4, under_way=1), False, True, NextStep.WAIT),
+        (RolloutCounts(offered=5, works=4, awaited=1), False, True, NextStep.WAIT),
+        (RolloutCounts(offered=5, works=1), False, True, NextStep.NEXT_STAGE),
+        (RolloutCounts(offered=1, failed=1), False, True, NextStep.NEXT_STAGE),
+        (RolloutCounts(offered=5), False, True, NextStep.WAIT),  # nobody has upgraded yet
+        (RolloutCounts(), False, True, NextStep.NEXT_STAGE),
+        (RolloutCounts(offered=5), True, True, NextStep.FINISH),
+        (RolloutCounts(offered=5, works=3, failed=2), True, True, NextStep.FINISH),
     ],
 )
-def test_the_next_step(counts: Counts, is_last: bool, is_watched: bool, step: Step) -> None:
+def test_the_next_step(counts: RolloutCounts, is_last: bool, is_watched: bool, step: NextStep) -> None:
     assert next_step(counts, 3, is_last=is_last, is_watched=is_watched) == step
 
 
 @pytest.mark.parametrize(
     ("seen", "outcome"),
     [
-        (Seen(True, "running"), (Outcome.UPGRADING, "")),
-        (Seen(True, "failed", ago(1), "image.not_found"), (Outcome.FAILED, "image.not_found")),
-        (Seen(False, "failed", ago(1)), (Outcome.FAILED, "operation.failed")),
-        (Seen(True, "failed", ago(1), "preflight.forbidden"), (Outcome.LEFT, "")),  # the cluster is the cause
-        (Seen(False, "succeeded", ago(1)), (Outcome.LEFT, "")),
-        (Seen(True, "cancelled", ago(1)), (Outcome.LEFT, "")),
-        (Seen(True, "succeeded", ago(9)), (Outcome.WATCHED, "")),
-        (Seen(True, "succeeded", ago(10)), (Outcome.WORKS, "")),
+        (Seen(True, "running"), (UpgradeOutcome.UPGRADING, "")),
+        (Seen(True, "failed", ago(1), "image.not_found"), (UpgradeOutcome.FAILED, "image.not_found")),
+        (Seen(False, "failed", ago(1)), (UpgradeOutcome.FAILED, "operation.failed")),
+        (Seen(True, "failed", ago(1), "preflight.forbidden"), (UpgradeOutcome.LEFT, "")),  # the cluster is the cause
+        (Seen(False, "succeeded", ago(1)), (UpgradeOutcome.LEFT, "")),
+        (Seen(True, "cancelled", ago(1)), (UpgradeOutcome.LEFT, "")),
+        (Seen(True, "succeeded", ago(9)), (UpgradeOutcome.WATCHED, "")),
+        (Seen(True, "succeeded", ago(10)), (UpgradeOutcome.WORKS, "")),
         (
             Seen(True, "succeeded", ago(5), verdict="failed", since=ago(1), cause="container.exited"),
-            (Outcome.FAILED, "container.exited"),
+            (UpgradeOutcome.FAILED, "container.exited"),
         ),
-        (Seen(True, "succeeded", ago(5), verdict="degraded", since=ago(1)), (Outcome.FAILED, "health.degraded")),
-        (Seen(True, "succeeded", ago(5), verdict="degraded", since=ago(0.1)), (Outcome.WATCHED, "")),  # for a moment
-        (Seen(True, "succeeded", ago(0.1), verdict="degraded", since=ago(3)), (Outcome.WATCHED, "")),
-        (Seen(True, "succeeded", ago(10), verdict="failed", since=ago(0.1)), (Outcome.WATCHED, "")),
-        (Seen(True, "succeeded", ago(5), was_healthy=False, verdict="failed", since=ago(3)), (Outcome.WATCHED, "")),
-        (Seen(True, "succeeded", ago(10), was_healthy=False, verdict="failed", since=ago(30)), (Outcome.WORKS, "")),
-        (Seen(True, "succeeded", ago(12), verdict="unknown", since=ago(11)), (Outcome.WATCHED, "")),
-        (Seen(True, "succeeded", ago(20), verdict="unknown", since=ago(19)), (Outcome.LEFT, "")),
+        (Seen(True, "succeeded", ago(5), verdict="degraded", since=ago(1)), (UpgradeOutcome.FAILED, "health.degraded")),
+        (
+            Seen(True, "succeeded", ago(5), verdict="degraded", since=ago(0.1)),
+            (UpgradeOutcome.WATCHED, ""),
+        ),  # for a moment
+        (Seen(True, "succeeded", ago(0.1), verdict="degraded", since=ago(3)), (UpgradeOutcome.WATCHED, "")),
+        (Seen(True, "succeeded", ago(10), verdict="failed", since=ago(0.1)), (UpgradeOutcome.WATCHED, "")),
+        (
+            Seen(True, "succeeded", ago(5), was_healthy=False, verdict="failed", since=ago(3)),
+            (UpgradeOutcome.WATCHED, ""),
+        ),
+        (
+            Seen(True, "succeeded", ago(10), was_healthy=False, verdict="failed", since=ago(30)),
+            (UpgradeOutcome.WORKS, ""),
+        ),
+        (Seen(True, "succeeded", ago(12), verdict="unknown", since=ago(11)), (UpgradeOutcome.WATCHED, "")),
+        (Seen(True, "succeeded", ago(20), verdict="unknown", since=ago(19)), (UpgradeOutcome.LEFT, "")),
     ],
 )
-def test_what_became_of_an_upgrade(seen: Seen, outcome: tuple[Outcome, str]) -> None:
+def test_what_became_of_an_upgrade(seen: Seen, outcome: tuple[UpgradeOutcome, str]) -> None:
     assert assess(seen, NOW, WATCH) == outcome
 
 
@@ -122,5 +131,5 @@ def test_the_window_of_updates(window: dict[str, object] | None, now: datetime, 
 
 def test_a_service_that_is_sick_after_somebody_changed_it_says_nothing_of_the_version() -> None:
     seen = Seen(has_version=True, operation="succeeded", finished_at=ago(5), verdict="failed", since=ago(2))
-    assert assess(seen, NOW, WATCH)[0] == Outcome.FAILED
-    assert assess(replace(seen, is_touched=True), NOW, WATCH) == (Outcome.LEFT, "")
+    assert assess(seen, NOW, WATCH)[0] == UpgradeOutcome.FAILED
+    assert assess(replace(seen, is_touched=True), NOW, WATCH) == (UpgradeOutcome.LEFT, "")

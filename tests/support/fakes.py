@@ -28,7 +28,17 @@ from anywhere.kubernetes.errors import (
     Stopped,
     Unreachable,
 )
-from anywhere.kubernetes.gateway import MANAGER, MERGE_PATCH, Lines, Object, Objects, Ran, Ref, Token, Version
+from anywhere.kubernetes.gateway import (
+    MANAGER,
+    MERGE_PATCH,
+    AccountToken,
+    KubernetesVersion,
+    Lines,
+    Object,
+    Objects,
+    Ran,
+    Ref,
+)
 from anywhere.kubernetes.kinds import RESOURCES, resource_for
 from practice import simulated
 
@@ -364,24 +374,24 @@ class FakeKubernetes:
             raise NotFound(f'services "{service}" not found')
         return self.cluster.services[namespace, service](path, query)
 
-    def version(self) -> Version:
+    def version(self) -> KubernetesVersion:
         """Return the planned version."""
         self._enter("version", "")
-        return Version(self.cluster.git_version, "linux/amd64")
+        return KubernetesVersion(self.cluster.git_version, "linux/amd64")
 
     def can_i(self, verb: str, group: str, resource: str, namespace: str | None = None, name: str = "") -> bool:
         """Return True unless (verb, resource) is in `forbidden`."""
         self._enter("can_i", f"{verb} {resource}")
         return (verb, resource) not in self.cluster.forbidden
 
-    def token_request(self, namespace: str, service_account: str, seconds: int) -> Token:
+    def token_request(self, namespace: str, service_account: str, seconds: int) -> AccountToken:
         """Return a made-up token that lives as long as asked."""
         self._enter("token_request", f"{namespace}/{service_account}")
         if ("create", "serviceaccounts/token") in self.cluster.forbidden:
             raise Forbidden("serviceaccounts/token is forbidden.")
         self.get(Ref("v1", "ServiceAccount", service_account, namespace))
         ends = datetime.now(UTC) + timedelta(seconds=seconds)
-        return Token(f"fake-token-{next(self.cluster.counter)}", ends.strftime("%Y-%m-%dT%H:%M:%SZ"))
+        return AccountToken(f"fake-token-{next(self.cluster.counter)}", ends.strftime("%Y-%m-%dT%H:%M:%SZ"))
 
     def api_versions(self) -> Lines:
         """Return the built-in ones."""

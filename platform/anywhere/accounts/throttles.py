@@ -30,7 +30,7 @@ T = TypeVar("T")
 
 
 @dataclass(frozen=True)
-class Limit:
+class FailureLimit:
     """How many failures are free, and the wait after the first one that is not; each further one doubles it."""
 
     free: int
@@ -42,9 +42,9 @@ class Limit:
         return 0 if beyond <= 0 else min(self.first_wait * 2 ** min(beyond - 1, 20), MAX_WAIT)
 
 
-PER_ADDRESS = Limit(free=5, first_wait=5)
-ALL_ADDRESSES = Limit(free=20, first_wait=60)
-WRONG_CODES = Limit(free=10, first_wait=5)
+PER_ADDRESS = FailureLimit(free=5, first_wait=5)
+ALL_ADDRESSES = FailureLimit(free=20, first_wait=60)
+WRONG_CODES = FailureLimit(free=10, first_wait=5)
 
 
 def _with_fallback(ask: Callable[[], T], otherwise: T) -> T:
@@ -77,7 +77,7 @@ def _seconds_left(names: list[str]) -> int:
     return max(0, int(until - time.time()) + 1) if until else 0
 
 
-def _count(name: str, limit: Limit) -> None:
+def _count(name: str, limit: FailureLimit) -> None:
     cache.add(name, 0, FAILURE_SECONDS)
     try:
         failures = cache.incr(name)

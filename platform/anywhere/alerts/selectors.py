@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from anywhere.accounts.models import Organization
 from anywhere.alerts.models import Alert, AlertState, Channel, Evaluation, Mute, Notice, NoticeEntry, Severity
-from anywhere.alerts.rules.matching import Filter, Route, matches
+from anywhere.alerts.rules.matching import AlertFilter, Route, matches
 
 MAX_NOTICES = 100  # of one alert
 LATE = timedelta(seconds=30)
@@ -72,9 +72,9 @@ def muted_until(alert: Alert | Route, current: Iterable[Mute]) -> datetime | Non
     return max((mute.until for mute in current if matches(filter_of_mute(mute), alert)), default=None)
 
 
-def filter_of_mute(mute: Mute) -> Filter:
+def filter_of_mute(mute: Mute) -> AlertFilter:
     """Return which alerts a mute matches."""
-    return Filter(
+    return AlertFilter(
         severities=mute.severity,
         clusters=[str(mute.cluster)] if mute.cluster else (),
         services=[str(mute.service)] if mute.service else (),
@@ -82,9 +82,9 @@ def filter_of_mute(mute: Mute) -> Filter:
     )
 
 
-def filter_of_channel(channel: Channel) -> Filter:
+def filter_of_channel(channel: Channel) -> AlertFilter:
     """Return which alerts a channel takes."""
-    return Filter(channel.severities, channel.clusters, (), channel.packages, channel.labels)
+    return AlertFilter(channel.severities, channel.clusters, (), channel.packages, channel.labels)
 
 
 def notices(alert: Alert) -> list[dict[str, Any]]:

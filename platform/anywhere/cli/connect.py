@@ -24,7 +24,7 @@ from anywhere.cli.errors import DONE
 from anywhere.cli.services import Cluster
 
 if TYPE_CHECKING:
-    from anywhere.cli.forward import Forwarder, Listener
+    from anywhere.cli.forward import Forwarder, PortListener
 
 ANY = "any"
 NAMED = re.compile(r"\{(\w+)\}")
@@ -138,7 +138,7 @@ class _Forwarding:
                 return _start([words[0], *arguments, *words[1:]], environment)
 
     @contextmanager
-    def _opened(self, endpoint: str) -> Iterator[tuple[Forwarder, list[Listener]]]:
+    def _opened(self, endpoint: str) -> Iterator[tuple[Forwarder, list[PortListener]]]:
         from anywhere.cli.forward import Forwarder, listen  # takes a while to import, which few commands need
 
         ports = self.offer["ports"]
@@ -155,7 +155,7 @@ class _Forwarding:
         finally:
             forwarder.close()
 
-    def _wait(self, forwarder: Forwarder, listeners: list[Listener]) -> int:
+    def _wait(self, forwarder: Forwarder, listeners: list[PortListener]) -> int:
         """Return when the person or the portal ends it."""
         self._introduce(listeners)
         try:
@@ -169,7 +169,7 @@ class _Forwarding:
         output.err.print(f"\nEnded after {count} connection{'' if count == 1 else 's'}.")
         return DONE
 
-    def _introduce(self, listeners: list[Listener]) -> None:
+    def _introduce(self, listeners: list[PortListener]) -> None:
         from anywhere.cli.forward import HOST
 
         if output.options.json:
@@ -205,7 +205,7 @@ def _fill(text: str, facts: Mapping[str, str]) -> str:
     return NAMED.sub(lambda found: facts.get(found[1], found[0]), text)
 
 
-def _facts(listener: Listener, secrets: Mapping[str, str]) -> dict[str, str]:
+def _facts(listener: PortListener, secrets: Mapping[str, str]) -> dict[str, str]:
     """Return what stands for the names in a client's words: the entries of the binding, and where it is here."""
     from anywhere.cli.forward import HOST
 

@@ -32,7 +32,7 @@ FINAL = (401, 403, 404)  # answers that stay the same
 
 
 @dataclass(frozen=True)
-class Listener:
+class PortListener:
     """A port of this machine, and what is behind it as the portal describes it."""
 
     server: socket.socket
@@ -44,12 +44,12 @@ class Listener:
         return int(self.server.getsockname()[1])
 
 
-def listen(targets: Sequence[dict[str, Any]], wanted: int | None = None) -> list[Listener]:
+def listen(targets: Sequence[dict[str, Any]], wanted: int | None = None) -> list[PortListener]:
     """Return an open port for each target: `wanted`, else its own number, else any that is free.
 
     Raise CliError when a port is taken that no other can stand for.
     """
-    found: list[Listener] = []
+    found: list[PortListener] = []
     for target in targets:
         port = target["port"] if wanted is None or target["is_fixed"] else wanted
         try:
@@ -60,14 +60,14 @@ def listen(targets: Sequence[dict[str, Any]], wanted: int | None = None) -> list
                     one.server.close()
                 raise errors.port_taken(port, exc, target["is_fixed"]) from None
             server = socket.create_server((HOST, 0))
-        found.append(Listener(server, target))
+        found.append(PortListener(server, target))
     return found
 
 
 class Forwarder:
     """Carries the connections of some ports, in a thread of its own, until it is closed or refused for good."""
 
-    def __init__(self, client: Client, service_id: str, listeners: Sequence[Listener]) -> None:
+    def __init__(self, client: Client, service_id: str, listeners: Sequence[PortListener]) -> None:
         self.address = str(client.http.base_url.join(f"services/{service_id}/forward/"))
         self.headers = {"Authorization": str(client.http.headers.get("Authorization", ""))}
         self.listeners = listeners
@@ -100,7 +100,7 @@ class Forwarder:
         async with aiohttp.ClientSession(headers=self.headers, connector=connector, trust_env=True) as http:
             async with asyncio.TaskGroup() as group:
 
-                def serve(listener: Listener) -> Any:
+                def serve(listener: PortListener) -> Any:
                     async def one(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
                         self.connections += 1
                         task = group.create_task(self._serve(http, listener.target, reader, writer))

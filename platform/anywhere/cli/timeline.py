@@ -19,7 +19,7 @@ from anywhere.lib.times import format_time, require_time
 SEVERITIES = {"critical": "red", "warning": "yellow"}
 
 
-class Kind(StrEnum):
+class EntryKind(StrEnum):
     """What an entry is about."""
 
     HEALTH = "health"
@@ -35,7 +35,7 @@ def timeline(
     since: Annotated[str, typer.Option(help="From when on: 2h, 7d, or 2030-01-31T08:00 by this clock.")] = "24h",
     until: Annotated[str, typer.Option(help="Until when, in the same forms; now when left out.")] = "",
     kind: Annotated[
-        list[Kind] | None, typer.Option(help="Only this; may be repeated. Only log counts errors in the logs.")
+        list[EntryKind] | None, typer.Option(help="Only this; may be repeated. Only log counts errors in the logs.")
     ] = None,
     cluster: Cluster = "",
     namespace: Namespace = "",

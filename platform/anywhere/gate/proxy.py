@@ -36,7 +36,7 @@ class Refusal(Exception):
 
 
 @dataclass(frozen=True)
-class Wanted:
+class ConnectRequest:
     """One CONNECT."""
 
     cluster: str
@@ -65,7 +65,9 @@ class Proxy:
         finally:
             writer.close()
 
-    async def _connect(self, wanted: Wanted, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def _connect(
+        self, wanted: ConnectRequest, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
+    ) -> None:
         try:
             stream = await self.agents.open(wanted.cluster)
         except Broken as error:
@@ -76,7 +78,9 @@ class Proxy:
         writer.write(b"HTTP/1.1 200 OK\r\n\r\n")
         await carry(stream, reader, writer)
 
-    async def _pass_on(self, wanted: Wanted, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def _pass_on(
+        self, wanted: ConnectRequest, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
+    ) -> None:
         """Hand the connection to the gate that holds the cluster's agent."""
         try:
             address = "" if wanted.is_passed_on else await self.holders.find(wanted.cluster)
@@ -97,7 +101,7 @@ class Proxy:
         return "The cluster's agent is not connected"
 
 
-def read_connect(head: bytes) -> Wanted:
+def read_connect(head: bytes) -> ConnectRequest:
     """Return what a request asks for; Refusal when it is no CONNECT or has the wrong password."""
     first, *lines = head.decode("latin-1").split("\r\n")
     if not first.startswith("CONNECT "):
@@ -110,7 +114,7 @@ def read_connect(head: bytes) -> Wanted:
         name = secret = ""
     if scheme.lower() != "basic" or not hmac.compare_digest(secret.encode(), secret_of(name).encode()):
         raise Refusal(407, "Proxy Authentication Required")
-    return Wanted(name, head, PASSED_ON.lower() in headers)
+    return ConnectRequest(name, head, PASSED_ON.lower() in headers)
 
 
 async def _copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

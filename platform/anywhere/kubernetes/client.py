@@ -11,7 +11,17 @@ from anywhere.kubernetes.access import never_cancelled
 from anywhere.kubernetes.connection import Call
 from anywhere.kubernetes.discovery import Discovery
 from anywhere.kubernetes.errors import BadResponse, GatewayError, NotFound
-from anywhere.kubernetes.gateway import MANAGER, MERGE_PATCH, Lines, Object, Objects, Ran, Ref, Token, Version
+from anywhere.kubernetes.gateway import (
+    MANAGER,
+    MERGE_PATCH,
+    AccountToken,
+    KubernetesVersion,
+    Lines,
+    Object,
+    Objects,
+    Ran,
+    Ref,
+)
 from anywhere.kubernetes.kinds import resource_of
 from anywhere.kubernetes.responses import Answer, check_status, decode, error_of
 from anywhere.kubernetes.transport import FORM, Transport
@@ -243,12 +253,12 @@ class KubernetesClient:
             return decode(self._send("POST", target, headers | {"Content-Type": FORM}, dict(query), call).body)
         return decode(self._send("GET", target + ("?" + urlencode(query) if query else ""), headers, None, call).body)
 
-    def version(self) -> Version:
+    def version(self) -> KubernetesVersion:
         """Return the server's version."""
         found = self.request("GET", "/version", timeout=10)
         if not isinstance(found, Mapping) or not isinstance(found.get("gitVersion"), str):
             raise BadResponse("The server does not say which version of Kubernetes it is.")
-        return Version(
+        return KubernetesVersion(
             redact.text(found["gitVersion"], limit=60), redact.text(str(found.get("platform", "")), limit=60)
         )
 
@@ -263,7 +273,7 @@ class KubernetesClient:
         answer = self.request("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", body=body)
         return bool(_object(answer).get("status", {}).get("allowed"))
 
-    def token_request(self, namespace: str, service_account: str, seconds: int) -> Token:
+    def token_request(self, namespace: str, service_account: str, seconds: int) -> AccountToken:
         """Return a new token of a service account."""
         kind = {"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest"}
         path = self._path(Ref("v1", "ServiceAccount", service_account, namespace), "token")
@@ -271,7 +281,7 @@ class KubernetesClient:
         status = answer.get("status") or {}
         if not status.get("token"):
             raise BadResponse("The server gave no token.")
-        return Token(status["token"], status.get("expirationTimestamp", ""))
+        return AccountToken(status["token"], status.get("expirationTimestamp", ""))
 
     def api_versions(self) -> Lines:
         """Return the groups, versions and kinds the cluster knows."""

@@ -12,7 +12,7 @@ from contextvars import ContextVar, Token
 from typing import Any, Self, TypeVar
 from urllib.parse import unquote, urlsplit
 
-from anywhere.kubernetes.endpoint import Endpoint
+from anywhere.kubernetes.endpoint import CheckedEndpoint
 from anywhere.kubernetes.errors import AgentAway, Stopped, TimedOut, TlsFailed, TooLarge, Unreachable
 from anywhere.kubernetes.tls import tls_error
 
@@ -117,7 +117,7 @@ class CallSocket(ssl.SSLSocket):
         return size
 
 
-def connect(endpoint: Endpoint, context: ssl.SSLContext, server_name: str) -> tuple[CallSocket, str]:
+def connect(endpoint: CheckedEndpoint, context: ssl.SSLContext, server_name: str) -> tuple[CallSocket, str]:
     """Return a TLS connection to the first checked address that answers, and that address.
 
     Raise Unreachable when none answers, TlsFailed when the certificate is not trusted, Unauthorized when ours is not.
@@ -147,7 +147,7 @@ def _connect_to(address: str, port: int) -> socket.socket:
     return socket.create_connection((address, port), timeout=_current.get().remaining())
 
 
-def _connect_via(endpoint: Endpoint) -> socket.socket:
+def _connect_via(endpoint: CheckedEndpoint) -> socket.socket:
     """Return a connection to the cluster that the portal's own proxy has opened; AgentAway when it cannot."""
     proxy = urlsplit(endpoint.via)
     credential = base64.b64encode(f"{unquote(proxy.username or '')}:{unquote(proxy.password or '')}".encode()).decode()

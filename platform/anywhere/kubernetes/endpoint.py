@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from anywhere.kubernetes.errors import AddressRefused, Unreachable
+from anywhere.kubernetes.errors import ClusterAddressRefused, Unreachable
 from anywhere.lib import addresses
 from anywhere.lib.addresses import AddressPolicy
 
@@ -21,7 +21,7 @@ Resolver = Callable[[str, int], Sequence[str]]
 
 
 @dataclass(frozen=True)
-class Endpoint:
+class CheckedEndpoint:
     """Where to connect: addresses that were checked, and the name to hold the certificate against."""
 
     addresses: tuple[str, ...]
@@ -41,23 +41,23 @@ def resolve(host: str, port: int) -> list[str]:
     return list(dict.fromkeys(str(info[4][0]) for info in infos))
 
 
-def endpoint_of(access: ClusterAccess) -> Endpoint:
-    """Return where to connect for an access; raise AddressRefused or Unreachable as `choose` does."""
+def endpoint_of(access: ClusterAccess) -> CheckedEndpoint:
+    """Return where to connect for an access; raise ClusterAddressRefused or Unreachable as `choose` does."""
     if not access.via:
         return choose(access.server, access.policy)
     try:
         parsed = addresses.parse_server(access.server)
     except addresses.AddressRefused as refused:
-        raise AddressRefused(refused.detail, code=refused.code) from None
-    return Endpoint((parsed.host,), parsed.port, parsed.host, parsed.path, access.via)
+        raise ClusterAddressRefused(refused.detail, code=refused.code) from None
+    return CheckedEndpoint((parsed.host,), parsed.port, parsed.host, parsed.path, access.via)
 
 
-def choose(server: str, policy: AddressPolicy, resolver: Resolver = resolve) -> Endpoint:
+def choose(server: str, policy: AddressPolicy, resolver: Resolver = resolve) -> CheckedEndpoint:
     """Return the checked endpoint of a server's URL.
 
     The name is resolved once and every address it has must be allowed, so a name with a good and a bad address is
-    refused and one that changes afterwards changes nothing. AddressRefused says which address and why, Unreachable that
-    the name has none.
+    refused and one that changes afterwards changes nothing. ClusterAddressRefused says which address and why,
+    Unreachable that the name has none.
     """
     try:
         parsed = addresses.parse_server(server)
@@ -70,7 +70,7 @@ def choose(server: str, policy: AddressPolicy, resolver: Resolver = resolve) -> 
     except addresses.AddressRefused as refused:
         if refused.code == "address.unknown_host":
             raise Unreachable(refused.detail, code="cluster.name_not_found") from None
-        raise AddressRefused(refused.detail, code=refused.code) from None
+        raise ClusterAddressRefused(refused.detail, code=refused.code) from None
     except (OSError, UnicodeError) as exc:
         raise Unreachable(f"The name {parsed.host} has no address.", code="cluster.name_not_found") from exc
-    return Endpoint(tuple(allowed), parsed.port, parsed.host, parsed.path)
+    return CheckedEndpoint(tuple(allowed), parsed.port, parsed.host, parsed.path)

@@ -79,7 +79,7 @@ class TlsFailed(GatewayError):
     title = "The cluster's certificate is not trusted"
 
 
-class AddressRefused(GatewayError):
+class ClusterAddressRefused(GatewayError):
     """The cluster's name leads to an address the portal does not connect to."""
 
     code = "cluster.address_refused"

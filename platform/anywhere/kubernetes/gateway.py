@@ -32,7 +32,7 @@ class Ref:
 
 
 @dataclass(frozen=True)
-class Version:
+class KubernetesVersion:
     """What the API server says of itself."""
 
     git_version: str  # v1.36.3
@@ -49,7 +49,7 @@ class Version:
 
 
 @dataclass(frozen=True)
-class Token:
+class AccountToken:
     """A service account's token and the end of its life as the cluster set it."""
 
     token: str
@@ -184,7 +184,7 @@ class KubernetesGateway(Protocol):
         """
         ...
 
-    def version(self) -> Version:
+    def version(self) -> KubernetesVersion:
         """Return the server's version."""
         ...
 
@@ -192,7 +192,7 @@ class KubernetesGateway(Protocol):
         """Return whether this credential may do it (SelfSubjectAccessReview). `resource` may be "pods/log"."""
         ...
 
-    def token_request(self, namespace: str, service_account: str, seconds: int) -> Token:
+    def token_request(self, namespace: str, service_account: str, seconds: int) -> AccountToken:
         """Return a new token of a service account; the cluster may shorten its life."""
         ...
 

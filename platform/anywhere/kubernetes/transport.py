@@ -22,7 +22,7 @@ from urllib3.exceptions import HTTPError, MaxRetryError
 from websocket._cookiejar import SimpleCookieJar
 
 from anywhere.kubernetes.connection import Call, CallSocket, connect
-from anywhere.kubernetes.endpoint import Endpoint, endpoint_of
+from anywhere.kubernetes.endpoint import CheckedEndpoint, endpoint_of
 from anywhere.kubernetes.errors import BadResponse, GatewayError, TooLarge, Unreachable
 from anywhere.kubernetes.responses import SAFE_METHODS, Answer, error_of
 from anywhere.kubernetes.tls import tls_context, tls_error
@@ -50,13 +50,13 @@ class _NoCookies(SimpleCookieJar):
 websocket._handshake.CookieJar = _NoCookies()
 
 _lock = threading.Lock()
-_servers: dict[tuple[int, str], Server] = {}
+_servers: dict[tuple[int, str], ServerPool] = {}
 
 
-class Server:
+class ServerPool:
     """One API server as one credential sees it: its connections are shared by all transports of the process."""
 
-    def __init__(self, access: ClusterAccess, endpoint: Endpoint) -> None:
+    def __init__(self, access: ClusterAccess, endpoint: CheckedEndpoint) -> None:
         self.access = access
         self.endpoint = endpoint
         self.address = ""  # the one that answered last
@@ -106,10 +106,10 @@ class Transport:
         self.access = access
         self.cancelled = cancelled
         self.key = access.digest
-        self._endpoint: Endpoint | None = None
+        self._endpoint: CheckedEndpoint | None = None
 
     @property
-    def endpoint(self) -> Endpoint:
+    def endpoint(self) -> CheckedEndpoint:
         """Return the checked endpoint."""
         if self._endpoint is None:
             self._endpoint = endpoint_of(self.access)
@@ -126,14 +126,14 @@ class Transport:
         address = self._server().address
         return self.endpoint.url(address if address in self.endpoint.addresses else self.endpoint.addresses[0])
 
-    def _server(self) -> Server:
+    def _server(self) -> ServerPool:
         endpoint, now, key = self.endpoint, time.monotonic(), (os.getpid(), self.key)
         with _lock:
             for other in [one for one, server in _servers.items() if now - server.used > IDLE_SECONDS and one != key]:
                 _servers.pop(other).pool.close()  # those of a former token, for instance
             server = _servers.get(key)
             if server is None:
-                server = _servers[key] = Server(self.access, endpoint)
+                server = _servers[key] = ServerPool(self.access, endpoint)
             server.endpoint, server.used = endpoint, now
         return server
 

@@ -18,7 +18,7 @@ from aiohttp.abc import AbstractResolver, ResolveResult
 from yarl import URL
 
 from anywhere.kubernetes.connection import MAX_BYTES, gate_away
-from anywhere.kubernetes.endpoint import Endpoint, endpoint_of
+from anywhere.kubernetes.endpoint import CheckedEndpoint, endpoint_of
 from anywhere.kubernetes.errors import AgentAway, BadResponse, GatewayError, TimedOut, TooLarge, Unreachable
 from anywhere.kubernetes.exec_protocol import MAX_MESSAGE, PING_SECONDS, PROTOCOLS
 from anywhere.kubernetes.interactive import InteractiveCommand
@@ -39,7 +39,7 @@ _names = ThreadPoolExecutor(max_workers=16, thread_name_prefix="names")
 
 
 @dataclass
-class Counts:
+class WatchCounts:
     """What a client has asked and read so far."""
 
     requests: int = 0
@@ -49,7 +49,7 @@ class Counts:
 class _Checked(AbstractResolver):
     """Gives the addresses that were checked, whatever the name says now."""
 
-    def __init__(self, look: Callable[[], Endpoint]) -> None:
+    def __init__(self, look: Callable[[], CheckedEndpoint]) -> None:
         self.look = look
 
     async def resolve(
@@ -78,9 +78,9 @@ class ClusterStream:
     def __init__(self, access: ClusterAccess, connections: int = 60) -> None:
         self.access = access
         self.connections = connections  # at most, at a time
-        self.counts = Counts()
+        self.counts = WatchCounts()
         self._session: aiohttp.ClientSession | None = None
-        self._endpoint: Endpoint | None = None
+        self._endpoint: CheckedEndpoint | None = None
         self._tls: ssl.SSLContext | None = None
 
     async def look_up(self) -> None:
@@ -93,7 +93,7 @@ class ClusterStream:
                 "The name of the cluster's server is not answered.", code="cluster.name_timeout"
             ) from None
 
-    def _checked(self) -> Endpoint:
+    def _checked(self) -> CheckedEndpoint:
         assert self._endpoint is not None
         return self._endpoint
 

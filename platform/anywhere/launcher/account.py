@@ -12,7 +12,7 @@ from typing import Any
 
 
 @dataclass(frozen=True)
-class Account:
+class SystemAccount:
     """A user and group to run as; `switch` tells whether it differs from ours."""
 
     uid: int
@@ -46,9 +46,9 @@ class Account:
         return bool(seen.st_mode & stat.S_IXOTH)
 
 
-def server_account(effective_uid: Callable[[], int] = os.geteuid) -> Account:
+def server_account(effective_uid: Callable[[], int] = os.geteuid) -> SystemAccount:
     """Return the account that database servers run as."""
     if effective_uid() != 0:
-        return Account(os.geteuid(), os.getegid(), switch=False)
+        return SystemAccount(os.geteuid(), os.getegid(), switch=False)
     entry = pwd.getpwnam("nobody")
-    return Account(entry.pw_uid, entry.pw_gid, switch=True)
+    return SystemAccount(entry.pw_uid, entry.pw_gid, switch=True)

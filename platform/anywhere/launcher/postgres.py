@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from anywhere.launcher import errors
-from anywhere.launcher.account import Account, server_account
+from anywhere.launcher.account import SystemAccount, server_account
 from anywhere.launcher.data_folder import move_to_home, move_tree
 from anywhere.launcher.kernel import kill, processes_in, works_in
 from anywhere.launcher.places import write_private
@@ -33,7 +33,7 @@ class Postgres:
 
     folder: Path
     binaries: Path
-    account: Account
+    account: SystemAccount
     port: int
     password: str
     settings: Mapping[str, str]

@@ -71,7 +71,7 @@ def host_in_url(host: str) -> str:
 
 
 @dataclass(frozen=True)
-class Server:
+class ServerAddress:
     """A cluster's API server in canonical form: `host` is lower case, without brackets, trailing dot or odd digits."""
 
     host: str
@@ -100,7 +100,7 @@ class AddressPolicy:
 
     allow_loopback: bool = False
 
-    def check(self, server: Server) -> None:
+    def check(self, server: ServerAddress) -> None:
         """Raise AddressRefused when the server may not be connected to, judged by its name and port."""
         self.check_host(server.host)
 
@@ -157,7 +157,7 @@ class AddressPolicy:
             )
 
 
-def parse_server(url: str) -> Server:
+def parse_server(url: str) -> ServerAddress:
     """Return the canonical server of an https URL; AddressRefused says what is wrong with any other text."""
     if len(url) > 500:
         raise _malformed("The server's URL is longer than 500 characters.")
@@ -182,7 +182,7 @@ def parse_server(url: str) -> Server:
     path = parts.path.rstrip("/")
     if any(segment in {".", ".."} for segment in path.split("/")) or "//" in path or not path.isascii():
         raise _malformed("The path of the server's URL cannot be read.")
-    server = Server(host=canonical_host(host), port=443 if port is None else port, path=path)
+    server = ServerAddress(host=canonical_host(host), port=443 if port is None else port, path=path)
     check_port(server.port)
     return server
 

@@ -22,7 +22,7 @@ REFUSED = {"address.loopback": "This address is the portal's own machine."}  # i
 
 
 @dataclass(frozen=True)
-class Target:
+class Destination:
     """Where a request goes."""
 
     host: str
@@ -50,7 +50,7 @@ def policy() -> AddressPolicy:
     return AddressPolicy(allow_loopback=settings.ALLOW_LOOPBACK_CLUSTERS)
 
 
-def parse(url: str) -> Target:
+def parse(url: str) -> Destination:
     """Return the target of a URL; raise AddressRefused for any other text."""
     malformed = AddressRefused("This is not an address like https://example.com/path.", code="address.not_a_url")
     if len(url) > 2000 or not url.isprintable() or not url.isascii() or " " in url:
@@ -70,10 +70,10 @@ def parse(url: str) -> Target:
     if port != usual and (port < 1024 or port in addresses.OTHER_SERVICES):
         raise AddressRefused(f"Port {port} is not allowed.", code="address.port")
     path = (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
-    return Target(addresses.canonical_host(host), port, is_tls, path)
+    return Destination(addresses.canonical_host(host), port, is_tls, path)
 
 
-def connect(target: Target, tls: ssl.SSLContext | None = None) -> socket.socket:
+def connect(target: Destination, tls: ssl.SSLContext | None = None) -> socket.socket:
     """Return a connection to the first address that answers.
 
     Raise AddressRefused when the portal may not connect to it, UnknownHost or another OSError when none answers.
@@ -96,7 +96,7 @@ def connect(target: Target, tls: ssl.SSLContext | None = None) -> socket.socket:
     raise failure or OSError("no address")
 
 
-def _resolve(target: Target) -> list[str]:
+def _resolve(target: Destination) -> list[str]:
     policy().check_host(target.host)
     if addresses.literal(target.host) is not None:
         return [target.host]

@@ -26,7 +26,7 @@ CACHE_SECONDS = 0.25  # an answer is given again for this long, so that asking o
 
 
 @dataclass(frozen=True)
-class Check:
+class HealthCheck:
     """The result of one check; the detail is fit for everybody."""
 
     ok: bool
@@ -58,16 +58,16 @@ def _answer(body: dict[str, Any], status: int) -> JsonResponse:
     return response
 
 
-def chosen(checks: dict[str, Check], only: str) -> dict[str, Check]:
+def chosen(checks: dict[str, HealthCheck], only: str) -> dict[str, HealthCheck]:
     """Return the checks named in `only` (all of them when it is empty); one that was not run counts as missing."""
     names = [name for name in only.split(",") if name]
-    return {name: checks.get(name, Check(False, "not checked")) for name in names} if names else checks
+    return {name: checks.get(name, HealthCheck(False, "not checked")) for name in names} if names else checks
 
 
-_last: tuple[float, dict[str, Check]] | None = None
+_last: tuple[float, dict[str, HealthCheck]] | None = None
 
 
-def current_checks(now: float) -> dict[str, Check]:
+def current_checks(now: float) -> dict[str, HealthCheck]:
     """Return the results of all checks, at most a second old."""
     global _last
     if _last is None or now - _last[0] > CACHE_SECONDS or now < _last[0]:
@@ -75,7 +75,7 @@ def current_checks(now: float) -> dict[str, Check]:
     return _last[1]
 
 
-def run_checks() -> dict[str, Check]:
+def run_checks() -> dict[str, HealthCheck]:
     """Run every check and give the results by name; what the database is needed for is not asked when it is away."""
     checks = {"database": _checked(_database), "broker": _checked(_broker)}
     if checks["database"].ok:
@@ -84,41 +84,41 @@ def run_checks() -> dict[str, Check]:
     return checks
 
 
-def _checked(check: Callable[[], Check]) -> Check:
+def _checked(check: Callable[[], HealthCheck]) -> HealthCheck:
     try:
         return check()
     except (DatabaseError, redis.RedisError, OSError) as error:
         logger.warning("readyz.failed", extra={"check": check.__name__.lstrip("_"), "error": type(error).__name__})
-        return Check(False, "does not answer")
+        return HealthCheck(False, "does not answer")
 
 
-def _database() -> Check:
+def _database() -> HealthCheck:
     with connection.cursor() as cursor:
         cursor.execute("SELECT 1")
-    return Check(True, "answers")
+    return HealthCheck(True, "answers")
 
 
-def _broker() -> Check:
+def _broker() -> HealthCheck:
     if not settings.REDIS_URL:
-        return Check(False, "REDIS_URL is not set")
+        return HealthCheck(False, "REDIS_URL is not set")
     redis_client.client().ping()
-    return Check(True, "answers")
+    return HealthCheck(True, "answers")
 
 
-def _migrations() -> Check:
+def _migrations() -> HealthCheck:
     missing = _known_migrations() - set(MigrationRecorder(connection).applied_migrations())
     if missing:
-        return Check(False, f"{len(missing)} to be applied: run `manage.py migrate`")
-    return Check(True, "all applied")
+        return HealthCheck(False, f"{len(missing)} to be applied: run `manage.py migrate`")
+    return HealthCheck(True, "all applied")
 
 
-def _worker() -> Check:
+def _worker() -> HealthCheck:
     from datetime import timedelta
 
     from anywhere.operations.models import Beacon
 
     seen = Beacon.objects.filter(kind="worker", seen_at__gt=Now() - timedelta(seconds=WORKER_SEEN_WITHIN)).exists()
-    return Check(seen, "seen" if seen else f"none seen in the last {WORKER_SEEN_WITHIN} seconds")
+    return HealthCheck(seen, "seen" if seen else f"none seen in the last {WORKER_SEEN_WITHIN} seconds")
 
 
 @functools.cache

@@ -84,7 +84,7 @@ class ReverseProxy:
     async def _pass_on(self, scope: Scope, receive: Receive, send: Send) -> None:
         try:
             body = await asyncio.wait_for(read_body(scope, receive), BODY_WITHIN)
-        except TooLarge:
+        except BodyTooLarge:
             await _problem(
                 send,
                 413,
@@ -176,7 +176,7 @@ async def _refuse_socket(scope: Scope, receive: Receive, send: Send) -> None:
     await send({"type": "websocket.close", "code": 1000})
 
 
-class TooLarge(Exception):
+class BodyTooLarge(Exception):
     """The body is larger than what is let in."""
 
 
@@ -193,7 +193,7 @@ def is_stream(scope: Scope) -> bool:
 
 
 async def read_body(scope: Scope, receive: Receive) -> bytes | None:
-    """Return the whole body, None when the request has none; TooLarge before more than the limit is held.
+    """Return the whole body, None when the request has none; BodyTooLarge before more than the limit is held.
 
     It is taken in here, so that a slow client occupies this process's loop and never a thread of the web process.
     """
@@ -202,7 +202,7 @@ async def read_body(scope: Scope, receive: Receive) -> bytes | None:
     if not has_body:
         return None
     if lengths and (not lengths[0].isdigit() or len(lengths[0]) > LONGEST_NUMBER or int(lengths[0]) > LARGEST_BODY):
-        raise TooLarge
+        raise BodyTooLarge
     parts, size = [], 0
     while True:
         message = await receive()
@@ -211,7 +211,7 @@ async def read_body(scope: Scope, receive: Receive) -> bytes | None:
         parts.append(message.get("body", b""))
         size += len(parts[-1])
         if size > LARGEST_BODY:
-            raise TooLarge
+            raise BodyTooLarge
         if not message.get("more_body", False):
             return b"".join(parts)
 

@@ -3,20 +3,20 @@
 from __future__ import annotations
 
 from practice import events, images
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers.containers import back_off, everyone, path_of
 from practice.kinds import Obj
 from practice.store import Entry
 
 
-def missing_images(cluster: Cluster, pod: Obj) -> list[Obj]:
+def missing_images(cluster: SimulatedCluster, pod: Obj) -> list[Obj]:
     """The containers whose images cannot be pulled."""
     if cluster.settings.fail == "image_pull":
         return everyone(pod)
     return [c for c in everyone(pod) if images.is_missing(c["image"])]
 
 
-def fail_pull(cluster: Cluster, entry: Entry, pod: Obj, broken: list[Obj]) -> float:
+def fail_pull(cluster: SimulatedCluster, entry: Entry, pod: Obj, broken: list[Obj]) -> float:
     """Write a failed pull, or after one the wait for the next; returns the seconds until then."""
     names = {c["name"]: c for c in broken}
     rows = [
@@ -48,7 +48,7 @@ def fail_pull(cluster: Cluster, entry: Entry, pod: Obj, broken: list[Obj]) -> fl
     return back_off(tries) if failed else min(1.0, cluster.settings.ready_seconds / 3)
 
 
-def mount_problem(cluster: Cluster, pod: Obj) -> str:
+def mount_problem(cluster: SimulatedCluster, pod: Obj) -> str:
     """Why a volume cannot be mounted, empty when all can."""
     space = pod["metadata"]["namespace"]
     for volume in pod["spec"].get("volumes") or []:
@@ -80,7 +80,7 @@ def _values(entry: Entry) -> Obj:
     return {**(obj.get("data") or {}), **(obj.get("binaryData") or {})}
 
 
-def config_problem(cluster: Cluster, pod: Obj) -> dict[str, str]:
+def config_problem(cluster: SimulatedCluster, pod: Obj) -> dict[str, str]:
     """The containers whose environment names something that is not there, with the kubelet's words."""
     found: dict[str, str] = {}
     space = pod["metadata"]["namespace"]
@@ -97,7 +97,7 @@ def config_problem(cluster: Cluster, pod: Obj) -> dict[str, str]:
     return found
 
 
-def fail_config(cluster: Cluster, pod: Obj, missing: dict[str, str]) -> None:
+def fail_config(cluster: SimulatedCluster, pod: Obj, missing: dict[str, str]) -> None:
     """Write that containers cannot be made for what is missing."""
     changed = False
     for group in ("initContainerStatuses", "containerStatuses"):

@@ -6,7 +6,7 @@ import hashlib
 import secrets
 
 from practice import events, images, pods
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 
 BACK_OFF = "CrashLoopBackOff"
@@ -156,7 +156,7 @@ def restart(pod: Obj, now: str) -> None:
         )  # fmt: skip
 
 
-def will_crash(cluster: Cluster, pod: Obj) -> bool:
+def will_crash(cluster: SimulatedCluster, pod: Obj) -> bool:
     """Whether a pod's containers are to end with an error after their start."""
     return cluster.settings.fail == "crash_loop" or any(images.crashes(c["image"]) for c in pod["spec"]["containers"])
 
@@ -172,13 +172,13 @@ def path_of(pod: Obj, one: Obj) -> str:
     return f"spec.{kind}{{{one['name']}}}"
 
 
-def tell_pulling(cluster: Cluster, pod: Obj) -> None:
+def tell_pulling(cluster: SimulatedCluster, pod: Obj) -> None:
     """Tell that the images are pulled."""
     for one in everyone(pod):
         events.tell(cluster, pod, "Normal", "Pulling", f'Pulling image "{one["image"]}"', "kubelet", path_of(pod, one))
 
 
-def tell_started(cluster: Cluster, pod: Obj, one: Obj) -> None:
+def tell_started(cluster: SimulatedCluster, pod: Obj, one: Obj) -> None:
     """Tell that a container was started."""
     path, image = path_of(pod, one), one["image"]
     rows = pod["status"].get("containerStatuses") or []
@@ -193,7 +193,7 @@ def tell_started(cluster: Cluster, pod: Obj, one: Obj) -> None:
     events.tell(cluster, pod, "Normal", "Started", "Container started", "kubelet", path)
 
 
-def run_init(cluster: Cluster, pod: Obj, now: str) -> int | None:
+def run_init(cluster: SimulatedCluster, pod: Obj, now: str) -> int | None:
     """Run the init containers; returns the place of the one that failed, or None."""
     for at, one in enumerate(pod["spec"].get("initContainers") or []):
         tell_started(cluster, pod, one)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from practice import pods
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers.replicaset import RETRY_SECONDS
 from practice.controllers.scheduler import node_refusal
 from practice.controllers.templates import dumps_copy, make_pod, template_hash
@@ -28,7 +28,7 @@ def _target(pod: Obj) -> str:
     return pod["spec"].get("nodeName") or (fields[0].get("values") or [""])[0]
 
 
-def reconcile(cluster: Cluster, entry: Entry) -> None:
+def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
     """Make the missing pods, replace one outdated one at a time, and write the status."""
     owner = entry.obj()
     template, mark = owner["spec"]["template"], template_hash(owner["spec"]["template"])
@@ -50,7 +50,7 @@ def reconcile(cluster: Cluster, entry: Entry) -> None:
     _write_status(cluster, entry, wanted, mark)
 
 
-def _make_missing(cluster: Cluster, owner: Obj, nodes: list[str], mark: str) -> None:
+def _make_missing(cluster: SimulatedCluster, owner: Obj, nodes: list[str], mark: str) -> None:
     for node in nodes:
         template = dumps_copy(owner["spec"]["template"])
         affinity = template["spec"].setdefault("affinity", {}).setdefault("nodeAffinity", {})
@@ -62,7 +62,7 @@ def _make_missing(cluster: Cluster, owner: Obj, nodes: list[str], mark: str) -> 
         )
 
 
-def _replace(cluster: Cluster, owner: Obj, have: dict[str, tuple[Entry, Obj]], mark: str) -> None:
+def _replace(cluster: SimulatedCluster, owner: Obj, have: dict[str, tuple[Entry, Obj]], mark: str) -> None:
     if owner["spec"]["updateStrategy"].get("type") == "OnDelete":
         return
     if any(one.terminating for one, _ in have.values()):
@@ -74,7 +74,7 @@ def _replace(cluster: Cluster, owner: Obj, have: dict[str, tuple[Entry, Obj]], m
         delete(cluster, cluster.resource("pods"), (broken or [old[0][0]])[0], {})
 
 
-def _write_status(cluster: Cluster, entry: Entry, wanted: list[str], mark: str) -> None:
+def _write_status(cluster: SimulatedCluster, entry: Entry, wanted: list[str], mark: str) -> None:
     fresh = cluster.store.get(entry.key, entry.namespace, entry.name)
     if fresh is None:
         return

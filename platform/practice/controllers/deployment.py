@@ -7,7 +7,7 @@ import time
 
 from practice import events, pods
 from practice.clock import seconds, stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers.templates import dumps_copy, same_template, template_hash
 from practice.deletion import delete
 from practice.kinds import Obj
@@ -19,7 +19,7 @@ SETS = "replicasets.apps"
 _BY = "deployment-controller"
 
 
-def reconcile(cluster: Cluster, entry: Entry) -> None:
+def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
     """Bring the ReplicaSets to what the Deployment asks for, and write its status."""
     deployment = entry.obj()
     sets = [e.obj() for e in cluster.store.owned(entry.uid, SETS) if not e.terminating]
@@ -38,7 +38,7 @@ def reconcile(cluster: Cluster, entry: Entry) -> None:
     _write_status(cluster, entry)
 
 
-def _current(cluster: Cluster, deployment: Obj, sets: list[Obj]) -> tuple[Obj, list[Obj]]:
+def _current(cluster: SimulatedCluster, deployment: Obj, sets: list[Obj]) -> tuple[Obj, list[Obj]]:
     template = deployment["spec"]["template"]
     current = next((s for s in sets if same_template(s["spec"]["template"], template)), None)
     newest = max((int(_revision(s)) for s in sets), default=0)
@@ -54,7 +54,7 @@ def _revision(one: Obj) -> str:
     return (one["metadata"].get("annotations") or {}).get(REVISION, "0")
 
 
-def _annotate(cluster: Cluster, one: Obj, revision: str) -> None:
+def _annotate(cluster: SimulatedCluster, one: Obj, revision: str) -> None:
     one["metadata"].setdefault("annotations", {})[REVISION] = revision
     entry = cluster.store.get(SETS, one["metadata"]["namespace"], one["metadata"]["name"])
     if entry:
@@ -66,7 +66,7 @@ def _annotate(cluster: Cluster, one: Obj, revision: str) -> None:
         )
 
 
-def _new_set(cluster: Cluster, deployment: Obj, revision: int) -> Obj:
+def _new_set(cluster: SimulatedCluster, deployment: Obj, revision: int) -> Obj:
     meta, spec = deployment["metadata"], deployment["spec"]
     template = dumps_copy(spec["template"])
     mark = template_hash(template)
@@ -89,7 +89,7 @@ def _new_set(cluster: Cluster, deployment: Obj, revision: int) -> Obj:
     )
 
 
-def _resize(cluster: Cluster, deployment: Obj, one: Obj, replicas: int) -> None:
+def _resize(cluster: SimulatedCluster, deployment: Obj, one: Obj, replicas: int) -> None:
     was = one["spec"]["replicas"]
     if was == replicas:
         return
@@ -115,7 +115,7 @@ def _share(value: int | str | None, whole: int, up: bool) -> int:
     return int(value or 0)
 
 
-def _roll(cluster: Cluster, deployment: Obj, current: Obj, old: list[Obj]) -> None:
+def _roll(cluster: SimulatedCluster, deployment: Obj, current: Obj, old: list[Obj]) -> None:
     wanted = deployment["spec"]["replicas"]
     rolling = deployment["spec"]["strategy"].get("rollingUpdate") or {}
     surge = _share(rolling.get("maxSurge", "25%"), wanted, up=True)
@@ -135,7 +135,7 @@ def _roll(cluster: Cluster, deployment: Obj, current: Obj, old: list[Obj]) -> No
     _shrink_old(cluster, deployment, current, old, wanted - missing)
 
 
-def _shrink_old(cluster: Cluster, deployment: Obj, current: Obj, old: list[Obj], least: int) -> None:
+def _shrink_old(cluster: SimulatedCluster, deployment: Obj, current: Obj, old: list[Obj], least: int) -> None:
     def ready(one: Obj) -> int:
         return (one.get("status") or {}).get("readyReplicas", 0)
 
@@ -156,14 +156,14 @@ def _shrink_old(cluster: Cluster, deployment: Obj, current: Obj, old: list[Obj],
             _resize(cluster, deployment, one, one["spec"]["replicas"] - cut)
 
 
-def _recreate(cluster: Cluster, deployment: Obj, current: Obj, old: list[Obj]) -> None:
+def _recreate(cluster: SimulatedCluster, deployment: Obj, current: Obj, old: list[Obj]) -> None:
     for one in old:
         _resize(cluster, deployment, one, 0)
     if not any(cluster.store.owned(one["metadata"]["uid"], "pods") for one in old):
         _resize(cluster, deployment, current, deployment["spec"]["replicas"])
 
 
-def _tidy(cluster: Cluster, deployment: Obj, old: list[Obj]) -> None:
+def _tidy(cluster: SimulatedCluster, deployment: Obj, old: list[Obj]) -> None:
     empty = [s for s in old if not s["spec"]["replicas"] and not (s.get("status") or {}).get("replicas")]
     surplus = len(empty) - deployment["spec"].get("revisionHistoryLimit", 10)
     for one in sorted(empty, key=lambda s: int(_revision(s)))[: max(surplus, 0)]:
@@ -171,7 +171,7 @@ def _tidy(cluster: Cluster, deployment: Obj, old: list[Obj]) -> None:
             delete(cluster, cluster.resource(SETS), entry, {})
 
 
-def _note_revision(cluster: Cluster, deployment: Obj, current: Obj) -> None:
+def _note_revision(cluster: SimulatedCluster, deployment: Obj, current: Obj) -> None:
     meta = deployment["metadata"]
     entry = cluster.store.get("deployments.apps", meta["namespace"], meta["name"])
     if entry and (meta.get("annotations") or {}).get(REVISION) != _revision(current):
@@ -183,14 +183,14 @@ def _note_revision(cluster: Cluster, deployment: Obj, current: Obj) -> None:
         )
 
 
-def _pause(cluster: Cluster, entry: Entry, deployment: Obj, sets: list[Obj]) -> None:
+def _pause(cluster: SimulatedCluster, entry: Entry, deployment: Obj, sets: list[Obj]) -> None:
     active = [s for s in sets if s["spec"]["replicas"]]
     if len(active) == 1:
         _resize(cluster, deployment, active[0], deployment["spec"]["replicas"])
     _write_status(cluster, entry)
 
 
-def _write_status(cluster: Cluster, entry: Entry) -> None:
+def _write_status(cluster: SimulatedCluster, entry: Entry) -> None:
     fresh = cluster.store.get(entry.key, entry.namespace, entry.name)
     if fresh is None:
         return
@@ -206,7 +206,7 @@ def _write_status(cluster: Cluster, entry: Entry) -> None:
         cluster.controllers.requeue(fresh, max(seconds(progress.get("lastUpdateTime")) + deadline - time.time(), 1.0))
 
 
-def _status(cluster: Cluster, obj: Obj, sets: list[Obj]) -> Obj:
+def _status(cluster: SimulatedCluster, obj: Obj, sets: list[Obj]) -> Obj:
     spec, was, now = obj["spec"], obj.get("status") or {}, stamp()
     current = next((s for s in sets if same_template(s["spec"]["template"], spec["template"])), None)
     counts = [s.get("status") or {} for s in sets]

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.deletion import FOREGROUND, delete
 from practice.store import Entry
 
 
-def collect(cluster: Cluster, gone: Entry) -> None:
+def collect(cluster: SimulatedCluster, gone: Entry) -> None:
     """Delete what only a removed object owned; take its reference from the rest."""
     for one in cluster.store.owned(gone.uid):
         if one.terminating:
@@ -21,7 +21,7 @@ def collect(cluster: Cluster, gone: Entry) -> None:
             delete(cluster, cluster.resource(one.key), one, {})
 
 
-def finish(cluster: Cluster, entry: Entry) -> bool:
+def finish(cluster: SimulatedCluster, entry: Entry) -> bool:
     """Carry on a deletion that waits for its dependents; True when the object is gone or waits on."""
     obj = entry.obj()
     finalizers = obj["metadata"].get("finalizers") or []

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from practice.controller_state import Key
 from practice.selectors import selector_matches
-from practice.store import Change, Entry, Store
+from practice.store import Entry, Store, StoreChange
 
 _SELECTING = ("services", "poddisruptionbudgets.policy")
 _SCALED = {"deployments.apps", "statefulsets.apps"}
@@ -25,7 +25,7 @@ class Interests:
         self._store = store
         self._selectors: dict[str, tuple[int, object]] = {}
 
-    def of(self, change: Change) -> Iterator[Key]:
+    def of(self, change: StoreChange) -> Iterator[Key]:
         """The keys of those who must look again."""
         entry = change.entry
         if entry.key == "pods":
@@ -41,7 +41,7 @@ class Interests:
         if change.type == "DELETED":
             yield from self._of_deletion(entry)
 
-    def _of_pod(self, change: Change) -> Iterator[Key]:
+    def _of_pod(self, change: StoreChange) -> Iterator[Key]:
         entry = change.entry
         for table in _SELECTING:
             for one in self._store.each(table, entry.namespace):

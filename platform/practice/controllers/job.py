@@ -6,7 +6,7 @@ import time
 
 from practice import events, pods
 from practice.clock import seconds, stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers.replicaset import AT_ONCE, RETRY_SECONDS
 from practice.controllers.schedule import latest_time, next_time
 from practice.controllers.templates import dumps_copy, make_pod
@@ -19,7 +19,7 @@ from practice.store import Entry
 _BY = "job-controller"
 
 
-def reconcile(cluster: Cluster, entry: Entry) -> None:
+def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
     """Run pods until enough succeeded or too many failed, and write the status."""
     job = entry.obj()
     if entry.terminating:
@@ -65,7 +65,9 @@ def _outcome(job: Obj, done: int, failed: int) -> tuple[str, str, str] | None:
     return None
 
 
-def _write_status(cluster: Cluster, entry: Entry, outcome: tuple[str, str, str] | None, done: int, failed: int) -> None:
+def _write_status(
+    cluster: SimulatedCluster, entry: Entry, outcome: tuple[str, str, str] | None, done: int, failed: int
+) -> None:
     mine = [p for e in cluster.store.owned(entry.uid, "pods") if pods.is_active(p := e.obj())]
 
     def write(obj: Obj) -> None:
@@ -112,7 +114,7 @@ def _write_status(cluster: Cluster, entry: Entry, outcome: tuple[str, str, str] 
         cluster.controllers.requeue(fresh, seconds(job["status"].get("startTime")) + limit - time.time() + 0.5)
 
 
-def _expire(cluster: Cluster, entry: Entry, job: Obj) -> None:
+def _expire(cluster: SimulatedCluster, entry: Entry, job: Obj) -> None:
     keep = job["spec"].get("ttlSecondsAfterFinished")
     if keep is None:
         return
@@ -124,7 +126,7 @@ def _expire(cluster: Cluster, entry: Entry, job: Obj) -> None:
         delete(cluster, cluster.resource("jobs.batch"), entry, {})
 
 
-def reconcile_cron(cluster: Cluster, entry: Entry) -> None:
+def reconcile_cron(cluster: SimulatedCluster, entry: Entry) -> None:
     """Make a Job when its time has come, and forget old ones."""
     cron = entry.obj()
     spec, status = cron["spec"], cron.get("status") or {}
@@ -149,7 +151,7 @@ def reconcile_cron(cluster: Cluster, entry: Entry) -> None:
     )
 
 
-def _launch(cluster: Cluster, cron: Obj, due: float) -> None:
+def _launch(cluster: SimulatedCluster, cron: Obj, due: float) -> None:
     meta, template = cron["metadata"], dumps_copy(cron["spec"]["jobTemplate"])
     job: Obj = {
         "metadata": {
@@ -166,7 +168,7 @@ def _launch(cluster: Cluster, cron: Obj, due: float) -> None:
         )
 
 
-def _forget_old(cluster: Cluster, spec: Obj, jobs: list[Obj]) -> None:
+def _forget_old(cluster: SimulatedCluster, spec: Obj, jobs: list[Obj]) -> None:
     for kind, limit in (
         ("Complete", spec.get("successfulJobsHistoryLimit", 3)),
         ("Failed", spec.get("failedJobsHistoryLimit", 1)),
@@ -177,7 +179,7 @@ def _forget_old(cluster: Cluster, spec: Obj, jobs: list[Obj]) -> None:
                 delete(cluster, cluster.resource("jobs.batch"), one, {})
 
 
-def _write_cron(cluster: Cluster, entry: Entry, last: float) -> None:
+def _write_cron(cluster: SimulatedCluster, entry: Entry, last: float) -> None:
     jobs = [e.obj() for e in cluster.store.owned(entry.uid, "jobs.batch")]
     ended = [j["status"]["completionTime"] for j in jobs if (j.get("status") or {}).get("completionTime")]
 

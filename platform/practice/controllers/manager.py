@@ -8,7 +8,7 @@ import logging
 import time
 
 from practice import events
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers import (
     daemonset,
     deployment,
@@ -24,7 +24,7 @@ from practice.controllers import (
 )
 from practice.controllers.interests import Interests
 from practice.status import ApiError
-from practice.store import Change, Entry
+from practice.store import Entry, StoreChange
 
 logger = logging.getLogger(__name__)
 SLICE_SECONDS = 0.01
@@ -54,7 +54,7 @@ UNBLOCKING = {"pods", "persistentvolumeclaims", "nodes", "storageclasses.storage
 class Manager:
     """Runs the reconcilers of one cluster, each key once at a time."""
 
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: SimulatedCluster) -> None:
         self.cluster = cluster
         self._state = cluster.controllers
         self._gone: list[Entry] = []
@@ -79,7 +79,7 @@ class Manager:
             for entry in self.cluster.store.each(key):
                 self._state.mark((key, entry.namespace, entry.name))
 
-    def _follow(self, change: Change) -> None:
+    def _follow(self, change: StoreChange) -> None:
         if self._state.quiet:
             return
         entry = change.entry

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from practice import pods, quota
 from practice.clock import quantity_text, stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.deletion import delete
 from practice.kinds import Obj
 from practice.resources import create, edit
@@ -21,7 +21,7 @@ _ORDER = (
 )
 
 
-def reconcile(cluster: Cluster, entry: Entry) -> None:
+def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
     """Give a namespace its service account and root certificate, or empty it when it ends."""
     if entry.terminating:
         _empty(cluster, entry)
@@ -37,7 +37,7 @@ def reconcile(cluster: Cluster, entry: Entry) -> None:
         )
 
 
-def _empty(cluster: Cluster, entry: Entry) -> None:
+def _empty(cluster: SimulatedCluster, entry: Entry) -> None:
     keys = cluster.store.keys()
     for key in sorted(keys, key=lambda k: _ORDER.index(k) if k in _ORDER else len(_ORDER)):
         for one in list(cluster.store.each(key, entry.name)):
@@ -51,7 +51,7 @@ def _empty(cluster: Cluster, entry: Entry) -> None:
         cluster.remove(cluster.resource("namespaces"), "", entry.name)
 
 
-def reconcile_quota(cluster: Cluster, entry: Entry) -> None:
+def reconcile_quota(cluster: SimulatedCluster, entry: Entry) -> None:
     """Write what a namespace uses of its quota."""
     found = entry.obj()
     hard = found["spec"].get("hard") or {}
@@ -63,7 +63,7 @@ def reconcile_quota(cluster: Cluster, entry: Entry) -> None:
     edit(cluster, cluster.resource("resourcequotas"), entry, count, "status")
 
 
-def reconcile_definition(cluster: Cluster, entry: Entry) -> None:
+def reconcile_definition(cluster: SimulatedCluster, entry: Entry) -> None:
     """Accept the names of a custom resource definition and call it established."""
 
     def accept(obj: Obj) -> None:

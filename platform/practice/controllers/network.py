@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 
 from practice import events, pods
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 from practice.resources import create, edit
 from practice.store import Entry
@@ -18,7 +18,7 @@ def public_address(uid: str) -> str:
     return f"203.0.113.{hashlib.sha256(uid.encode()).digest()[0] % 250 + 2}"
 
 
-def reconcile_service(cluster: Cluster, entry: Entry) -> None:
+def reconcile_service(cluster: SimulatedCluster, entry: Entry) -> None:
     """Write the endpoints of a Service, and give a load balancer its address."""
     service = entry.obj()
     spec = service["spec"]
@@ -53,7 +53,7 @@ def reconcile_service(cluster: Cluster, entry: Entry) -> None:
         events.tell(cluster, service, "Normal", "EnsuredLoadBalancer", "Ensured load balancer", "service-controller")
 
 
-def _early(cluster: Cluster, entry: Entry) -> bool:
+def _early(cluster: SimulatedCluster, entry: Entry) -> bool:
     controllers = cluster.controllers
     left = controllers.moment(entry.uid, "bound") + cluster.settings.ready_seconds - controllers.now()
     if left > 0:
@@ -81,7 +81,7 @@ def _target(pod: Obj) -> Obj:
     }
 
 
-def _write_endpoints(cluster: Cluster, service: Obj, members: list[Obj]) -> None:
+def _write_endpoints(cluster: SimulatedCluster, service: Obj, members: list[Obj]) -> None:
     meta, spec = service["metadata"], service["spec"]
     first = members[0] if members else None
     ports = [
@@ -141,7 +141,7 @@ def _write_endpoints(cluster: Cluster, service: Obj, members: list[Obj]) -> None
     )
 
 
-def _keep(cluster: Cluster, key: str, meta: Obj, wanted: Obj) -> None:
+def _keep(cluster: SimulatedCluster, key: str, meta: Obj, wanted: Obj) -> None:
     if key == "endpoints":
         wanted["metadata"]["ownerReferences"] = [
             {"apiVersion": "v1", "kind": "Service", "name": meta["name"], "uid": meta["uid"]}
@@ -158,7 +158,7 @@ def _keep(cluster: Cluster, key: str, meta: Obj, wanted: Obj) -> None:
     edit(cluster, cluster.resource(key), entry, write)
 
 
-def reconcile_ingress(cluster: Cluster, entry: Entry) -> None:
+def reconcile_ingress(cluster: SimulatedCluster, entry: Entry) -> None:
     """Give an Ingress of a known class its address."""
     ingress = entry.obj()
     name = ingress["spec"].get("ingressClassName") or (ingress["metadata"].get("annotations") or {}).get(

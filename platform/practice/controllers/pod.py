@@ -6,7 +6,7 @@ import hashlib
 
 from practice import events, images, pods
 from practice.clock import seconds, stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers import blockers, containers
 from practice.controllers.scheduler import schedule
 from practice.kinds import Obj
@@ -18,7 +18,7 @@ STOP_SECONDS = 2.0
 BLOCKED_SECONDS = 2.0
 
 
-def reconcile(cluster: Cluster, entry: Entry) -> None:
+def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
     """Take a pod one step further."""
     pod = entry.obj()
     if entry.terminating:
@@ -37,18 +37,18 @@ def reconcile(cluster: Cluster, entry: Entry) -> None:
         _make_ready(cluster, entry, pod)
 
 
-def pace(cluster: Cluster) -> float:
+def pace(cluster: SimulatedCluster) -> float:
     """How many seconds a pod takes from bound to ready."""
     settings = cluster.settings
     return max(settings.ready_seconds, SLOW_LEAST) * SLOW if settings.fail == "slow" else settings.ready_seconds
 
 
-def _left(cluster: Cluster, entry: Entry, pod: Obj, share: float) -> float:
+def _left(cluster: SimulatedCluster, entry: Entry, pod: Obj, share: float) -> float:
     began = cluster.controllers.moment(entry.uid, "bound", seconds((pod.get("status") or {}).get("startTime")) or None)
     return began + pace(cluster) * share - cluster.controllers.now()
 
 
-def _bind(cluster: Cluster, pod: Obj, node: str) -> None:
+def _bind(cluster: SimulatedCluster, pod: Obj, node: str) -> None:
     now, spec = stamp(), pod["spec"]
     spec["nodeName"] = node
     cluster.controllers.moment(pod["metadata"]["uid"], "bound")
@@ -85,7 +85,7 @@ def _bind(cluster: Cluster, pod: Obj, node: str) -> None:
     cluster.store.put("pods", pod)
 
 
-def _host(cluster: Cluster, node: str) -> str:
+def _host(cluster: SimulatedCluster, node: str) -> str:
     entry = cluster.store.get("nodes", "", node)
     rows = ((entry.obj().get("status") or {}).get("addresses") or []) if entry else []
     return next((row["address"] for row in rows if row["type"] == "InternalIP"), "")
@@ -97,7 +97,7 @@ def pod_address(uid: str) -> str:
     return f"10.244.{digest[0]}.{digest[1] % 250 + 2}"
 
 
-def _start(cluster: Cluster, entry: Entry, pod: Obj) -> None:
+def _start(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
     if (left := _left(cluster, entry, pod, 0.4)) > 0:
         containers.tell_pulling(cluster, pod)
         cluster.controllers.requeue(entry, left)
@@ -119,7 +119,7 @@ def _start(cluster: Cluster, entry: Entry, pod: Obj) -> None:
     _run(cluster, entry, pod)
 
 
-def _run(cluster: Cluster, entry: Entry, pod: Obj) -> None:
+def _run(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
     now, status, spec = stamp(), pod["status"], pod["spec"]
     failed = containers.run_init(cluster, pod, now)
     if failed is not None:
@@ -140,7 +140,7 @@ def _run(cluster: Cluster, entry: Entry, pod: Obj) -> None:
     cluster.store.put("pods", pod)
 
 
-def _fail_init(cluster: Cluster, entry: Entry, pod: Obj, failed: int) -> None:
+def _fail_init(cluster: SimulatedCluster, entry: Entry, pod: Obj, failed: int) -> None:
     containers.end_init(pod, failed, stamp())
     if pod["spec"]["restartPolicy"] == "Never":
         pod["status"]["phase"] = "Failed"
@@ -148,12 +148,12 @@ def _fail_init(cluster: Cluster, entry: Entry, pod: Obj, failed: int) -> None:
     _retry(cluster, entry, containers.back_off(pod["status"]["initContainerStatuses"][failed]["restartCount"]))
 
 
-def _retry(cluster: Cluster, entry: Entry, wait: float) -> None:
+def _retry(cluster: SimulatedCluster, entry: Entry, wait: float) -> None:
     cluster.controllers.moments[entry.uid, "retry"] = cluster.controllers.now() + wait
     cluster.controllers.requeue(entry, wait)
 
 
-def _make_ready(cluster: Cluster, entry: Entry, pod: Obj) -> None:
+def _make_ready(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
     began = cluster.controllers.moment(
         entry.uid, "started", seconds(next(iter(pod["status"]["containerStatuses"]))["state"]["running"]["startedAt"])
     )
@@ -173,7 +173,7 @@ def _make_ready(cluster: Cluster, entry: Entry, pod: Obj) -> None:
     cluster.store.put("pods", pod)
 
 
-def _end(cluster: Cluster, entry: Entry, pod: Obj, now: str) -> None:
+def _end(cluster: SimulatedCluster, entry: Entry, pod: Obj, now: str) -> None:
     codes = [images.exit_code(c) for c in pod["spec"]["containers"]]
     worst = max(codes)
     if worst and pod["spec"]["restartPolicy"] == "OnFailure":
@@ -188,7 +188,7 @@ def _end(cluster: Cluster, entry: Entry, pod: Obj, now: str) -> None:
     containers.completed(status, now)
 
 
-def _crash(cluster: Cluster, entry: Entry, pod: Obj) -> None:
+def _crash(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
     if pod["spec"]["restartPolicy"] == "Never":
         pod["status"]["phase"] = "Failed"
         cluster.store.put("pods", pod)
@@ -224,7 +224,7 @@ def _crash(cluster: Cluster, entry: Entry, pod: Obj) -> None:
     cluster.store.put("pods", pod)
 
 
-def _stop(cluster: Cluster, entry: Entry, pod: Obj) -> None:
+def _stop(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
     grace = pod["metadata"].get("deletionGracePeriodSeconds", 30)
     controllers = cluster.controllers
     if pod["spec"].get("nodeName") and not pods.is_over(pod):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from practice import events, pods
 from practice.clock import stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers.templates import make_pod
 from practice.deletion import delete
 from practice.kinds import Obj
@@ -17,7 +17,7 @@ RETRY_SECONDS = 5.0
 AT_ONCE = 50
 
 
-def adopt(cluster: Cluster, owner: Obj, selector: Obj, reference: Obj) -> None:
+def adopt(cluster: SimulatedCluster, owner: Obj, selector: Obj, reference: Obj) -> None:
     """Take in the pods that match a selector and have no controller."""
     for entry in list(cluster.store.each("pods", owner["metadata"]["namespace"])):
         if entry.owners or entry.terminating or not selector_matches(selector, entry.labels):
@@ -37,7 +37,7 @@ def rank(pod: Obj) -> tuple[int, int, int]:
     )
 
 
-def reconcile(cluster: Cluster, entry: Entry) -> None:
+def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
     """Make or remove pods until there are as many as asked for, and write the status."""
     owner = entry.obj()
     spec, refusal = owner["spec"], None
@@ -62,7 +62,7 @@ def reconcile(cluster: Cluster, entry: Entry) -> None:
     _write_status(cluster, owner, refusal)
 
 
-def _grow(cluster: Cluster, owner: Obj, reference: Obj, missing: int) -> ApiError | None:
+def _grow(cluster: SimulatedCluster, owner: Obj, reference: Obj, missing: int) -> ApiError | None:
     for _ in range(min(missing, AT_ONCE)):
         try:
             make_pod(cluster, owner, reference, owner["spec"]["template"])
@@ -71,7 +71,7 @@ def _grow(cluster: Cluster, owner: Obj, reference: Obj, missing: int) -> ApiErro
     return None
 
 
-def _write_status(cluster: Cluster, owner: Obj, refusal: ApiError | None) -> None:
+def _write_status(cluster: SimulatedCluster, owner: Obj, refusal: ApiError | None) -> None:
     meta = owner["metadata"]
     entry = cluster.store.get("replicasets.apps", meta["namespace"], meta["name"])
     if entry is None:

@@ -6,7 +6,7 @@ import math
 
 from practice import pods
 from practice.clock import stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 from practice.resources import edit
 from practice.selectors import selector_matches
@@ -15,7 +15,7 @@ from practice.store import Entry
 _RETRY_SECONDS = 15.0
 
 
-def reconcile_autoscaler(cluster: Cluster, entry: Entry) -> None:
+def reconcile_autoscaler(cluster: SimulatedCluster, entry: Entry) -> None:
     """Hold a workload within the bounds, and write the status."""
     scaler = entry.obj()
     spec = scaler["spec"]
@@ -67,7 +67,7 @@ def reconcile_autoscaler(cluster: Cluster, entry: Entry) -> None:
     edit(cluster, cluster.resource(entry.key), entry, write, "status")
 
 
-def reconcile_budget(cluster: Cluster, entry: Entry) -> None:
+def reconcile_budget(cluster: SimulatedCluster, entry: Entry) -> None:
     """Write how many pods a budget lets go."""
     spec = entry.obj()["spec"]
     chosen = [

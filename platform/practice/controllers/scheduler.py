@@ -9,7 +9,7 @@ from decimal import Decimal
 from anywhere.lib import pod_resources
 from practice import events, pods
 from practice.clock import quantity, stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 from practice.resources import edit
 from practice.selectors import expressions_match, selector_matches
@@ -59,7 +59,7 @@ def _tolerates(toleration: Obj, taint: Obj) -> bool:
     return toleration.get("key") == taint["key"] and (toleration.get("value") or "") == (taint.get("value") or "")
 
 
-def _neighbours(cluster: Cluster, pod: Obj) -> list[Obj]:
+def _neighbours(cluster: SimulatedCluster, pod: Obj) -> list[Obj]:
     spec = pod["spec"]
     affinity = spec.get("affinity") or {}
     if not (affinity.get("podAntiAffinity") or affinity.get("podAffinity") or spec.get("topologySpreadConstraints")):
@@ -102,7 +102,7 @@ def _spread_refusal(pod: Obj, node: Obj, nodes: dict[str, Obj], neighbours: list
     return ""
 
 
-def _lacks(cluster: Cluster, pod: Obj, node: Obj) -> tuple[list[str], bool]:
+def _lacks(cluster: SimulatedCluster, pod: Obj, node: Obj) -> tuple[list[str], bool]:
     allocatable = (node.get("status") or {}).get("allocatable") or {}
     used = cluster.controllers.capacity.used(node["metadata"]["name"])
     found, never = [], False
@@ -116,7 +116,7 @@ def _lacks(cluster: Cluster, pod: Obj, node: Obj) -> tuple[list[str], bool]:
     return found, never
 
 
-def place(cluster: Cluster, pod: Obj) -> tuple[str, str]:
+def place(cluster: SimulatedCluster, pod: Obj) -> tuple[str, str]:
     """The node for a pod and nothing, or nothing and the scheduler's words why there is none."""
     nodes = {e.name: e.obj() for e in cluster.store.each("nodes")}
     neighbours = _neighbours(cluster, pod)
@@ -145,12 +145,12 @@ def unschedulable(nodes: int, why: str, after: Counter[str]) -> str:
     )
 
 
-def unbindable(cluster: Cluster, why: str) -> str:
+def unbindable(cluster: SimulatedCluster, why: str) -> str:
     """The scheduler's sentence for a pod whose volumes keep it from every node (its odd end is the real one's)."""
     return f"0/{cluster.store.count('nodes')} nodes are available: {why}. not found"
 
 
-def _choose(cluster: Cluster, pod: Obj, free: list[str]) -> str:
+def _choose(cluster: SimulatedCluster, pod: Obj, free: list[str]) -> str:
     owner = pods.controller_of(pod).get("uid", "")
     siblings = (
         Counter(e.obj()["spec"].get("nodeName") for e in cluster.store.owned(owner, "pods")) if owner else Counter()
@@ -163,7 +163,7 @@ def _choose(cluster: Cluster, pod: Obj, free: list[str]) -> str:
     return min(free, key=load)
 
 
-def _volumes_refuse(cluster: Cluster, pod: Obj) -> tuple[str, list[Entry]]:
+def _volumes_refuse(cluster: SimulatedCluster, pod: Obj) -> tuple[str, list[Entry]]:
     unbound: list[Entry] = []
     for name in pods.claims(pod):
         entry = cluster.store.get("persistentvolumeclaims", pod["metadata"]["namespace"], name)
@@ -181,7 +181,7 @@ def _volumes_refuse(cluster: Cluster, pod: Obj) -> tuple[str, list[Entry]]:
     return "", unbound
 
 
-def schedule(cluster: Cluster, entry: Entry, bind: Callable[[Obj, str], None]) -> None:
+def schedule(cluster: SimulatedCluster, entry: Entry, bind: Callable[[Obj, str], None]) -> None:
     """Bind a pod to a node, ask for its volumes there first, or say why it cannot run."""
     pod = entry.obj()
     why, unbound = _volumes_refuse(cluster, pod)
@@ -211,7 +211,7 @@ def schedule(cluster: Cluster, entry: Entry, bind: Callable[[Obj, str], None]) -
     bind(pod, node)
 
 
-def _refuse(cluster: Cluster, entry: Entry, pod: Obj, sentence: str) -> None:
+def _refuse(cluster: SimulatedCluster, entry: Entry, pod: Obj, sentence: str) -> None:
     had = pods.condition(pod, "PodScheduled")
     if had.get("message") != sentence:
         pods.set_condition(pod.setdefault("status", {}), "PodScheduled", "False", stamp(), "Unschedulable", sentence)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from practice import events, pods
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers.replicaset import RETRY_SECONDS, adopt
 from practice.controllers.templates import dumps_copy, make_pod, template_hash
 from practice.deletion import delete
@@ -19,7 +19,7 @@ _INDEX = "apps.kubernetes.io/pod-index"
 Pods = dict[int, tuple[Entry, Obj]]
 
 
-def reconcile(cluster: Cluster, entry: Entry) -> None:
+def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
     """Make, replace or remove one pod at a time (all at once when parallel), and write the status."""
     owner = entry.obj()
     revision = f"{owner['metadata']['name']}-{template_hash(owner['spec']['template'])}"
@@ -33,7 +33,7 @@ def reconcile(cluster: Cluster, entry: Entry) -> None:
     _write_status(cluster, entry, revision)
 
 
-def numbered(cluster: Cluster, owner: Obj) -> Pods:
+def numbered(cluster: SimulatedCluster, owner: Obj) -> Pods:
     """The pods of a set by their number."""
     found: Pods = {}
     stem = owner["metadata"]["name"] + "-"
@@ -49,7 +49,7 @@ def _wanted(owner: Obj) -> range:
     return range(start, start + owner["spec"]["replicas"])
 
 
-def _step(cluster: Cluster, owner: Obj, revision: str) -> None:
+def _step(cluster: SimulatedCluster, owner: Obj, revision: str) -> None:
     have, wanted = numbered(cluster, owner), _wanted(owner)
     parallel = owner["spec"].get("podManagementPolicy") == "Parallel"
     for number in wanted:
@@ -81,12 +81,12 @@ def _revision_for(owner: Obj, number: int, wanted: range, revision: str) -> str:
     return current if kept else revision
 
 
-def _template(cluster: Cluster, owner: Obj, revision: str) -> Obj:
+def _template(cluster: SimulatedCluster, owner: Obj, revision: str) -> Obj:
     entry = cluster.store.get("controllerrevisions.apps", owner["metadata"]["namespace"], revision)
     return dumps_copy(entry.obj()["data"]["spec"]["template"] if entry else owner["spec"]["template"])
 
 
-def _roll(cluster: Cluster, owner: Obj, have: Pods, wanted: range, revision: str) -> None:
+def _roll(cluster: SimulatedCluster, owner: Obj, have: Pods, wanted: range, revision: str) -> None:
     if owner["spec"]["updateStrategy"]["type"] != "RollingUpdate":
         return
     for number in reversed(wanted):
@@ -102,7 +102,7 @@ def _roll(cluster: Cluster, owner: Obj, have: Pods, wanted: range, revision: str
             return
 
 
-def _remove(cluster: Cluster, owner: Obj, entry: Entry) -> None:
+def _remove(cluster: SimulatedCluster, owner: Obj, entry: Entry) -> None:
     delete(cluster, cluster.resource("pods"), entry, {})
     events.tell(
         cluster,
@@ -114,7 +114,7 @@ def _remove(cluster: Cluster, owner: Obj, entry: Entry) -> None:
     )
 
 
-def _make(cluster: Cluster, owner: Obj, number: int, revision: str) -> None:
+def _make(cluster: SimulatedCluster, owner: Obj, number: int, revision: str) -> None:
     meta, spec = owner["metadata"], owner["spec"]
     name = f"{meta['name']}-{number}"
     template = _template(cluster, owner, revision)
@@ -138,7 +138,7 @@ def _make(cluster: Cluster, owner: Obj, number: int, revision: str) -> None:
     )
 
 
-def _claim(cluster: Cluster, owner: Obj, template: Obj, name: str) -> None:
+def _claim(cluster: SimulatedCluster, owner: Obj, template: Obj, name: str) -> None:
     meta = owner["metadata"]
     pod = name.removeprefix(template["metadata"]["name"] + "-")
     if cluster.store.get("persistentvolumeclaims", meta["namespace"], name):
@@ -172,7 +172,7 @@ def _claim(cluster: Cluster, owner: Obj, template: Obj, name: str) -> None:
     )
 
 
-def _keep_revision(cluster: Cluster, owner: Obj, revision: str) -> None:
+def _keep_revision(cluster: SimulatedCluster, owner: Obj, revision: str) -> None:
     meta, key = owner["metadata"], "controllerrevisions.apps"
     if cluster.store.get(key, meta["namespace"], revision):
         return
@@ -193,7 +193,7 @@ def _keep_revision(cluster: Cluster, owner: Obj, revision: str) -> None:
     )
 
 
-def _write_status(cluster: Cluster, entry: Entry, revision: str) -> None:
+def _write_status(cluster: SimulatedCluster, entry: Entry, revision: str) -> None:
     fresh = cluster.store.get(entry.key, entry.namespace, entry.name)
     if fresh is None:
         return

@@ -6,7 +6,7 @@ import hashlib
 import json
 
 from practice import events
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 from practice.resources import create, suffix
 from practice.status import ApiError
@@ -40,7 +40,7 @@ def _unmarked(template: Obj, label: str) -> Obj:
 
 
 def make_pod(
-    cluster: Cluster,
+    cluster: SimulatedCluster,
     owner: Obj,
     reference: Obj,
     template: Obj,
@@ -64,7 +64,7 @@ def make_pod(
     return create_pod(cluster, owner, space, pod, component)
 
 
-def create_pod(cluster: Cluster, owner: Obj, space: str, pod: Obj, component: str) -> Entry:
+def create_pod(cluster: SimulatedCluster, owner: Obj, space: str, pod: Obj, component: str) -> Entry:
     """Store a controller's pod with the event its kind of controller writes."""
     name, kind = pod["metadata"]["name"], owner["kind"]
     stateful = kind == "StatefulSet"

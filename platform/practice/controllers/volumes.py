@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from practice import events, pods
 from practice.clock import quantity, stamp
-from practice.cluster import Cluster
+from practice.cluster import SimulatedCluster
 from practice.controllers.scheduler import SELECTED_NODE
 from practice.deletion import delete
 from practice.kinds import Obj
@@ -17,7 +17,7 @@ _BY = "persistentvolume-controller"
 _CLASSES = "storageclasses.storage.k8s.io"
 
 
-def reconcile_claim(cluster: Cluster, entry: Entry) -> None:
+def reconcile_claim(cluster: SimulatedCluster, entry: Entry) -> None:
     """Bind a pending claim, grow a bound one, let an unused one go."""
     claim = entry.obj()
     if entry.terminating:
@@ -28,7 +28,7 @@ def reconcile_claim(cluster: Cluster, entry: Entry) -> None:
         _grow(cluster, entry, claim)
 
 
-def _let_go(cluster: Cluster, entry: Entry, claim: Obj) -> None:
+def _let_go(cluster: SimulatedCluster, entry: Entry, claim: Obj) -> None:
     for one in cluster.store.each("pods", entry.namespace):
         pod = one.obj()
         if not pods.is_over(pod) and entry.name in pods.claims(pod):
@@ -38,7 +38,7 @@ def _let_go(cluster: Cluster, entry: Entry, claim: Obj) -> None:
         edit(cluster, cluster.resource(entry.key), entry, lambda obj: obj["metadata"].update(finalizers=finalizers))
 
 
-def _bind(cluster: Cluster, entry: Entry, claim: Obj) -> None:
+def _bind(cluster: SimulatedCluster, entry: Entry, claim: Obj) -> None:
     name = claim["spec"].get("storageClassName") or ""
     kind = cluster.store.get(_CLASSES, "", name)
     if kind is None:
@@ -90,7 +90,7 @@ def _bind(cluster: Cluster, entry: Entry, claim: Obj) -> None:
     _provision(cluster, entry, claim, storage)
 
 
-def _free_volume(cluster: Cluster, claim: Obj, name: str) -> Entry | None:
+def _free_volume(cluster: SimulatedCluster, claim: Obj, name: str) -> Entry | None:
     size = quantity(claim["spec"]["resources"]["requests"]["storage"])
     for entry in cluster.store.each("persistentvolumes"):
         volume = entry.obj()
@@ -103,7 +103,7 @@ def _free_volume(cluster: Cluster, claim: Obj, name: str) -> Entry | None:
     return None
 
 
-def _take(cluster: Cluster, entry: Entry, volume: Entry) -> None:
+def _take(cluster: SimulatedCluster, entry: Entry, volume: Entry) -> None:
     def claimed(obj: Obj) -> None:
         obj["spec"]["claimRef"] = _reference(entry)
         obj["status"] = {"phase": "Bound"}
@@ -124,7 +124,7 @@ def _reference(entry: Entry) -> Obj:
     }
 
 
-def _provision(cluster: Cluster, entry: Entry, claim: Obj, storage: Obj) -> None:
+def _provision(cluster: SimulatedCluster, entry: Entry, claim: Obj, storage: Obj) -> None:
     name, size = f"pvc-{entry.uid}", claim["spec"]["resources"]["requests"]["storage"]
     if cluster.store.get("persistentvolumes", "", name) is None:
         create(
@@ -164,7 +164,7 @@ def _provision(cluster: Cluster, entry: Entry, claim: Obj, storage: Obj) -> None
     _bound(cluster, entry, name, size)
 
 
-def _bound(cluster: Cluster, entry: Entry, volume: str, size: str) -> None:
+def _bound(cluster: SimulatedCluster, entry: Entry, volume: str, size: str) -> None:
     claim = entry.obj()
     claim["spec"]["volumeName"] = volume
     claim["metadata"].setdefault("annotations", {}).update(
@@ -174,7 +174,7 @@ def _bound(cluster: Cluster, entry: Entry, volume: str, size: str) -> None:
     cluster.store.put("persistentvolumeclaims", claim)
 
 
-def _grow(cluster: Cluster, entry: Entry, claim: Obj) -> None:
+def _grow(cluster: SimulatedCluster, entry: Entry, claim: Obj) -> None:
     wanted = claim["spec"]["resources"]["requests"]["storage"]
     have = (claim["status"].get("capacity") or {}).get("storage", "0")
     if quantity(wanted) <= quantity(have):
@@ -213,7 +213,7 @@ def _grow(cluster: Cluster, entry: Entry, claim: Obj) -> None:
     )
 
 
-def reconcile_volume(cluster: Cluster, entry: Entry) -> None:
+def reconcile_volume(cluster: SimulatedCluster, entry: Entry) -> None:
     """Delete or release a volume whose claim is gone."""
     volume = entry.obj()
     claim = volume["spec"].get("claimRef")

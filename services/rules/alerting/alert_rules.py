@@ -20,7 +20,7 @@ MAX_RULES = 50  # of a service
 
 
 @dataclass(frozen=True)
-class Place:
+class ServiceScope:
     """Where a service is. `others` are the names of other organizations' services in its namespace."""
 
     namespace: str
@@ -44,7 +44,7 @@ class Rule:
     problem: str = ""
 
 
-def of_package(alerts: Iterable[Mapping[str, Any]], place: Place) -> list[Rule]:
+def of_package(alerts: Iterable[Mapping[str, Any]], place: ServiceScope) -> list[Rule]:
     """Return the rules of monitoring/alerts.yaml for one service."""
     found = []
     for one in alerts:
@@ -54,7 +54,7 @@ def of_package(alerts: Iterable[Mapping[str, Any]], place: Place) -> list[Rule]:
     return found
 
 
-def of_objects(objects: Iterable[Mapping[str, Any]], place: Place) -> list[Rule]:
+def of_objects(objects: Iterable[Mapping[str, Any]], place: ServiceScope) -> list[Rule]:
     """Return the rules of PrometheusRule objects. An expression that names no namespace gets that of the service."""
     found: dict[str, Rule] = {}
     for one in _alerts(objects):
@@ -88,7 +88,7 @@ def _texts(given: Any) -> dict[str, str]:
     return {str(name): str(value) for name, value in given.items()} if isinstance(given, Mapping) else {}
 
 
-def _checked(rule: Rule, lasts: str, place: Place, *, confine: bool = False) -> Rule:
+def _checked(rule: Rule, lasts: str, place: ServiceScope, *, confine: bool = False) -> Rule:
     """Return the rule with what its expression reads, or with the reason why it is not evaluated."""
     try:
         expression = promql.confine(rule.expression, place.namespace) if confine else rule.expression

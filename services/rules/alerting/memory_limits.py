@@ -15,7 +15,7 @@ MOST = 20  # series that are put into one expression
 _SELECTOR = re.compile(METRIC + r'\{(?:[^{}"]|"[^"]*")*\}(?!\s*(?:\[|offset\b|@))')  # of now, so no part of the past
 
 
-class Limit(NamedTuple):
+class ContainerLimit(NamedTuple):
     """What one container may take of a resource."""
 
     pod: str
@@ -24,17 +24,17 @@ class Limit(NamedTuple):
     amount: float
 
 
-def limits_of(pods: Sequence[Mapping[str, Any]]) -> list[Limit]:
+def limits_of(pods: Sequence[Mapping[str, Any]]) -> list[ContainerLimit]:
     """Return the limits of the containers of these pods."""
     return [
-        Limit(pod["metadata"]["name"], container["name"], resource, number(amount))
+        ContainerLimit(pod["metadata"]["name"], container["name"], resource, number(amount))
         for pod in pods
         for container in pod["spec"]["containers"]
         for resource, amount in ((container.get("resources") or {}).get("limits") or {}).items()
     ]
 
 
-def fill_in(expression: str, limits: Sequence[Limit]) -> str:
+def fill_in(expression: str, limits: Sequence[ContainerLimit]) -> str:
     """Return the checked expression with these limits wherever Prometheus has none. They are of the service's own pods.
 
     Only plain comparisons of container and resource choose among them: the pods are known, and a pattern of a package
@@ -52,7 +52,7 @@ def fill_in(expression: str, limits: Sequence[Limit]) -> str:
     return _SELECTOR.sub(put, expression)
 
 
-def _vector(limit: Limit) -> str:
+def _vector(limit: ContainerLimit) -> str:
     """Return PromQL for one series; the names are those of Kubernetes, which need no escape."""
     text = f"vector({limit.amount})"
     for name, value in (("pod", limit.pod), ("container", limit.container), ("resource", limit.resource)):

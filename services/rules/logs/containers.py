@@ -16,7 +16,7 @@ _ID = re.compile(r"[0-9a-f]{12}")
 
 
 @dataclass(frozen=True)
-class Run:
+class ContainerRun:
     """One run of a container, from a start to its end."""
 
     id: str
@@ -35,8 +35,10 @@ class Container:
     restarts: int = 0
     is_failing: bool = False
     message: str = ""  # why there is nothing to read yet
-    run: Run | None = None  # the newest one that began
-    previous: Run | None = None  # the one before the last restart; until a container starts again, the newest one
+    run: ContainerRun | None = None  # the newest one that began
+    previous: ContainerRun | None = (
+        None  # the one before the last restart; until a container starts again, the newest one
+    )
 
     @property
     def place(self) -> tuple[str, str]:
@@ -51,7 +53,7 @@ class Container:
             "message": self.message or problem,
         }  # fmt: skip
 
-    def wanted_runs(self, known: Collection[str], start: str) -> list[Run]:
+    def wanted_runs(self, known: Collection[str], start: str) -> list[ContainerRun]:
         """Return the runs to read, oldest first.
 
         The previous one is wanted when it was not read to its end: it is known and the newest one is not, it ended
@@ -91,7 +93,7 @@ def _container(pod: Raw, name: str, status: Raw, is_failing: bool, cause: str) -
     previous = _run(mapping_at(status, "lastState", "terminated"), is_previous=True)
     run = _run({"containerID": status.get("containerID")}) if running else _run(ended)
     if run is None and previous is not None:  # it waits for its next start: the newest log is that of the last one
-        run = Run(previous.id, previous.ended)
+        run = ContainerRun(previous.id, previous.ended)
     elif run is not None and number_at(ended, "exitCode") != 0 and text_at(pod, "spec", "restartPolicy") != "Never":
         previous = run  # it is started again at once, and its node has removed the run before
     return Container(
@@ -107,10 +109,10 @@ def _container(pod: Raw, name: str, status: Raw, is_failing: bool, cause: str) -
     )
 
 
-def _run(state: Raw, *, is_previous: bool = False) -> Run | None:
+def _run(state: Raw, *, is_previous: bool = False) -> ContainerRun | None:
     """Return the run of a state; None when no container was made, so that there is no log."""
     found = _ID.match(text_at(state, "containerID").rpartition("/")[2])
-    return Run(found[0], text_at(state, "finishedAt")[:19], is_previous) if found else None
+    return ContainerRun(found[0], text_at(state, "finishedAt")[:19], is_previous) if found else None
 
 
 def in_order(containers: Collection[Container]) -> list[Container]:

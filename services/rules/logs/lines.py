@@ -20,7 +20,7 @@ _TIME = 31  # bytes that the node writes before the text
 _FRACTION = re.compile(r"[^.]*\.(\d+)")
 
 
-class Source(NamedTuple):
+class LogSource(NamedTuple):
     """Whose lines these are. `run` tells the runs of a container apart: each restart begins a new log."""
 
     pod: str
@@ -33,7 +33,7 @@ class Line(NamedTuple):
 
     order: str
     time: str  # as its node wrote it, in UTC with nine digits; "" for words of the node itself
-    source: Source
+    source: LogSource
     text: str
     level: str
 
@@ -67,7 +67,7 @@ class LineCutter:
 class Log:
     """The log of one run as it is read: it goes on where it was left when it is asked for again."""
 
-    def __init__(self, source: Source, secrets: Iterable[str] = (), position: Position | None = None) -> None:
+    def __init__(self, source: LogSource, secrets: Iterable[str] = (), position: Position | None = None) -> None:
         self.source = source
         self.position = position.copy() if position else Position()
         self.has_gap = False  # the last line one had was not there any more
@@ -145,7 +145,7 @@ def split_time(line: str) -> tuple[str, str]:
 
 
 @dataclass(frozen=True)
-class Filter:
+class LineFilter:
     """Which lines are wanted: those with a text in them, whatever its case, and of some levels."""
 
     text: str = ""

@@ -8,7 +8,7 @@ from rest_framework.test import APIClient
 
 from anywhere.accounts.errors import InvalidCredentials, invalid_credentials
 from anywhere.accounts.models import ApiToken
-from anywhere.accounts.throttles import ALL_ADDRESSES, MAX_WAIT, PER_ADDRESS, Limit
+from anywhere.accounts.throttles import ALL_ADDRESSES, MAX_WAIT, PER_ADDRESS, FailureLimit
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db
@@ -117,7 +117,7 @@ def test_a_few_mistakes_are_forgotten_after_signing_in(alice):
 
 
 def test_each_further_failure_doubles_the_wait_up_to_a_limit():
-    limit = Limit(free=2, first_wait=5)
+    limit = FailureLimit(free=2, first_wait=5)
     assert [limit.wait(failures) for failures in (1, 2, 3, 4, 5, 1000)] == [0, 0, 5, 10, 20, MAX_WAIT]
 
 

@@ -9,7 +9,7 @@ import pytest
 from standardwebhooks import Webhook
 
 from anywhere.alerts.errors import NotDelivered
-from anywhere.alerts.rules.messages import Entry, Message
+from anywhere.alerts.rules.messages import Message, MessageEntry
 from anywhere.alerts.senders import SENDERS, requests
 from anywhere.alerts.senders.sender import Delivery
 from anywhere.alerts.senders.webhook import new_secret
@@ -20,7 +20,7 @@ NOW = datetime(2026, 1, 2, 12, tzinfo=UTC).isoformat()
 BEFORE = datetime(2026, 1, 2, 11, 48, tzinfo=UTC).isoformat()
 
 
-def entry(event: str = "opened", title: str = "cache has failed", **more: object) -> Entry:
+def entry(event: str = "opened", title: str = "cache has failed", **more: object) -> MessageEntry:
     facts = {
         "detail": "Container valkey stops with exit code 1.",
         "next": "Read the service's logs.",
@@ -34,10 +34,10 @@ def entry(event: str = "opened", title: str = "cache has failed", **more: object
         "service": "cache",
     }
     facts |= {"package": "valkey", "affected": (), "affected_count": 0, "started_at": BEFORE, "alert": "a1"}
-    return Entry(event=event, title=title, **(facts | more))
+    return MessageEntry(event=event, title=title, **(facts | more))
 
 
-def send(kind: str, settings: dict[str, object], *entries: Entry, ended: tuple[str, ...] = ()) -> None:
+def send(kind: str, settings: dict[str, object], *entries: MessageEntry, ended: tuple[str, ...] = ()) -> None:
     message = Message("Home", "https://a.example/o/home/alerts", entries or (entry(),), NOW, ended)
     SENDERS[kind].send(Delivery("11111111-2222-4333-8444-555555555555", settings, message))
 

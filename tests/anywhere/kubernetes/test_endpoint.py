@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from anywhere.kubernetes.endpoint import choose
-from anywhere.kubernetes.errors import AddressRefused, Unreachable
+from anywhere.kubernetes.errors import ClusterAddressRefused, Unreachable
 from anywhere.lib.addresses import AddressPolicy
 
 
@@ -27,7 +27,7 @@ def test_a_name_is_resolved_once_and_its_addresses_are_kept() -> None:
     "address", ["169.254.169.254", "127.0.0.1", "::1", "fe80::1", "0.0.0.0", "fd00:ec2::254", "::ffff:127.0.0.1"]
 )
 def test_one_bad_address_among_good_ones_refuses_the_name(address: str) -> None:
-    with pytest.raises(AddressRefused):
+    with pytest.raises(ClusterAddressRefused):
         choose("https://k8s.example:6443", AddressPolicy(), lambda host, port: ["10.0.0.7", address])
 
 
@@ -50,5 +50,5 @@ def test_an_ipv6_address_stands_in_brackets() -> None:
     "url", ["http://k8s.example:6443", "https://user:pw@k8s.example:6443", "https://k8s.example:22"]
 )
 def test_urls_that_are_no_server_are_refused(url: str) -> None:
-    with pytest.raises(AddressRefused):
+    with pytest.raises(ClusterAddressRefused):
         choose(url, AddressPolicy(), lambda host, port: ["10.0.0.7"])

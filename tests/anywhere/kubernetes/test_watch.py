@@ -11,10 +11,10 @@ import pytest
 
 from anywhere.kubernetes import watch
 from anywhere.kubernetes.access import ClusterAccess
-from anywhere.kubernetes.endpoint import Endpoint
+from anywhere.kubernetes.endpoint import CheckedEndpoint
 from anywhere.kubernetes.errors import (
-    AddressRefused,
     BadResponse,
+    ClusterAddressRefused,
     Forbidden,
     GatewayError,
     TimedOut,
@@ -153,7 +153,7 @@ async def test_a_cut_connection_and_a_strange_certificate_are_told_apart(serve: 
 
 async def test_addresses_are_checked_before_anything_is_sent(serve: Serve) -> None:
     server = serve(_sends())
-    with pytest.raises(AddressRefused):
+    with pytest.raises(ClusterAddressRefused):
         async with ClusterStream(_access(server, policy=AddressPolicy())):
             pass
     assert server.connections == 0
@@ -173,7 +173,7 @@ async def test_a_server_that_has_moved_is_found_again(serve: Serve, monkeypatch:
 
     server = serve(speak)
     addresses = ["127.0.0.2"]  # where nothing listens
-    monkeypatch.setattr(watch, "endpoint_of", lambda _: Endpoint(tuple(addresses), server.port, "odd.test", ""))
+    monkeypatch.setattr(watch, "endpoint_of", lambda _: CheckedEndpoint(tuple(addresses), server.port, "odd.test", ""))
     async with ClusterStream(_access(server)) as stream:
         with pytest.raises(Unreachable):
             await stream.get("/version")

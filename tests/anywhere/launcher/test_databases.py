@@ -14,7 +14,7 @@ import pytest
 import redis
 
 from anywhere.launcher import data_folder
-from anywhere.launcher.account import Account, server_account
+from anywhere.launcher.account import SystemAccount, server_account
 from anywhere.launcher.errors import CannotStart
 from anywhere.launcher.ports import free_port, is_free
 from anywhere.launcher.postgres import Postgres, copy_of_programs, embedded_postgres, wheel_binaries
@@ -233,7 +233,7 @@ def test_an_ordinary_user_runs_the_servers_as_itself() -> None:
 
 
 def test_an_account_reaches_only_what_every_folder_above_lets_it(place: Path) -> None:
-    stranger = Account(65534, 65534, switch=True)
+    stranger = SystemAccount(65534, 65534, switch=True)
     (place / "open").mkdir(mode=0o755)
     (place / "closed").mkdir(mode=0o700)
     assert stranger.can_reach(place / "open" / "data")

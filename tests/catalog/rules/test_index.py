@@ -13,7 +13,7 @@ from catalog.rules import index, listed, versions
 WEB = {"name": "web", "version": "1.2.0", "appVersion": "3.1", "urls": ["web-1.2.0.tgz"], "digest": "a" * 64}
 
 
-def read(data: dict | str) -> list[index.Entry]:
+def read(data: dict | str) -> list[index.IndexEntry]:
     text = data if isinstance(data, str) else yaml.dump(json.loads(json.dumps(data)))  # without aliases
     return list(index.entries(io.BytesIO(text.encode()).read))
 

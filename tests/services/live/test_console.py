@@ -193,7 +193,7 @@ async def test_output_is_activity_only_without_a_terminal(tty, left):
     async def ignore(*arguments: Any) -> None:
         pass
 
-    wanted = live.Wanted(SHELL_CONSOLE, None, "shop", tty, (80, 24), idle_seconds=900, longest_seconds=28_800)
+    wanted = live.ConsoleRequest(SHELL_CONSOLE, None, "shop", tty, (80, 24), idle_seconds=900, longest_seconds=28_800)
     terminal = live.OpenTerminal(wanted, SimpleNamespace(write=ignore), ignore)
     later = terminal._begun + 600
     terminal._clock = lambda: later

@@ -76,9 +76,9 @@ async def test_two_pods_are_one_log_that_survives_cuts_on_both_sides(service, to
 async def test_logs_wait_for_a_reader_who_is_slower(service, practice, install):
     await sync_to_async(practice.configure)(log_rate=5000)
     await sync_to_async(install)(1)
-    target, skipped, count, held = await sync_to_async(logs.Target.of)(service), 0, 0, 400_000
+    target, skipped, count, held = await sync_to_async(logs.LogTarget.of)(service), 0, 0, 400_000
     async with ClusterStream(target.access) as stream:
-        reader = logs.Reader(stream, target, logs.Wanted(), most=held)
+        reader = logs.LogReader(stream, target, logs.LogRequest(), most=held)
         async for batch in reader.read():
             skipped += batch.skipped
             if not count and batch.lines:

@@ -46,7 +46,7 @@ def find(monkeypatch):
     async def learn(members, pods):
         members._known |= {pod["metadata"]["uid"]: not pod["metadata"]["name"].startswith("other") for pod in pods}
 
-    monkeypatch.setattr(pod_ports.Members, "learn", learn)
+    monkeypatch.setattr(pod_ports.OwnPods, "learn", learn)
 
     async def look(*slices: dict, name: str = "web", port: int = 8080) -> PodAddress:
         return await PodPorts(Cluster(slices=list(slices)), Service(name="web", namespace="shop")).find(name, port)

@@ -8,20 +8,20 @@ from typing import Any
 import pytest
 
 from services.rules.logs.cleaning import Cleaner
-from services.rules.logs.containers import Run, containers_of, in_order
+from services.rules.logs.containers import ContainerRun, containers_of, in_order
 from services.rules.logs.cursor import Cursor, Position, parse_cursor
 from services.rules.logs.levels import level_of
-from services.rules.logs.lines import LONGEST, Filter, Line, Log, Source
+from services.rules.logs.lines import LONGEST, Line, LineFilter, Log, LogSource
 from services.rules.logs.order import HeldLines, LastLines, share
 
-SOURCE = Source("web-0", "web", "0123456789ab")
+SOURCE = LogSource("web-0", "web", "0123456789ab")
 
 
 def at(second: float) -> str:
     return f"2026-01-31T12:00:{second:012.9f}Z"
 
 
-def line(second: float, text: str = "", source: Source = SOURCE) -> Line:
+def line(second: float, text: str = "", source: LogSource = SOURCE) -> Line:
     return Line(at(second), at(second), source, text or f"line {second}", "")
 
 
@@ -161,8 +161,8 @@ def test_lines_of_a_stack_trace_have_the_level_of_its_head():
 
 def test_a_filter_needs_text_and_level():
     lines = [*read(f"{at(1)} ERROR One\n{at(2)} INFO one\n{at(3)} ERROR two\n")]
-    assert [one.time for one in Filter("ONE", frozenset({"error"})).choose(lines)] == [at(1)]
-    assert Filter().choose(lines) == lines and not Filter()
+    assert [one.time for one in LineFilter("ONE", frozenset({"error"})).choose(lines)] == [at(1)]
+    assert LineFilter().choose(lines) == lines and not LineFilter()
 
 
 # reading on
@@ -318,14 +318,14 @@ def test_while_it_waits_for_its_next_start_the_log_is_that_of_the_last_run():
     waiting = {"state": {"waiting": {"reason": "CrashLoopBackOff"}}, "lastState": {"terminated": CRASHED}}
     (found,) = containers_of(pod(**waiting, restartCount=3), NOW)
     assert found.is_failing and found.reason == "CrashLoopBackOff" and found.message == ""
-    assert found.wanted_runs((), "") == [Run(FIRST, "2026-01-31T11:59:00")]
-    assert found.previous == Run(FIRST, "2026-01-31T11:59:00", is_previous=True)
+    assert found.wanted_runs((), "") == [ContainerRun(FIRST, "2026-01-31T11:59:00")]
+    assert found.previous == ContainerRun(FIRST, "2026-01-31T11:59:00", is_previous=True)
 
 
 def test_a_container_that_has_just_crashed_will_start_again():
     crashed = {"state": {"terminated": run("b", exitCode=1, finishedAt="2026-01-31T11:59:30Z")}}
     (found,) = containers_of(pod(**crashed, lastState={"terminated": CRASHED}), NOW)
-    assert found.previous == found.run == Run(SECOND, "2026-01-31T11:59:30")
+    assert found.previous == found.run == ContainerRun(SECOND, "2026-01-31T11:59:30")
 
 
 @pytest.mark.parametrize(

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from promql_parser import parse
 
-from services.rules.alerting.memory_limits import METRIC, Limit, fill_in, limits_of
+from services.rules.alerting.memory_limits import METRIC, ContainerLimit, fill_in, limits_of
 
 POD = {
     "metadata": {"name": "lab-0"},
     "spec": {"containers": [{"name": "jupyter", "resources": {"limits": {"memory": "1Gi"}}}, {"name": "beside"}]},
 }
-OTHER = Limit("lab-0", "istio-proxy", "memory", 5.0)
+OTHER = ContainerLimit("lab-0", "istio-proxy", "memory", 5.0)
 
 
 def test_the_limit_of_the_named_container_is_put_in():

@@ -11,7 +11,7 @@ from rest_framework import serializers
 from anywhere.accounts.actions import SLUG
 from anywhere.accounts.api.serializers import RoleField
 from anywhere.accounts.models import ConsoleUsers, Invitation, Membership, Organization, Role
-from anywhere.lib.api.serializers import ChangeIn, In, Out
+from anywhere.lib.api.serializers import In, Out, PartialIn
 
 
 class OrganizationOut(Out):
@@ -39,7 +39,7 @@ class OrganizationIn(In):
     )  # fmt: skip
 
 
-class ChangeOrganizationIn(ChangeIn):
+class ChangeOrganizationIn(PartialIn):
     """A new name, or who may open consoles of services."""
 
     name = serializers.CharField(max_length=80, required=False)

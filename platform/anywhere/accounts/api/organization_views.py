@@ -56,7 +56,7 @@ class OneOrganization(ApiView):
         return self.show(shapes.OrganizationOut, actions.change_organization(organization, request.user, **body))
 
 
-class Members(ApiView):
+class OrganizationMembers(ApiView):
     """The people of an organization."""
 
     is_paged = True

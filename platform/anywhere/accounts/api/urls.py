@@ -16,7 +16,7 @@ urlpatterns = [
     path("account/tokens/<uuid:id>/", views.Token.as_view()),
     path("organizations/", organizations.Organizations.as_view()),
     path("organizations/<slug:org>/", organizations.OneOrganization.as_view()),
-    path("organizations/<slug:org>/members/", organizations.Members.as_view()),
+    path("organizations/<slug:org>/members/", organizations.OrganizationMembers.as_view()),
     path("organizations/<slug:org>/members/<uuid:id>/", organizations.Member.as_view()),
     path("organizations/<slug:org>/invitations/", organizations.OrganizationInvitations.as_view()),
     path("invitations/", organizations.Invitations.as_view()),

@@ -33,7 +33,7 @@ from anywhere.alerts.models import (
 from anywhere.alerts.received import ALERTMANAGER
 from anywhere.alerts.rules import messages
 from anywhere.alerts.rules.matching import is_routed
-from anywhere.alerts.rules.messages import Entry, Message
+from anywhere.alerts.rules.messages import Message, MessageEntry
 from anywhere.alerts.rules.quiet_hours import quiet_until
 from anywhere.alerts.senders import SENDERS
 from anywhere.alerts.senders.sender import Delivery
@@ -258,7 +258,7 @@ def send_test(channel: Channel) -> None:
     """
     now = format_time(timezone.now(), numeric_offset=True)
     url = _address(channel.organization, "alerts")
-    entry = Entry(
+    entry = MessageEntry(
         str(uuid4()), messages.TEST, Severity.INFO, "portal", "test", f"Test of the channel {channel.name}",
         "Messages about alerts will arrive here.", "", url, "", "", "", (), 0, now,
     )  # fmt: skip
@@ -320,7 +320,7 @@ def _ended(incidents: Collection[UUID]) -> tuple[str, ...]:
     return tuple(sorted(str(one) for one in set(incidents) - set(same.values_list("notice", flat=True))))
 
 
-def _entry(organization: Organization, told: NoticeEntry, incident: str) -> Entry:
+def _entry(organization: Organization, told: NoticeEntry, incident: str) -> MessageEntry:
     alert, event = told.alert, told.event
     moment = format_time(alert.started_at, "seconds")
     page = f"services/{alert.service_id}/timeline?at={moment}" if alert.service_id else "alerts"
@@ -329,7 +329,7 @@ def _entry(organization: Organization, told: NoticeEntry, incident: str) -> Entr
     resolved_at = (
         format_time(alert.resolved_at, numeric_offset=True) if event == Event.RESOLVED and alert.resolved_at else None
     )
-    return Entry(
+    return MessageEntry(
         alert=str(alert.pk),
         event=event,
         severity=alert.severity,

@@ -9,7 +9,7 @@ from uuid import UUID
 
 
 @dataclass(frozen=True)
-class Filter:
+class AlertFilter:
     """What an alert is compared with: the ids are text."""
 
     severities: Collection[str] = ()
@@ -30,14 +30,14 @@ class Route:
     service_id: UUID | None = None
 
 
-def is_routed(wanted: Filter, alert: Any) -> bool:
+def is_routed(wanted: AlertFilter, alert: Any) -> bool:
     """Return whether an alert, or one of the causes that it covers, passes every filter."""
     if not alert.routes:
         return matches(wanted, alert)
     return any(matches(wanted, Route(**route, cluster_id=alert.cluster_id)) for route in alert.routes)
 
 
-def matches(wanted: Filter, alert: Any) -> bool:
+def matches(wanted: AlertFilter, alert: Any) -> bool:
     """Return whether an alert or a route passes every filter."""
     return (
         _fits(wanted.severities, alert.severity)

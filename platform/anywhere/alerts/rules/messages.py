@@ -17,7 +17,7 @@ WORSE, REMINDER, TEST = "worse", "reminder", "test"
 
 
 @dataclass(frozen=True)
-class Entry:
+class MessageEntry:
     """What a message says of one alert. Times are ISO 8601 text, so that a message can be stored as it is."""
 
     alert: str
@@ -49,7 +49,7 @@ class Message:
 
     organization: str
     url: str
-    entries: tuple[Entry, ...]
+    entries: tuple[MessageEntry, ...]
     written_at: str
     ended: tuple[str, ...] = ()
     before: tuple[tuple[str, str, str], ...] = ()
@@ -62,12 +62,12 @@ def to_json(message: Message) -> dict[str, Any]:
 
 def from_json(data: Mapping[str, Any]) -> Message:
     """Return the message of JSON data."""
-    entries = [Entry(**{**entry, "affected": tuple(entry["affected"])}) for entry in data["entries"]]
+    entries = [MessageEntry(**{**entry, "affected": tuple(entry["affected"])}) for entry in data["entries"]]
     before = tuple((alert, code, severity) for alert, code, severity in data.get("before", ()))
     return Message(**{**data, "entries": tuple(entries), "ended": tuple(data["ended"]), "before": before})
 
 
-def headline(entry: Entry, written_at: str) -> str:
+def headline(entry: MessageEntry, written_at: str) -> str:
     """Return what has happened, in one line."""
     lasted = _duration(entry.started_at, entry.resolved_at or written_at)
     words = {
@@ -89,7 +89,7 @@ def subject(message: Message) -> str:
     return _cut(_line(f"{message.organization}: {', '.join(part for part in parts if part)}"))
 
 
-def facts(entry: Entry) -> list[str]:
+def facts(entry: MessageEntry) -> list[str]:
     """Return cause, way out and what is affected, a line each."""
     more = entry.affected_count - len(entry.affected)
     affected = ", ".join(entry.affected) + (f" and {more} more" if more > 0 else "")
@@ -100,7 +100,7 @@ def facts(entry: Entry) -> list[str]:
     return [_line(line) for line in lines if line]
 
 
-def listed(message: Message) -> tuple[Sequence[Entry], int]:
+def listed(message: Message) -> tuple[Sequence[MessageEntry], int]:
     """Return the entries to show, and how many more there are."""
     return message.entries[:MAX_LISTED], max(0, len(message.entries) - MAX_LISTED)
 
@@ -126,7 +126,7 @@ def html(message: Message) -> str:
     return f'<div style="font-family: sans-serif; max-width: 40em">{"".join(parts)}</div>'
 
 
-def _html_entry(entry: Entry, written_at: str) -> str:
+def _html_entry(entry: MessageEntry, written_at: str) -> str:
     title = f'<a href="{escape(entry.url)}">{escape(headline(entry, written_at))}</a>'
     return f"<h3>{title}</h3>" + "".join(f"<p>{escape(line)}</p>" for line in facts(entry))
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from anywhere.alerts.rules import messages
 from anywhere.alerts.rules.lifecycle import RESOLVED
-from anywhere.alerts.rules.messages import TEST, WORSE, Entry, Message
+from anywhere.alerts.rules.messages import TEST, WORSE, Message, MessageEntry
 from anywhere.alerts.senders import requests
 from anywhere.alerts.senders.sender import Delivery, Sender, Setting, optional_text_of
 from anywhere.lib.times import format_time, require_time
@@ -32,7 +32,7 @@ def _send(delivery: Delivery) -> None:
     requests.post(f"{given['url'].rstrip('/')}/api/v2/alerts", alerts, headers)
 
 
-def _alerts(entry: Entry, message: Message, now: datetime) -> list[dict[str, Any]]:
+def _alerts(entry: MessageEntry, message: Message, now: datetime) -> list[dict[str, Any]]:
     is_over = entry.event in (RESOLVED, TEST)
     ended = {(code, severity) for alert, code, severity in message.before if alert == entry.alert}
     if entry.event in (WORSE, RESOLVED):  # also when the earlier messages are not kept any more
@@ -43,7 +43,7 @@ def _alerts(entry: Entry, message: Message, now: datetime) -> list[dict[str, Any
     ]
 
 
-def _alert(entry: Entry, organization: str, code: str, severity: str, ends_at: datetime) -> dict[str, Any]:
+def _alert(entry: MessageEntry, organization: str, code: str, severity: str, ends_at: datetime) -> dict[str, Any]:
     labels = {
         "alertname": code or "anywhere",
         "alert": entry.alert,

@@ -17,7 +17,7 @@ from rest_framework.exceptions import ValidationError
 
 from anywhere.accounts.throttles import Guesses
 from anywhere.clusters import errors, join_script, joins
-from anywhere.clusters.api.serializers import ArriveIn, TokenIn
+from anywhere.clusters.api.serializers import ArriveIn, JoinTokenIn
 from anywhere.clusters.models import Join
 from anywhere.lib.errors import AppError
 
@@ -72,7 +72,7 @@ def _as_text(view: Callable[[HttpRequest], str]) -> Callable[[HttpRequest], Http
 def step(request: HttpRequest) -> str:
     """Return what the script creates, or, once it brings a token, where its progress is to be seen."""
     body = json.loads(request.body)
-    shape = TokenIn if isinstance(body, dict) and "token" in body else ArriveIn
+    shape = JoinTokenIn if isinstance(body, dict) and "token" in body else ArriveIn
     read = shape(data=body)
     read.is_valid(raise_exception=True)
     told = dict(read.validated_data)

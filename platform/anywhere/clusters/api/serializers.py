@@ -13,7 +13,7 @@ from anywhere.clusters.models import Cluster, ClusterState, Credential, Join, Jo
 from anywhere.clusters.practice import FAULTS
 from anywhere.clusters.rules import access as rights
 from anywhere.clusters.rules import log_link
-from anywhere.lib.api.serializers import ChangeIn, In, Out
+from anywhere.lib.api.serializers import In, Out, PartialIn
 from anywhere.operations.api.serializers import OperationOut
 
 _NAME = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9 ._-]{0,61}[A-Za-z0-9])?\Z")
@@ -122,7 +122,7 @@ class ArriveIn(serializers.Serializer[Any]):
     agent = serializers.BooleanField(required=False, default=False)
 
 
-class TokenIn(serializers.Serializer[Any]):
+class JoinTokenIn(serializers.Serializer[Any]):
     """The token that the script of a join brings, with the mark of its visit before."""
 
     code = serializers.CharField(max_length=100)
@@ -142,7 +142,7 @@ def is_log_link(value: str) -> None:
         raise serializers.ValidationError(problem)
 
 
-class RenameIn(ChangeIn):
+class RenameIn(PartialIn):
     """A cluster's new name, or the address of its log store with placeholders; an empty one removes the link."""
 
     name = serializers.CharField(required=False, validators=[is_name])

@@ -11,7 +11,7 @@ from typing import Any
 from anywhere.clusters.rules import access as rules
 from anywhere.clusters.rules import tokens
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Invalid, NotFound, TimedOut
-from anywhere.kubernetes.gateway import KubernetesGateway, Ref, Token
+from anywhere.kubernetes.gateway import AccountToken, KubernetesGateway, Ref
 
 RBAC = "rbac.authorization.k8s.io"
 TOKEN_TRIES = 20
@@ -42,7 +42,7 @@ def can_create_in_namespace(kubernetes: KubernetesGateway, namespace: str) -> bo
     )
 
 
-def create(kubernetes: KubernetesGateway, plan: rules.Access) -> rules.Access:
+def create(kubernetes: KubernetesGateway, plan: rules.AccessRequest) -> rules.AccessRequest:
     """Return the plan as it was carried out: every object is there, owned by the first.
 
     When the cluster refuses a rule because the given credential does not have it itself, the rules are cut down to
@@ -61,14 +61,14 @@ def create(kubernetes: KubernetesGateway, plan: rules.Access) -> rules.Access:
     return plan
 
 
-def _apply(kubernetes: KubernetesGateway, plan: rules.Access) -> None:
+def _apply(kubernetes: KubernetesGateway, plan: rules.AccessRequest) -> None:
     stored: list[dict[str, Any]] = []
     for index, obj in enumerate(plan.objects()):
         owner = plan.owner_of(index)
         stored.append(kubernetes.apply(obj if owner is None else rules.owned_by(obj, stored[owner]), force=True))
 
 
-def token(kubernetes: KubernetesGateway, plan: rules.Access, sleep: Callable[[float], None]) -> Token:
+def token(kubernetes: KubernetesGateway, plan: rules.AccessRequest, sleep: Callable[[float], None]) -> AccountToken:
     """Return a token of our account: by TokenRequest, or from a Secret where the cluster refuses that."""
     try:
         return kubernetes.token_request(plan.namespace, plan.account, tokens.LIFE_SECONDS)
@@ -76,7 +76,9 @@ def token(kubernetes: KubernetesGateway, plan: rules.Access, sleep: Callable[[fl
         return _token_from_secret(kubernetes, plan, sleep)
 
 
-def _token_from_secret(kubernetes: KubernetesGateway, plan: rules.Access, sleep: Callable[[float], None]) -> Token:
+def _token_from_secret(
+    kubernetes: KubernetesGateway, plan: rules.AccessRequest, sleep: Callable[[float], None]
+) -> AccountToken:
     secret = rules.token_secret(plan.namespace, plan.account)
     try:
         kubernetes.create(secret)
@@ -86,7 +88,7 @@ def _token_from_secret(kubernetes: KubernetesGateway, plan: rules.Access, sleep:
     for _ in range(TOKEN_TRIES):
         filled = _token_in(kubernetes.get(Ref.of(secret)))
         if filled:
-            return Token(filled, "")
+            return AccountToken(filled, "")
         sleep(0.5)
     raise TimedOut("The cluster gave the account no token: neither by TokenRequest nor in a Secret.")
 
@@ -98,7 +100,7 @@ def _token_in(secret: dict[str, Any]) -> str:
         return ""
 
 
-def issue_own_token(kubernetes: KubernetesGateway, owner: tuple[str, str]) -> Token | None:
+def issue_own_token(kubernetes: KubernetesGateway, owner: tuple[str, str]) -> AccountToken | None:
     """Return a longer token of the given service account itself, or None when it may not ask for one."""
     try:
         return kubernetes.token_request(owner[0], owner[1], tokens.LIFE_SECONDS)

@@ -18,7 +18,7 @@ from anywhere.clusters.rules import access as rules
 from anywhere.clusters.rules import tokens
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import AgentAway, GatewayError, Unauthorized
-from anywhere.kubernetes.gateway import KubernetesGateway, Token
+from anywhere.kubernetes.gateway import AccountToken, KubernetesGateway
 from anywhere.lib.times import parse_time
 from anywhere.operations.run import Run
 
@@ -45,7 +45,7 @@ class Establishment:
 
     version: str = ""
     identity: str = ""
-    plan: rules.Access = field(default_factory=lambda: rules.plan(""))
+    plan: rules.AccessRequest = field(default_factory=lambda: rules.plan(""))
     adopted: bool = False  # the given account is not ours, and is used itself
     joined: bool = False  # the given account is ours: kubectl created it
     secret: dict[str, str] = field(default_factory=dict, repr=False)
@@ -215,7 +215,7 @@ def _issue_token(run: Run, kubernetes: KubernetesGateway, found: Establishment, 
     run.detail("token", f"Valid {until}.")
 
 
-def _renewed(run: Run, kubernetes: KubernetesGateway, found: Establishment, given: str) -> Token:
+def _renewed(run: Run, kubernetes: KubernetesGateway, found: Establishment, given: str) -> AccountToken:
     """Return a longer token of our account, asked for with the given one, which is kept only if it has no end."""
     expires_at = str(run.input.get("expires_at") or "")
     ends = time.monotonic() + SETTLE_SECONDS
@@ -224,7 +224,7 @@ def _renewed(run: Run, kubernetes: KubernetesGateway, found: Establishment, give
         if token is not None:
             return token
         if not expires_at:
-            return Token(given, "")
+            return AccountToken(given, "")
         if time.monotonic() > ends:
             raise failures.token_not_renewed(found.service_account)
         run.sleep(0.5)

@@ -20,7 +20,7 @@ METRICS, SNAPSHOTS = "metrics.k8s.io/", "snapshot.storage.k8s.io/"
 Objects = list[dict[str, Any]]
 
 
-class Reader:
+class InventoryReader:
     """Lists objects through one gateway and notes what could not be seen."""
 
     def __init__(self, kubernetes: KubernetesGateway, namespace: str) -> None:
@@ -49,7 +49,7 @@ def read(kubernetes: KubernetesGateway, namespace: str = "") -> dict[str, Any]:
 
     Parts that may not be seen are None, and their names are under `unseen`.
     """
-    reader = Reader(kubernetes, namespace)
+    reader = InventoryReader(kubernetes, namespace)
     version = kubernetes.version().git_version
     raw_nodes = reader.list_cluster_wide("v1/nodes", "nodes")
     raw_pods = reader.list_namespaced("v1/pods", "pods")
@@ -79,7 +79,7 @@ def read(kubernetes: KubernetesGateway, namespace: str = "") -> dict[str, Any]:
     }
 
 
-def _gateways(reader: Reader, known: Sequence[str] | None) -> list[dict[str, Any]]:
+def _gateways(reader: InventoryReader, known: Sequence[str] | None) -> list[dict[str, Any]]:
     """Return the Gateways that may be seen.
 
     The cluster is asked in any case: what is known of its kinds may be older than its Gateway API.
@@ -102,7 +102,7 @@ def _versions(kubernetes: KubernetesGateway) -> list[str] | None:
         return None
 
 
-def _namespaces(reader: Reader) -> list[dict[str, Any]]:
+def _namespaces(reader: InventoryReader) -> list[dict[str, Any]]:
     if not reader.namespace:
         return rules.namespaces(reader.list_cluster_wide("v1/namespaces", "namespaces") or [])
     try:

@@ -276,7 +276,7 @@ METRICS = (
 
 
 @dataclass(frozen=True)
-class Access:
+class AccessRequest:
     """What is to be created under the name `account`; `mode` is cluster or namespace."""
 
     mode: str
@@ -311,7 +311,7 @@ class Access:
         if not self.metrics:
             return []
         name = f"{self.account}-metrics"
-        prometheus = Access(self.mode, METRICS_NAMESPACE, METRICS_ACCOUNT, ())
+        prometheus = AccessRequest(self.mode, METRICS_NAMESPACE, METRICS_ACCOUNT, ())
         binding = make_binding("ClusterRoleBinding", name, "ClusterRole", "", prometheus)
         return [_role("ClusterRole", name, "", self.metrics), binding]
 
@@ -342,10 +342,10 @@ def account_name(organization_id: object, server: str = "", namespace: str = "")
     return f"anywhere-{hashlib.sha256(registration.encode()).hexdigest()[:8]}"
 
 
-def plan(account: str, namespace: str = "") -> Access:
+def plan(account: str, namespace: str = "") -> AccessRequest:
     """Return what is created: for the whole cluster, or only in `namespace` when one is named."""
     if namespace:
-        return Access("namespace", namespace, account, NAMESPACED)
+        return AccessRequest("namespace", namespace, account, NAMESPACED)
     undo = AccessRule(
         ("rbac.authorization.k8s.io",),
         ("clusterroles",),
@@ -353,7 +353,7 @@ def plan(account: str, namespace: str = "") -> Access:
         "Removing the cluster from Anywhere deletes this one role, and with it everything listed here.",
         resource_names=(account,),
     )
-    return Access("cluster", SYSTEM_NAMESPACE, account, (*NAMESPACED, *CLUSTER_WIDE, undo), METRICS)
+    return AccessRequest("cluster", SYSTEM_NAMESPACE, account, (*NAMESPACED, *CLUSTER_WIDE, undo), METRICS)
 
 
 @cache
@@ -443,7 +443,7 @@ def _role(kind: str, name: str, namespace: str, rules: Sequence[AccessRule]) -> 
     return {**role, "rules": [rule.as_policy() for rule in rules]}
 
 
-def make_binding(kind: str, name: str, role_kind: str, namespace: str, to: Access) -> dict[str, Any]:
+def make_binding(kind: str, name: str, role_kind: str, namespace: str, to: AccessRequest) -> dict[str, Any]:
     """Return the binding that gives the role of its name to an account."""
     binding = make_object("rbac.authorization.k8s.io/v1", kind, name, namespace)
     return {

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from anywhere.clusters.rules.access import Access, make_binding, make_object
+from anywhere.clusters.rules.access import AccessRequest, make_binding, make_object
 
 Policy = dict[str, Any]  # a rule as it stands in a role
 RBAC = "rbac.authorization.k8s.io/v1"
@@ -51,7 +51,7 @@ def manifest(release: str, account: str, account_namespace: str, lacking: Missin
     An account of one namespace gets the rights on namespaced kinds there alone. The name tells the rights, so that a
     later manifest for the same release does not take the place of this one.
     """
-    to = Access("cluster", account_namespace, account, ())
+    to = AccessRequest("cluster", account_namespace, account, ())
     everywhere = lacking.cluster if only_namespace else [*lacking.cluster, *lacking.namespaced]
     objects = _role(release, to, everywhere, "")
     if only_namespace:
@@ -61,7 +61,7 @@ def manifest(release: str, account: str, account_namespace: str, lacking: Missin
     return yaml.safe_dump_all(objects, sort_keys=False, width=120)
 
 
-def _role(release: str, to: Access, policies: Sequence[Policy], namespace: str) -> list[dict[str, Any]]:
+def _role(release: str, to: AccessRequest, policies: Sequence[Policy], namespace: str) -> list[dict[str, Any]]:
     if not policies:
         return []
     kind = "Role" if namespace else "ClusterRole"

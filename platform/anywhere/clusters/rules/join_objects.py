@@ -8,12 +8,12 @@ from typing import Any
 
 import yaml
 
-from anywhere.clusters.rules.access import Access, HasPermission, grantable, owned_by, token_secret
+from anywhere.clusters.rules.access import AccessRequest, HasPermission, grantable, owned_by, token_secret
 
 OWNER = "uid-of-the-owner"  # the script writes the uid of the stage before in its place
 
 
-def answer(plan: Access, visit: str) -> str:
+def answer(plan: AccessRequest, visit: str) -> str:
     """Return what the script reads: the account, its namespace, the stages, and the Secret for clusters that need one.
 
     The script sends `visit` back with its token.
@@ -28,7 +28,7 @@ def answer(plan: Access, visit: str) -> str:
     return f"account {plan.account}\nnamespace {plan.namespace}\nvisit {visit}\n" + "".join(blocks)
 
 
-def stages(plan: Access) -> list[list[dict[str, Any]]]:
+def stages(plan: AccessRequest) -> list[list[dict[str, Any]]]:
     """Return the objects of a plan in groups; the first object of each group owns the group after it."""
     objects = plan.objects()
     groups: dict[int | None, list[dict[str, Any]]] = {}
@@ -42,7 +42,7 @@ def _below(obj: dict[str, Any], owner: dict[str, Any]) -> dict[str, Any]:
     return owned_by(obj, {**owner, "metadata": {**owner["metadata"], "uid": OWNER}})
 
 
-def reduced(plan: Access, may: HasPermission) -> Access:
+def reduced(plan: AccessRequest, may: HasPermission) -> AccessRequest:
     """Return the plan with the rights that somebody with these permissions may give."""
     metrics = plan.metrics if may("get", "", "nodes/metrics") else ()
     return replace(plan, rules=tuple(grantable(plan.rules, may)), metrics=metrics)

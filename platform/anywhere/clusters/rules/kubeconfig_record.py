@@ -14,7 +14,7 @@ from typing import Any
 from anywhere.clusters.errors import KubeconfigRefused
 from anywhere.clusters.rules import certificates
 from anywhere.clusters.rules.findings import Finding
-from anywhere.lib.addresses import AddressPolicy, Server, canonical_host, parse_server
+from anywhere.lib.addresses import AddressPolicy, ServerAddress, canonical_host, parse_server
 
 JOIN_HINT = "Run one command where kubectl works instead: anywhere clusters join NAME --run."
 MAX_TOKEN = 16 * 1024
@@ -45,7 +45,7 @@ class Kubeconfig:
     """What is saved of a kubeconfig: one endpoint with one credential."""
 
     context: Context
-    server: Server
+    server: ServerAddress
     authority: certificates.Authority | None
     credential: str  # token | client-certificate
     token: str | None = field(repr=False)
@@ -205,7 +205,7 @@ def _tls_server_name(cluster: Mapping[str, Any]) -> str:
 
 
 def _findings(
-    server: Server,
+    server: ServerAddress,
     *,
     authority: certificates.Authority | None,
     client: certificates.ClientCertificate | None,

@@ -9,7 +9,7 @@ from drf_spectacular.utils import OpenApiParameter
 
 from anywhere.lib.api.faults import CONTENT_TYPE
 from anywhere.lib.api.parameters import PAGE
-from anywhere.lib.api.serializers import ChangeIn, In, Out, ProblemOut
+from anywhere.lib.api.serializers import In, Out, PartialIn, ProblemOut
 
 KEY = OpenApiParameter(
     "Idempotency-Key",
@@ -49,7 +49,7 @@ class Schema(AutoSchema):
         """Return the schema of a serializer; that of a body says that other fields are refused, and none at all."""
         describe: Any = super()._map_basic_serializer
         schema = describe(serializer, direction)
-        if isinstance(serializer, ChangeIn):
+        if isinstance(serializer, PartialIn):
             schema = schema | {"minProperties": 1}
         is_closed = isinstance(serializer, In) and not serializer.takes_more
         return schema | {"additionalProperties": False} if is_closed else schema

@@ -90,7 +90,7 @@ def page_of(out: type[serializers.Serializer[Any]], **extra: serializers.Field[A
     return type(name, (Out,), body | extra)
 
 
-class ChangeIn(In):
+class PartialIn(In):
     """A body of fields that may each be left out, but not all of them: it would change nothing."""
 
     def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:

@@ -41,7 +41,7 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 
-class Listener:
+class ChangeListener:
     """One stream: the changes in its organization that were not sent yet."""
 
     def __init__(self, organization: UUID) -> None:
@@ -66,14 +66,14 @@ class ChangePoller:
 
     def __init__(self) -> None:
         self.until: Moment | None = None
-        self._listeners: set[Listener] = set()
+        self._listeners: set[ChangeListener] = set()
         self._delivered: set[int] = set()  # changes of transactions after `until` that were delivered already
         self._task: asyncio.Task[None] | None = None
 
     @asynccontextmanager
-    async def listening(self, organization: UUID) -> AsyncIterator[Listener]:
+    async def listening(self, organization: UUID) -> AsyncIterator[ChangeListener]:
         """Return a listener that gets every change committed from now on."""
-        listener = Listener(organization)
+        listener = ChangeListener(organization)
         self._listeners.add(listener)
         try:
             if self.until is None:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 
 @dataclass(frozen=True)
-class Disk:
+class DiskSpace:
     """A folder and the sizes of its disk in bytes; `free` is what the portal may still write."""
 
     path: str
@@ -17,7 +17,7 @@ class Disk:
     free: int
 
 
-def disk_of(folder: Path) -> Disk:
+def disk_of(folder: Path) -> DiskSpace:
     """Return the disk that holds the folder."""
     found = shutil.disk_usage(folder)
-    return Disk(str(folder), found.used + found.free, found.used, found.free)
+    return DiskSpace(str(folder), found.used + found.free, found.used, found.free)

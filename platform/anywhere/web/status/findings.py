@@ -12,7 +12,7 @@ from anywhere.alerts.portal import PROCESSES, RESTART, waiting_queue
 from anywhere.operations.beacons import Process
 from anywhere.operations.queue import Queue
 from anywhere.web.status.database import Database
-from anywhere.web.status.disk import Disk
+from anywhere.web.status.disk import DiskSpace
 from anywhere.web.status.watched import Watched
 
 NOBODY = UUID(int=0)  # the alert belongs to an organization, the status to none
@@ -21,7 +21,7 @@ FULL_DISK = 0.9
 
 
 @dataclass(frozen=True)
-class Finding:
+class StatusFinding:
     """One thing that needs an administrator; `about` names the part of the status it is seen in."""
 
     about: str
@@ -31,50 +31,50 @@ class Finding:
     next: str
 
 
-def of_processes(processes: Sequence[Process]) -> Iterator[Finding]:
+def of_processes(processes: Sequence[Process]) -> Iterator[StatusFinding]:
     """Return the kinds of processes that do not run."""
     alive = {one.kind for one in processes if one.is_alive}
     for kind, (title, detail) in PROCESSES.items():
         if kind not in alive:
-            yield Finding("processes", Severity.CRITICAL, title, detail, RESTART)
+            yield StatusFinding("processes", Severity.CRITICAL, title, detail, RESTART)
 
 
-def of_queue(queue: Queue, now: datetime) -> Iterator[Finding]:
+def of_queue(queue: Queue, now: datetime) -> Iterator[StatusFinding]:
     """Return whether operations wait for too long."""
     if queue.is_stuck(now):
         alert = waiting_queue(NOBODY, is_failing=True)
-        yield Finding("queue", Severity.WARNING, alert.title, alert.detail, alert.next)
+        yield StatusFinding("queue", Severity.WARNING, alert.title, alert.detail, alert.next)
 
 
-def of_clusters(clusters: Sequence[Watched]) -> Iterator[Finding]:
+def of_clusters(clusters: Sequence[Watched]) -> Iterator[StatusFinding]:
     """Return whether the watcher is behind; a cluster that does not answer is no fault of the portal."""
     late = sum(one.is_late for one in clusters)
     if late:
         detail = f"The health of services may be out of date on {late} of {len(clusters)} clusters."
         way = "Look at the log of the watcher, and whether its machine is busy."
-        yield Finding("clusters", Severity.WARNING, "The watcher is behind", detail, way)
+        yield StatusFinding("clusters", Severity.WARNING, "The watcher is behind", detail, way)
 
 
-def of_database(database: Database) -> Iterator[Finding]:
+def of_database(database: Database) -> Iterator[StatusFinding]:
     """Return whether connections run out."""
     if database.connections > database.max_connections * FEW_CONNECTIONS:
         detail = f"{database.connections} of {database.max_connections} are in use. Without one, requests fail."
         way = "Raise max_connections of PostgreSQL, or put PgBouncer in front."
-        yield Finding("database", Severity.WARNING, "Connections to the database run out", detail, way)
+        yield StatusFinding("database", Severity.WARNING, "Connections to the database run out", detail, way)
 
 
-def of_channels(channels: Sequence[Channel]) -> Iterator[Finding]:
+def of_channels(channels: Sequence[Channel]) -> Iterator[StatusFinding]:
     """Return the channels whose messages do not arrive."""
     if channels:
         title = "A channel for alerts fails" if len(channels) == 1 else f"{len(channels)} channels for alerts fail"
         detail = "Whoever is told over it alone hears of no failure."
         way = "Ask an owner of the organization to correct the channel and send a test."
-        yield Finding("notices", Severity.WARNING, title, detail, way)
+        yield StatusFinding("notices", Severity.WARNING, title, detail, way)
 
 
-def of_disk(disk: Disk) -> Iterator[Finding]:
+def of_disk(disk: DiskSpace) -> Iterator[StatusFinding]:
     """Return whether the disk is nearly full."""
     if disk.used > disk.size * FULL_DISK:
         detail = f"{disk.path} has {disk.free / 2**30:.1f} GiB left."
         way = "Free some space there, or move ANYWHERE_HOME to a larger disk."
-        yield Finding("disk", Severity.WARNING, "The disk of the data folder is nearly full", detail, way)
+        yield StatusFinding("disk", Severity.WARNING, "The disk of the data folder is nearly full", detail, way)
