@@ -2,7 +2,7 @@ apiVersion: v2
 name: spark-job
 description: One run of an Apache Spark program, with executors that come for it and go with it.
 type: application
-version: 1.0.1
+version: 1.0.2
 appVersion: "4.1.4"
 kubeVersion: ">=1.29.0-0"
 dependencies:

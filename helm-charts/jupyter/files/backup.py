@@ -25,7 +25,7 @@ from xml.etree import ElementTree
 
 from s3 import FAILURES, known, lasting, opened, signed
 
-SAID = json.loads(Path("/etc/anywhere/settings.json").read_text())["backup"]
+SETTINGS = json.loads(Path("/etc/anywhere/settings.json").read_text())["backup"]
 HOME = Path(os.environ["HOME"])
 PART = 16 << 20  # bytes; S3 takes parts of 5 MiB and more, 10 000 of them at most, so they grow with the copy
 TRIES = 5
@@ -35,28 +35,28 @@ LEFT_OUT = re.compile(rf"\.cache|\.local/share/Trash|\.archive\.part|lost\+found
 ABANDONED = timedelta(days=1)
 
 
-class Refused(Exception):
+class BackupRefused(Exception):
     """What no further try mends."""
 
 
 def ask(verb: str, key: str = "", query: dict[str, str] | None = None, body: bytes = b"") -> tuple[dict, bytes]:
-    """Give headers and body of the store's answer, asking anew when the network or the store fails. Raises Refused."""
+    """Return headers and body of the store's answer, retrying after failures; raise BackupRefused at last."""
     for left in reversed(range(TRIES)):
         try:
             with opened(signed(verb, known("bucket"), key, query, body)) as answer:
                 return dict(answer.headers), answer.read()
         except urllib.error.HTTPError as error:
             if not left or lasting(error):
-                raise Refused(f"the object store answers {error.code} {reason(error)}") from None
+                raise BackupRefused(f"the object store answers {error.code} {reason(error)}") from None
         except FAILURES as error:
             if not left:
-                raise Refused(f"the object store does not answer: {error}") from None
+                raise BackupRefused(f"the object store does not answer: {error}") from None
         time.sleep(2 ** (TRIES - left))
     raise AssertionError
 
 
 def reason(error: urllib.error.HTTPError) -> str:
-    """Give the store's own word for what went wrong, such as RequestTimeTooSkewed; else that of HTTP."""
+    """Return the store's own word for what went wrong, such as RequestTimeTooSkewed; else that of HTTP."""
     with contextlib.suppress(*FAILURES):
         found = re.search(rb"<Code>(\w+)</Code>", error.read())
         if found:
@@ -65,15 +65,15 @@ def reason(error: urllib.error.HTTPError) -> str:
 
 
 def tree(body: bytes) -> list[tuple[str, str]]:
-    """Give name and text of every element of an answer in XML. Raises Refused for another answer."""
+    """Return name and text of every element of an answer in XML. Raises BackupRefused for another answer."""
     try:
         return [(item.tag.rpartition("}")[2], item.text or "") for item in ElementTree.fromstring(body).iter()]
     except ElementTree.ParseError:
-        raise Refused("what answers is no object store: it does not speak XML") from None
+        raise BackupRefused("what answers is no object store: it does not speak XML") from None
 
 
 def copies(folder: str) -> list[str]:
-    """Give the keys of the copies in a folder, the oldest first. Other files of the folder are none."""
+    """Return the keys of the copies in a folder, the oldest first. Other files of the folder are none."""
     found, query = [], {"list-type": "2", "prefix": f"{folder}/"}
     while True:
         page = tree(ask("GET", "", query)[1])
@@ -112,7 +112,7 @@ class Sent(io.RawIOBase):
         if not self.upload:
             self.upload = dict(tree(ask("POST", self.key, {"uploads": ""})[1])).get("UploadId", "")
             if not self.upload:
-                raise Refused("the object store begins no upload in parts")
+                raise BackupRefused("the object store begins no upload in parts")
         query = {"partNumber": str(len(self.tags) + 1), "uploadId": self.upload}
         headers, _ = ask("PUT", self.key, query, bytes(self.buffer[:size]))
         self.over = False
@@ -132,21 +132,21 @@ class Sent(io.RawIOBase):
         )
         whole = f"<CompleteMultipartUpload>{parts}</CompleteMultipartUpload>".encode()
         try:
-            said = dict(tree(ask("POST", self.key, {"uploadId": self.upload}, whole)[1]))
-            if "ETag" not in said:
-                raise Refused(f"the object store did not put the parts together: {said.get('Code', '')}")
-        except Refused as error:
+            elements = dict(tree(ask("POST", self.key, {"uploadId": self.upload}, whole)[1]))
+            if "ETag" not in elements:
+                raise BackupRefused(f"the object store did not put the parts together: {elements.get('Code', '')}")
+        except BackupRefused as error:
             # A first try may have succeeded and its answer been lost.
             try:
                 ask("HEAD", self.key)
-            except Refused:
+            except BackupRefused:
                 raise error from None
 
     def forget(self) -> None:
         """Have the store delete the parts that have come; what is still written goes nowhere."""
         self.over = True
         if self.upload:
-            with contextlib.suppress(Refused):
+            with contextlib.suppress(BackupRefused):
                 ask("DELETE", self.key, {"uploadId": self.upload})
 
 
@@ -165,7 +165,7 @@ class Steady:
 
 def store() -> None:
     """Add a copy, then delete the oldest beyond those that are kept."""
-    folder = SAID["folder"]
+    folder = SETTINGS["folder"]
     tidy(folder)
     sent, number = Sent(f"{folder}/{datetime.now(UTC):{NAME}}"), 0
     try:
@@ -177,16 +177,16 @@ def store() -> None:
         sent.forget()
         raise
     print(f"{sent.key}: {number} files, {sent.size} bytes")
-    for old in copies(folder)[: -SAID["keep"]]:
+    for old in copies(folder)[: -SETTINGS["keep"]]:
         if old < sent.key:
             ask("DELETE", old)
-            print(f"{old}: deleted, the newest {SAID['keep']} stay")
+            print(f"{old}: deleted, the newest {SETTINGS['keep']} stay")
 
 
 def tidy(folder: str) -> None:
     """Have the store delete the parts of copies that were never finished, if it can name them."""
     abandoned = f"{folder}/{datetime.now(UTC) - ABANDONED:{NAME}}"
-    with contextlib.suppress(Refused):
+    with contextlib.suppress(BackupRefused):
         key = ""
         for name, text in tree(ask("GET", "", {"uploads": "", "prefix": f"{folder}/"})[1]):
             if name == "Key":
@@ -196,7 +196,7 @@ def tidy(folder: str) -> None:
 
 
 def walked(folder: Path) -> Iterator[Path]:
-    """Give what lies below a folder, each folder before what is in it, but for what is left out."""
+    """Yield what lies below a folder, each folder before what is in it, but for what is left out."""
     folders = [folder]
     while folders:
         folder = folders.pop()
@@ -252,7 +252,7 @@ class Coming(io.RawIOBase):
         data = self.answer.read(size)
         self.left -= len(data)
         if not data and self.left > 0:
-            raise Refused(f"the connection to the object store broke, with {self.left} bytes to come")
+            raise BackupRefused(f"the connection to the object store broke, with {self.left} bytes to come")
         return data
 
 
@@ -262,14 +262,14 @@ def restore(which: str = "") -> None:
     try:
         fcntl.flock(alone, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
-        raise Refused("another one is being brought back: wait until it is there") from None
-    found = [key for key in copies(SAID["from"]) if key.rpartition("/")[2].startswith(which)]
+        raise BackupRefused("another one is being brought back: wait until it is there") from None
+    found = [key for key in copies(SETTINGS["from"]) if key.rpartition("/")[2].startswith(which)]
     if not found:
-        raise Refused(f"there is no copy {which or 'yet'} in the folder {SAID['from']} of the bucket")
+        raise BackupRefused(f"there is no copy {which or 'yet'} in the folder {SETTINGS['from']} of the bucket")
     name = found[-1].rpartition("/")[2].removesuffix(".tar.gz")
     target, part = HOME / f"restored-{name}", HOME / f"restored-{name}.part"
     if target.exists():
-        raise Refused(f"{target} is there already: delete it or take the files from it")
+        raise BackupRefused(f"{target} is there already: delete it or take the files from it")
     for old in HOME.glob("restored-*.part"):
         if LEFT_OUT.fullmatch(old.name):
             shutil.rmtree(old)
@@ -277,12 +277,14 @@ def restore(which: str = "") -> None:
         with opened(signed("GET", known("bucket"), found[-1])) as answer:
             coming, free = Coming(answer), shutil.disk_usage(HOME).free
             if coming.left > free:
-                raise Refused(f"the copy has {coming.left} bytes and {free} are free in the home folder: make room")
+                raise BackupRefused(
+                    f"the copy has {coming.left} bytes and {free} are free in the home folder: make room"
+                )
             part.mkdir()
             unpack(coming, part)
         part.rename(target)
     except urllib.error.HTTPError as error:
-        raise Refused(f"the object store answers {error.code} {reason(error)}") from None
+        raise BackupRefused(f"the object store answers {error.code} {reason(error)}") from None
     finally:
         shutil.rmtree(part, ignore_errors=True)
     print(f"{found[-1]} is in {target}: move what you need to its place")
@@ -324,17 +326,17 @@ def unpack(coming: Coming, part: Path) -> None:
 def main(verb: str = "", *more: str) -> None:
     """Do what is asked for."""
     if not known("endpoint"):
-        raise Refused("no object store is bound: set bindings.objectStore")
+        raise BackupRefused("no object store is bound: set bindings.objectStore")
     if verb == "store":
         store()
     elif verb == "restore":
         restore(*more[:1])
     else:
-        print("\n".join(copies(SAID["from"])) or "there is no copy yet")
+        print("\n".join(copies(SETTINGS["from"])) or "there is no copy yet")
 
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit("stopped"))
 try:
     main(*sys.argv[1:])
-except (Refused, *FAILURES, tarfile.TarError, EOFError) as error:
+except (BackupRefused, *FAILURES, tarfile.TarError, EOFError) as error:
     sys.exit(f"cannot {' '.join(sys.argv[1:2]) or 'list'}: {error}")

@@ -11,7 +11,7 @@ import urllib.request
 import zipfile
 from pathlib import Path
 
-SAID = json.loads(Path("/etc/anywhere/settings.json").read_text())["source"]
+SETTINGS = json.loads(Path("/etc/anywhere/settings.json").read_text())["source"]
 HOME = Path(os.environ["HOME"])
 LOGIN = Path("/etc/anywhere-git")
 SECONDS = 60
@@ -19,14 +19,14 @@ SECONDS = 60
 
 def main() -> None:
     """Makes the folder beside its place and moves it there when it is whole."""
-    target = HOME / SAID["directory"]
+    target = HOME / SETTINGS["directory"]
     if target.exists() and (not target.is_dir() or any(target.iterdir())):
         print(f"{target} is there already and stays as it is")
         return
     part = target.parent / f".{target.name}.part"
     shutil.rmtree(part, ignore_errors=True)
     target.parent.mkdir(parents=True, exist_ok=True)
-    clone(part) if SAID["git"]["url"] else unpack(part)
+    clone(part) if SETTINGS["git"]["url"] else unpack(part)
     if target.is_dir():
         target.rmdir()
     part.rename(target)
@@ -35,7 +35,7 @@ def main() -> None:
 
 def clone(part: Path) -> None:
     """Clones the repository; the login is asked for by git and stands in no argument."""
-    url, ref, depth = (SAID["git"][key] for key in ("url", "ref", "depth"))
+    url, ref, depth = (SETTINGS["git"][key] for key in ("url", "ref", "depth"))
     answer = Path("/tmp/login.py")
     answer.write_text(
         f"#!{sys.executable}\nimport sys\nfrom pathlib import Path\n"
@@ -45,9 +45,9 @@ def clone(part: Path) -> None:
     answer.chmod(0o700)
     environment = {**os.environ, "GIT_ASKPASS": str(answer), "GIT_TERMINAL_PROMPT": "0"}
 
-    def git(*words: str) -> None:
+    def git(*arguments: str) -> None:
         slow = ["-c", "http.lowSpeedLimit=1", "-c", f"http.lowSpeedTime={SECONDS}"]
-        subprocess.run(["git", *slow, *words], check=True, env=environment, cwd=HOME)
+        subprocess.run(["git", *slow, *arguments], check=True, env=environment, cwd=HOME)
 
     limit = [f"--depth={depth}"] if depth else []
     if ref and all(letter in "0123456789abcdef" for letter in ref) and len(ref) == 40:
@@ -61,7 +61,7 @@ def clone(part: Path) -> None:
 
 def unpack(part: Path) -> None:
     """Fetches the archive and unpacks it: no larger than was said, and nothing outside of the folder."""
-    url, most = SAID["archive"]["url"], SAID["archive"]["maxMegabytes"] * 10**6
+    url, most = SETTINGS["archive"]["url"], SETTINGS["archive"]["maxMegabytes"] * 10**6
     packed, size = HOME / ".archive.part", 0
     try:
         with urllib.request.urlopen(url, timeout=SECONDS) as answer, packed.open("wb") as file:
@@ -99,6 +99,6 @@ def fits(size: int, most: int) -> None:
 try:
     main()
 except (subprocess.CalledProcessError, OSError, tarfile.TarError, zipfile.BadZipFile) as exc:
-    where = urllib.parse.urlsplit(SAID["git"]["url"] or SAID["archive"]["url"])
+    where = urllib.parse.urlsplit(SETTINGS["git"]["url"] or SETTINGS["archive"]["url"])
     why = exc if isinstance(exc, OSError) else "see above"
     sys.exit(f"cannot fetch the notebooks from {where.hostname}{where.path}: {why}")

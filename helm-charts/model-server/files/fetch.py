@@ -18,20 +18,20 @@ TARGET = Path("/mnt/models")
 TRIES = 5
 
 
-class Refused(Exception):
+class FetchRefused(Exception):
     """What no further try mends."""
 
 
 def again(what, action):
-    """Give what the action gives, trying anew when the network fails; Refused when that is of no use."""
+    """Return what the action returns, trying anew when the network fails; FetchRefused when that is of no use."""
     for left in reversed(range(TRIES)):
         try:
             return action()
         except FAILURES as error:
             if lasting(error):
-                raise Refused(f"the answer is {error.code} {error.reason}") from None
+                raise FetchRefused(f"the answer is {error.code} {error.reason}") from None
             if not left:
-                raise Refused(f"it failed {TRIES} times, last with: {error}") from None
+                raise FetchRefused(f"it failed {TRIES} times, last with: {error}") from None
             print(f"{what}: {error}; again", flush=True)
             time.sleep(2 ** (TRIES - left))
 
@@ -59,7 +59,7 @@ def save(request, file):
 
 
 def listing(bucket, prefix):
-    """Give the keys below a prefix."""
+    """Return the keys below a prefix."""
     query, more = {"list-type": "2", "prefix": prefix}, True
     while more:
         with again(prefix, lambda: opened(signed("GET", bucket, "", query))) as answer:
@@ -76,11 +76,11 @@ def folder(bucket, prefix):
     """Fetch what lies below a prefix, each file at its place."""
     keys = [key for key in listing(bucket, prefix) if not key.endswith("/")]
     if not keys:
-        raise Refused("there is nothing in this folder")
+        raise FetchRefused("there is nothing in this folder")
     for key in keys:
         file = TARGET / key[len(prefix) :]
         if TARGET not in Path(os.path.normpath(file)).parents:
-            raise Refused(f"the key {key!r} leads out of the folder")
+            raise FetchRefused(f"the key {key!r} leads out of the folder")
         save(lambda key=key: signed("GET", bucket, key), file)
 
 
@@ -96,12 +96,12 @@ def fetch(uri):
     wanted = os.environ.get("SHA256")
     if wanted and found != wanted:
         file.unlink()
-        raise Refused(f"its SHA-256 is {found}, not {wanted}")
+        raise FetchRefused(f"its SHA-256 is {found}, not {wanted}")
     return None
 
 
 if __name__ == "__main__":
     try:
         fetch(os.environ["URI"])
-    except Refused as error:
+    except FetchRefused as error:
         sys.exit(f"Cannot fetch {os.environ['URI']}: {error}.")

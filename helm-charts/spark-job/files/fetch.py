@@ -15,7 +15,7 @@ TRIES, SECONDS = 4, 60
 
 
 def wanted(text, purposes):
-    """Give path and digest of every jar for these purposes, each once."""
+    """Return path and digest of every jar for these purposes, each once."""
     lines = [line.split() for line in text.splitlines() if line.strip() and not line.startswith("#")]
     return {path: digest for purpose, digest, path in lines if purpose in purposes}
 

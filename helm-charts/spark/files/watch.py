@@ -14,8 +14,8 @@ import time
 import urllib.request
 from pathlib import Path
 
-PATIENCE = 60  # seconds; a master that works starts an executor within a few
-LONGER = 600  # when it began anew within the last hour, and that may not have helped
+TIMEOUT = 60  # seconds; a master that works starts an executor within a few
+LONG_TIMEOUT = 600  # when it began anew within the last hour, and that may not have helped
 BEGUN = Path("/run/spark/began-anew")
 EVERY = 10
 PAGES = "http://localhost:4040/api/v1/applications"
@@ -33,21 +33,21 @@ def waits(state, app, stages, cores=1):
     return bool(room and begun) and not any(each["numActiveTasks"] for each in begun)
 
 
-def said(address):
-    """Give what a page says."""
+def get_json(address):
+    """Return the JSON of a page."""
     with urllib.request.urlopen(address, timeout=5) as answer:
         return json.load(answer)
 
 
 def cores(app):
-    """Give the cores that an executor of an application has."""
-    return int(dict(said(f"{PAGES}/{app}/environment")["sparkProperties"]).get("spark.executor.cores", 1))
+    """Return the cores that an executor of an application has."""
+    return int(dict(get_json(f"{PAGES}/{app}/environment")["sparkProperties"]).get("spark.executor.cores", 1))
 
 
-def patience():
-    """Give the seconds to wait."""
+def current_timeout():
+    """Return the seconds to wait."""
     lately = BEGUN.exists() and time.time() - BEGUN.stat().st_mtime < 3600
-    return LONGER if lately else PATIENCE
+    return LONG_TIMEOUT if lately else TIMEOUT
 
 
 def main():
@@ -56,14 +56,14 @@ def main():
     while True:
         time.sleep(EVERY)
         try:
-            app = said(PAGES)[0]["id"]
-            stages = said(f"{PAGES}/{app}/stages?status=active")
-            stuck = bool(stages) and waits(said(MASTER), app, stages, cores(app))
+            app = get_json(PAGES)[0]["id"]
+            stages = get_json(f"{PAGES}/{app}/stages?status=active")
+            stuck = bool(stages) and waits(get_json(MASTER), app, stages, cores(app))
         except (OSError, http.client.HTTPException, ValueError, TypeError, LookupError):
             stuck = False
         now = time.monotonic()
         since = (since or now) if stuck else None
-        if since is not None and now - since >= patience():
+        if since is not None and now - since >= current_timeout():
             print("watch: the master starts no executor: beginning anew", file=sys.stderr, flush=True)
             BEGUN.touch()
             os.kill(1, signal.SIGTERM)
