@@ -48,15 +48,15 @@ def get_provider(user: User | None, slug: str, *, to: access.To = "view") -> Pro
 
 def get_charts_provider(user: User | None, slug: str) -> Provider:
     """Return the provider when the person is in its organization, or finds a package of it."""
-    mine = access.visible_to(Provider.objects.all(), user).values("pk")
+    own = access.visible_to(Provider.objects.all(), user).values("pk")
     shown = visible_packages(user).values("provider")
-    return access.found(Provider.objects.filter(Q(pk__in=mine) | Q(pk__in=shown), slug=slug))
+    return access.found(Provider.objects.filter(Q(pk__in=own) | Q(pk__in=shown), slug=slug))
 
 
 def get_upload(provider: Provider, id: UUID) -> Operation:
     """Return the operation that publishes a chart for this provider."""
-    mine = Operation.objects.filter(kind="publish", subject_id=provider.pk, organization=provider.organization_id)
-    return access.found(mine.filter(pk=id))
+    own = Operation.objects.filter(kind="publish", subject_id=provider.pk, organization=provider.organization_id)
+    return access.found(own.filter(pk=id))
 
 
 def get_repository(user: User | None, id: Any, *, to: access.To = "view") -> Repository:
@@ -73,11 +73,11 @@ def visible_packages(user: User | None) -> QuerySet[Package]:
     if user is None:
         return Package.objects.none()
     reviewed = Q(listing=Listing.REQUESTED, is_offered=True) if user.is_staff else Q(pk__in=())
-    mine = Membership.objects.filter(user=user).values("organization")
-    shared = Q(pk__in=PackageShare.objects.filter(organization__in=mine).values("package"))
-    services = Q(pk__in=Package.objects.filter(services__organization__in=mine).values("pk"))
-    stacks = Q(pk__in=Package.objects.filter(stacks__organization__in=mine).values("pk"))
-    return Package.objects.filter(found_by(Q(provider__organization__in=mine), shared, services | stacks) | reviewed)
+    own = Membership.objects.filter(user=user).values("organization")
+    shared = Q(pk__in=PackageShare.objects.filter(organization__in=own).values("package"))
+    services = Q(pk__in=Package.objects.filter(services__organization__in=own).values("pk"))
+    stacks = Q(pk__in=Package.objects.filter(stacks__organization__in=own).values("pk"))
+    return Package.objects.filter(found_by(Q(provider__organization__in=own), shared, services | stacks) | reviewed)
 
 
 def get_package(user: User | None, reference: str) -> Package:

@@ -44,13 +44,13 @@ def publish_archive(
     listing: Listing = Listing.ORGANIZATION,
     is_held: bool = False,
     example: Mapping[str, Any] | None = None,
-    said: dict[str, Any] | None = None,
+    new_corrections: dict[str, Any] | None = None,
 ) -> Version:
     """Return the version published from a chart's archive, also of a chart that knows nothing of this portal.
 
     The same bytes again give the same version. `listing` is that of a package published for the first time. With
     `is_held` the version is not listed: a draft, or a checked one when it also renders on older Kubernetes. `example`
-    are values that it renders with when it does not without any; they are not kept. `said` are corrections, kept beside
+    are values that it renders with when it does not without any; they are not kept. `new_corrections` are kept beside
     the chart. Raises InvalidPackage, NameTaken, VersionExists, CorrectionsUnfit. Renders the chart, so a worker or a
     command calls it, never a web process.
     """
@@ -63,18 +63,18 @@ def publish_archive(
     ).first()
     if known is not None:
         cache.store(data)
-        return known if said is None else releases.correct_version(known, actor, said)
+        return known if new_corrections is None else releases.correct_version(known, actor, new_corrections)
     _check_name_and_version(provider, chart, name)
     cache.store(data)
     reading.complete(chart, cache.fetch(name))
-    if said is not None:
-        corrections.check(chart, said)
+    if new_corrections is not None:
+        corrections.check(chart, new_corrections)
     state = VersionState.LISTED
     if is_held:
         is_broken = bool(checks.problems_on_older_kubernetes(chart, cache.fetch(name)))
         state = VersionState.DRAFT if is_broken else VersionState.CHECKED
     with transaction.atomic():
-        version = _store(provider, chart, name, listing, {"state": state, "corrections": said})
+        version = _store(provider, chart, name, listing, {"state": state, "corrections": new_corrections})
         write_audit(
             provider.organization,
             actor,
@@ -95,7 +95,7 @@ def _check_name_and_version(provider: Provider, chart: Chart, name: str) -> None
         raise errors.version_exists(chart.name, chart.version)
 
 
-def _store(provider: Provider, chart: Chart, name: str, listing: Listing, said: Mapping[str, Any]) -> Version:
+def _store(provider: Provider, chart: Chart, name: str, listing: Listing, fields: Mapping[str, Any]) -> Version:
     """Write the version, with what its publisher says of it, and order it among the others, under a lock."""
     fresh = {"title": chart.name, "listing": listing}
     provider.packages.get_or_create(name=chart.name, defaults=fresh)
@@ -118,7 +118,7 @@ def _store(provider: Provider, chart: Chart, name: str, listing: Listing, said: 
             "secret_paths": chart.secret_paths,
             "release_notes": chart.release_notes,
             "reach": chart.reach,
-            **said,
+            **fields,
         },
     )
     releases.order_versions(package)

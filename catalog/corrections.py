@@ -21,14 +21,14 @@ def in_force(version: Version) -> dict[str, Any]:
     return dict((version.corrected or {}).get("by") or {})
 
 
-def preview(version: Version, said: dict[str, Any]) -> Corrected:
+def preview(version: Version, corrections: dict[str, Any]) -> Corrected:
     """Return what people would see of a version with these corrections; nothing is kept."""
-    return rules.correct(replace(_published(version), **(version.published or {})), said)
+    return rules.correct(replace(_published(version), **(version.published or {})), corrections)
 
 
-def check(chart: Chart | Version, said: dict[str, Any]) -> None:
+def check(chart: Chart | Version, corrections: dict[str, Any]) -> None:
     """Raise CorrectionsUnfit, which names each correction that the chart has no place for."""
-    found = preview(chart, said) if isinstance(chart, Version) else rules.correct(_published(chart), said)
+    found = preview(chart, corrections) if isinstance(chart, Version) else rules.correct(_published(chart), corrections)
     if found.unfit:
         raise errors.corrections_unfit(found.unfit)
 
@@ -43,10 +43,10 @@ def warnings(version: Version) -> list[str]:
     return [f"A correction does not fit this version any more, {place}: {why}" for place, why in unfit.items()]
 
 
-def look(version: Version, said: dict[str, Any] | None = None) -> dict[str, Any]:
+def view(version: Version, corrections: dict[str, Any] | None = None) -> dict[str, Any]:
     """Return what people see of a version: card, install form and Connect page, as it is or with these corrections."""
     state = version.corrected or {}
-    by = in_force(version) if said is None else said
+    by = in_force(version) if corrections is None else corrections
     found = preview(version, by)
     seen = Version(definition=found.definition | {"defaults": {}}, schema=found.schema)
     for name in ("values", "values_yaml", "plans", "secret_paths", "package"):
@@ -73,22 +73,22 @@ def carry_on(package: Package) -> None:
     """Bring the versions of a package up to date, oldest first; the caller has locked the package."""
     if package.kind == PackageKind.STACK:
         return
-    said: dict[str, Any] = {}
+    corrections: dict[str, Any] = {}
     since = ""
     for row in package.versions.order_by("position").only("version", "corrections", "corrected"):
         if row.corrections is not None:
-            said, since = row.corrections, row.version
+            corrections, since = row.corrections, row.version
         known = row.corrected or {}
-        if (known.get("by", {}), known.get("since", "")) != (said, since if said else ""):
-            _write(Version.objects.get(pk=row.pk), said, since)
+        if (known.get("by", {}), known.get("since", "")) != (corrections, since if corrections else ""):
+            _write(Version.objects.get(pk=row.pk), corrections, since)
 
 
-def _write(version: Version, said: dict[str, Any], since: str) -> None:
-    found = preview(version, said)
+def _write(version: Version, corrections: dict[str, Any], since: str) -> None:
+    found = preview(version, corrections)
     if version.published is None:
         version.published = {key: getattr(version, key) for key in ("definition", "schema", "icon")}
     version.definition, version.schema, version.icon = found.definition, found.schema, found.icon
-    version.corrected = {"by": said, "since": since, "unfit": found.unfit} if said else None
-    if not said:
+    version.corrected = {"by": corrections, "since": since, "unfit": found.unfit} if corrections else None
+    if not corrections:
         version.published = None
     version.save(update_fields=["definition", "schema", "icon", "corrected", "published"])

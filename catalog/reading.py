@@ -128,19 +128,21 @@ def read(data: bytes, definition: Mapping[str, Any] | None = None) -> Chart:
 
 def _read(archive: ChartFiles, definition: Mapping[str, Any] | None) -> Chart:
     metadata = definitions.check_metadata(documents.load(archive.files["Chart.yaml"], "Chart.yaml"), archive.name)
-    is_ours = definition is not None or "package.yaml" in archive.files
+    has_definition = definition is not None or "package.yaml" in archive.files
     repeated: list[str] = []  # the publisher of a third-party chart cannot fix it
-    values = documents.load_values(archive.files.get("values.yaml", b""), "values.yaml", None if is_ours else repeated)
-    schema, findings = _schema(archive, values, is_ours, metadata)
+    values = documents.load_values(
+        archive.files.get("values.yaml", b""), "values.yaml", None if has_definition else repeated
+    )
+    schema, findings = _schema(archive, values, has_definition, metadata)
     required: dict[str, str] = {}
-    if not is_ours:
+    if not has_definition:
         required = required_by_schema(schema, values)
         derived_form.ask_required(schema, required)  # rendering does not validate, so it cannot show these
         required |= required_by_templates(archive.files, values)
     if definition is not None:
         definitions.check_shape(definition, package_schema())
         package = dict(definition)
-    elif is_ours:
+    elif has_definition:
         package = definitions.read(archive, package_schema())
     else:
         package = derive.definition_of(metadata, values)
@@ -148,7 +150,7 @@ def _read(archive: ChartFiles, definition: Mapping[str, Any] | None) -> Chart:
     monitoring.read_alerts(archive, package, monitoring_schema())
     plans = definitions.read_plans(package, archive)
     wrong = definitions.inconsistencies(package, values, schema, plans)
-    if wrong and is_ours:
+    if wrong and has_definition:
         raise ArchiveRefused("package.inconsistent", " ".join(wrong[:3]))
     return Chart(
         metadata=metadata,
@@ -161,15 +163,15 @@ def _read(archive: ChartFiles, definition: Mapping[str, Any] | None) -> Chart:
         icon=icon.safe(archive.text("icon.svg")),
         secret_paths=secret_paths(schema),
         release_notes=release_notes.of_chart(metadata, archive.text("CHANGELOG.md")),
-        examples=_examples(archive, is_ours),
+        examples=_examples(archive, has_definition),
         findings=repeated + findings + wrong,
         required=required,
     )
 
 
-def _examples(archive: ChartFiles, is_ours: bool) -> list[dict[str, Any]]:
+def _examples(archive: ChartFiles, has_definition: bool) -> list[dict[str, Any]]:
     """Return values to render the chart with, the first that works: a chart may need some that have no default."""
-    if is_ours:
+    if has_definition:
         return [documents.load_values(archive.files.get(archives.REQUIRED_VALUES, b""), archives.REQUIRED_VALUES)]
     found: list[dict[str, Any]] = [{}]
     for path in sorted(archive.files):
@@ -182,11 +184,11 @@ def _examples(archive: ChartFiles, is_ours: bool) -> list[dict[str, Any]]:
 
 
 def _schema(
-    archive: ChartFiles, values: dict[str, Any], is_ours: bool, metadata: Mapping[str, Any]
+    archive: ChartFiles, values: dict[str, Any], has_definition: bool, metadata: Mapping[str, Any]
 ) -> tuple[dict[str, Any], list[str]]:
     """Return (the schema to use, why the chart's own is not used)."""
     text = archive.text("values.yaml")
-    whole = values if is_ours else with_commented_keys(values, text)
+    whole = values if has_definition else with_commented_keys(values, text)
 
     def with_form(schema: Mapping[str, Any]) -> dict[str, Any]:
         subcharts = {path.split("/")[1] for path in archive.files if path.startswith("charts/")}
@@ -202,10 +204,10 @@ def _schema(
         check_schema(schema)
     except (ValueError, RecursionError) as exc:  # InvalidSchema is a ValueError
         reason = str(exc) if isinstance(exc, InvalidSchema) else "It is not JSON."
-        if is_ours:
+        if has_definition:
             raise ArchiveRefused("chart.schema", f"values.schema.json cannot be used: {reason}") from None
         return with_form(derived_form.schema_of(whole)), [f"values.schema.json is not used: {reason}"]
-    return (schema if is_ours else with_form(schema)), []
+    return (schema if has_definition else with_form(schema)), []
 
 
 def _questions(archive: ChartFiles) -> list[dict[str, Any]]:
@@ -215,8 +217,8 @@ def _questions(archive: ChartFiles) -> list[dict[str, Any]]:
         found = documents.load(archive.files[name], name, []) if name else {}
     except ArchiveRefused:
         return []
-    asked = found.get("questions") if isinstance(found, Mapping) else None
-    return [entry for entry in asked or [] if isinstance(entry, dict)] if isinstance(asked, list) else []
+    questions = found.get("questions") if isinstance(found, Mapping) else None
+    return [entry for entry in questions or [] if isinstance(entry, dict)] if isinstance(questions, list) else []
 
 
 def render(path: Path, values: Mapping[str, Any], kubernetes: str) -> list[dict[str, Any]]:

@@ -19,16 +19,18 @@ def find(rows: QuerySet[Package], references: Iterable[str], home: Provider | No
     A name alone means the package of `home`, else the portal's own, else the only one published on this portal, else
     the only one of a repository.
     """
-    asked = set(references)
+    requested = set(references)
     nearness = Case(
         *([When(provider=home, then=Value(0))] if home else []),
         When(provider__slug=PORTAL, then=Value(1)),
         When(provider__is_repository=False, then=Value(2)),
         default=Value(3),
     )
-    found = rows.filter(named("", asked)).select_related("provider").annotate(nearness=nearness).order_by("nearness")
+    found = (
+        rows.filter(named("", requested)).select_related("provider").annotate(nearness=nearness).order_by("nearness")
+    )
     packages = list(found)
-    return {reference: _nearest([row for row in packages if _fits(row, reference)]) for reference in asked}
+    return {reference: _nearest([row for row in packages if _fits(row, reference)]) for reference in requested}
 
 
 def charts(names: Iterable[str], home: Provider | None = None) -> dict[str, Package]:

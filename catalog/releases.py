@@ -63,7 +63,7 @@ def order_versions(package: Package) -> None:
 
 
 @transaction.atomic
-def describe_version(version: Version, actor: User | None, said: dict[str, Any]) -> Version:
+def describe_version(version: Version, actor: User | None, description: dict[str, Any]) -> Version:
     """Return the version with what its publisher says of it now: any of state, reason, successor, release_notes.
 
     Raise StateNotPossible for a state that does not follow the present one, and for a withdrawal without a reason.
@@ -71,13 +71,13 @@ def describe_version(version: Version, actor: User | None, said: dict[str, Any])
     package = Package.objects.select_for_update().get(pk=version.package_id)
     row = Version.objects.get(pk=version.pk)
     before = row.state
-    state = VersionState(said.get("state", before))
+    state = VersionState(description.get("state", before))
     if state != before and state not in NEXT_STATES[before]:
         raise errors.state_not_possible(row.version, before, [one.value for one in NEXT_STATES[before]])
     row.state = state
-    row.state_reason = said.get("reason", row.state_reason if state == before else "")
-    row.successor = said.get("successor", row.successor if state == before else "")
-    row.release_notes = said.get("release_notes", row.release_notes)
+    row.state_reason = description.get("reason", row.state_reason if state == before else "")
+    row.successor = description.get("successor", row.successor if state == before else "")
+    row.release_notes = description.get("release_notes", row.release_notes)
     if state == VersionState.WITHDRAWN and not row.state_reason:
         raise errors.reason_missing(row.version)
     if state not in (VersionState.WITHDRAWN, VersionState.DEPRECATED):
@@ -94,7 +94,7 @@ def describe_version(version: Version, actor: User | None, said: dict[str, Any])
 
 
 @transaction.atomic
-def correct_version(version: Version, actor: User | None, said: dict[str, Any]) -> Version:
+def correct_version(version: Version, actor: User | None, wanted: dict[str, Any]) -> Version:
     """Return the version with these corrections in place of the ones it had; later versions take them over.
 
     Raise CorrectionsUnfit, which names each that the chart has no place for.
@@ -103,13 +103,13 @@ def correct_version(version: Version, actor: User | None, said: dict[str, Any]) 
     if package.kind == PackageKind.STACK:
         raise errors.is_stack(package.name)
     row = Version.objects.get(pk=version.pk)
-    corrections.check(row, said)
+    corrections.check(row, wanted)
     before = corrections.in_force(row)
-    if said != before:
-        row.corrections = said
+    if wanted != before:
+        row.corrections = wanted
         row.save(update_fields=["corrections"])
         order_versions(package)
-        changed = sorted(key for key in {*said, *before} if said.get(key) != before.get(key))
+        changed = sorted(key for key in {*wanted, *before} if wanted.get(key) != before.get(key))
         detail = {"version": row.version, "changed": changed}
         write_audit(package.provider.organization, actor, "package.correct", package, detail)
         row.refresh_from_db()

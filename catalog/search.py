@@ -49,18 +49,18 @@ def search(rows: QuerySet[Package], query: str, nearest: Collection[UUID]) -> Se
 
     Words of others are not told.
     """
-    words, asked = words_of(query), FoundRows(rows)
+    words, searched = words_of(query), FoundRows(rows)
     meant = [[word] for word in words]
-    cells = facets.cells_of(asked.cells(_begins(meant)))
+    cells = facets.cells_of(searched.cells(_begins(meant)))
     if not cells:
-        used = asked.used(words) if len(words) > 1 else set()
-        near = [[word] if word in used else _near(asked, word) for word in words]
+        used = searched.used(words) if len(words) > 1 else set()
+        near = [[word] if word in used else _near(searched, word) for word in words]
         if all(near):
             meant = near
-            cells = facets.cells_of(asked.cells(_begins(meant)))
+            cells = facets.cells_of(searched.cells(_begins(meant)))
         if used and not cells:  # the words occur, but not together: those that begin another word may be mistyped, too
-            near = [_near(asked, word) if word in used else others for word, others in zip(words, near, strict=True)]
-            if all(near) and (found := facets.cells_of(asked.cells(_begins(near)))):
+            near = [_near(searched, word) if word in used else others for word, others in zip(words, near, strict=True)]
+            if all(near) and (found := facets.cells_of(searched.cells(_begins(near)))):
                 meant, cells = near, found
     shown = [near[0] for near in meant]
     fitting = rows.filter(document=SearchQuery(_begins(meant), search_type="raw", config="simple"))

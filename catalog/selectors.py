@@ -103,10 +103,10 @@ def _member(member: Member, package: Package | None, plans: list[str]) -> dict[s
 
 def requests_of_plan(members: list[dict[str, Any]], plan: str) -> dict[str, float] | None:
     """Return what all members ask for with a plan of their stack; None when one of them is not known."""
-    asked = [each["requests"] for member in members for each in member["plans"] if each["plan"] == plan]
-    if not asked or None in asked:
+    requested = [each["requests"] for member in members for each in member["plans"] if each["plan"] == plan]
+    if not requested or None in requested:
         return None
-    total = {key: sum(each[key] for each in asked) for key in ("cpu", "memory", "storage", "pods")}
+    total = {key: sum(each[key] for each in requested) for key in ("cpu", "memory", "storage", "pods")}
     return total | {"cpu": round(total["cpu"], 3)}
 
 

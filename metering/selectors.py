@@ -154,9 +154,9 @@ def _table(names: tuple[str, ...], lines: dict[Any, bill.BillLine], month: str) 
     rows = []
     for key, line in sorted(lines.items()):
         numbers = _numbers(line)
-        words = [month, *key[: len(names)], *(numbers[name] for name in NUMBERS)]
+        cells = [month, *key[: len(names)], *(numbers[name] for name in NUMBERS)]
         first, *others = numbers["costs"] or [{"currency": "", "amount": ""}]
-        rows.append([*words, first["amount"], first["currency"]])
-        again = [*words[: -len(NUMBERS)], *[0] * len(NUMBERS)]
+        rows.append([*cells, first["amount"], first["currency"]])
+        again = [*cells[: -len(NUMBERS)], *[0] * len(NUMBERS)]
         rows += [[*again, more["amount"], more["currency"]] for more in others]
     return csv_text.table(("month", *names, *NUMBERS, "cost", "currency"), rows)

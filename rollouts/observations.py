@@ -11,7 +11,7 @@ from rollouts import selectors
 from rollouts.models import Rollout, RolloutState, StopReason
 
 PREFIX = "rollout:"
-TOLD_FOR = timedelta(days=7)
+ALERT_FOR = timedelta(days=7)
 
 
 @source
@@ -20,7 +20,7 @@ def stopped_rollouts(known: Known, now: datetime) -> Iterator[Observation]:
     rows = selectors.rollouts().filter(
         state=RolloutState.STOPPED,
         stop_reason=StopReason.FAILURES,
-        ended_at__gt=now - TOLD_FOR,
+        ended_at__gt=now - ALERT_FOR,
         version__state=VersionState.LISTED,
     )
     failing = set()

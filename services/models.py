@@ -260,7 +260,7 @@ class ActiveRule(models.Model):
     fires = models.BooleanField(default=False)
     since = models.DateTimeField()
     missing_since = models.DateTimeField(null=True, blank=True)  # its series are not there, so nobody knows
-    series = models.JSONField(default=list)  # [{labels, value, since}], see rules/alerting/course.py
+    series = models.JSONField(default=list)  # [{labels, value, since}], see rules/alerting/firing.py
     severity = models.CharField(max_length=10)
     title = models.CharField(max_length=200)
     detail = models.CharField(max_length=1000, blank=True)

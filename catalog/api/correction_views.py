@@ -22,20 +22,20 @@ class Corrections(ApiView):
     @extend_schema(operation_id="packages_corrections", responses=CorrectionsOut)
     def get(self, request: ApiRequest, name: str, version: str) -> Response:
         """Return card, install form and Connect page as people see them, and what is corrected in them."""
-        return self.show(CorrectionsOut, corrections.look(_version(request, name, version)))
+        return self.show(CorrectionsOut, corrections.view(_version(request, name, version)))
 
     @extend_schema(operation_id="packages_preview_corrections", request=CorrectionsIn, responses=CorrectionsOut)
     def post(self, request: ApiRequest, name: str, version: str) -> Response:
         """Return the same as it would be with these corrections; nothing is kept."""
         row = _version(request, name, version)
-        return self.show(CorrectionsOut, corrections.look(row, self.read(CorrectionsIn)))
+        return self.show(CorrectionsOut, corrections.view(row, self.read(CorrectionsIn)))
 
     @extend_schema(operation_id="packages_correct", request=CorrectionsIn, responses=CorrectionsOut)
     def put(self, request: ApiRequest, name: str, version: str) -> Response:
         """Keep these corrections in place of all that there were, for this version and later ones; an owner does it."""
         row = _version(request, name, version, to="own")
-        said: dict[str, Any] = self.read(CorrectionsIn)
-        return self.show(CorrectionsOut, corrections.look(releases.correct_version(row, request.user, said)))
+        body: dict[str, Any] = self.read(CorrectionsIn)
+        return self.show(CorrectionsOut, corrections.view(releases.correct_version(row, request.user, body)))
 
 
 def _version(request: ApiRequest, name: str, version: str, to: To = "view") -> Version:

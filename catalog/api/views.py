@@ -60,20 +60,20 @@ class Packages(ApiView):
         Grouped ones come by relevance unless `sort` says otherwise: without words, those of your organizations and
         curated ones first, then by installs, deprecated ones last.
         """
-        asked = request.query_params
-        category, badges = asked.get("category", ""), [badge for badge in asked.getlist("badge") if badge]
+        parameters = request.query_params
+        category, badges = parameters.get("category", ""), [badge for badge in parameters.getlist("badge") if badge]
         reach = Reach.of(request.user)
         rows, cells, did_you_mean = self._found(request, reach)
         shown = facets.document(cells, category, badges)
         extra = {"facets": shown, "did_you_mean": did_you_mean}
         rows = facets.narrowed(rows, category, badges)
-        is_search, sort = bool(words_of(asked.get("q", ""))), asked.get("sort", "")
-        if asked.get("grouped") == "true":
+        is_search, sort = bool(words_of(parameters.get("q", ""))), parameters.get("sort", "")
+        if parameters.get("grouped") == "true":
             order = sort if sort in selectors.SORTS else "score" if is_search else ""
             return self.page(browsing.grouped(rows, order, reach), shapes.PackageCardOut, extra, PlacePages())
-        if asked.get("name") and not sort and not is_search:
+        if parameters.get("name") and not sort and not is_search:
             return self.page(
-                browsing.ByPublisher(rows, asked["name"], reach), shapes.PackageCardOut, extra, PlacePages()
+                browsing.ByPublisher(rows, parameters["name"], reach), shapes.PackageCardOut, extra, PlacePages()
             )
         self.ordering = self._order(sort, is_search)  # type: ignore[misc]
         return self.page(selectors.cards(rows), shapes.PackageCardOut, extra)

@@ -17,7 +17,11 @@ def publish(run: Run) -> None:
         data = cache.fetch(run.input["digest"]).read_bytes()
         actor = run.operation.requested_by
         version = actions.publish_archive(
-            provider, data, actor=actor, is_held=bool(run.input.get("hold")), said=run.input.get("corrections")
+            provider,
+            data,
+            actor=actor,
+            is_held=bool(run.input.get("hold")),
+            new_corrections=run.input.get("corrections"),
         )
         if notes := run.input.get("release_notes"):
             releases.describe_version(version, actor, {"release_notes": notes})

@@ -122,7 +122,7 @@ def remove(row: Repository, actor: User) -> None:
         provider = row.provider
         write_audit(row.organization, actor, "repository.remove", row, {"url": row.url})
         row.delete()
-        if leaving.let_go(Package.objects.filter(provider=provider)):
+        if leaving.delete_unused(Package.objects.filter(provider=provider)):
             provider.left_url = row.url
             provider.save(update_fields=["left_url"])
         else:

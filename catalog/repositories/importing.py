@@ -19,7 +19,7 @@ from catalog.rules.listed import LIBRARY, REFUSALS, Listed
 ROWS_AT_ONCE = 5000
 MAX_ENTRIES = 1_000_000
 MAX_NAMED = 50  # refused versions that a report names
-ASKED_WITH = ("url", "mirror", "charts", "plain_http", "ca", "auth_host", "credentials_blob")
+SOURCE_FIELDS = ("url", "mirror", "charts", "plain_http", "ca", "auth_host", "credentials_blob")
 
 
 class ImportItem(Protocol):
@@ -64,25 +64,25 @@ class TooManyVanished(Exception):
         self.vanished, self.known = vanished, known
 
 
-class AskedOtherwise(Exception):
+class SourceChanged(Exception):
     """The repository has another address or other credentials than those that these versions came by."""
 
 
-def as_asked(repository: Repository) -> QuerySet[Repository]:
+def with_same_source(repository: Repository) -> QuerySet[Repository]:
     """Return its row, unless the address or the credentials changed since it was read: an older answer is void then."""
-    return Repository.objects.filter(pk=repository.pk, **{name: getattr(repository, name) for name in ASKED_WITH})
+    return Repository.objects.filter(pk=repository.pk, **{name: getattr(repository, name) for name in SOURCE_FIELDS})
 
 
 def import_versions(repository: Repository, items: Iterable[ImportItem], *, accept_removals: bool = False) -> Report:
     """Bring in all versions that a repository has now, in one transaction, and return what came of it.
 
-    Raise AskedOtherwise when they came from where the repository is no longer.
+    Raise SourceChanged when they came from where the repository is no longer.
     """
     try:
         with transaction.atomic(), connection.cursor() as cursor:
-            current = as_asked(repository).select_for_update().first()
+            current = with_same_source(repository).select_for_update().first()
             if current is None:
-                raise AskedOtherwise
+                raise SourceChanged
             return _Import(current, cursor).run(items, accept_removals)
     except TooManyVanished as broken:
         report = summary(repository)
@@ -124,7 +124,9 @@ class _Import:
             self.cursor.execute(statement, arguments)
         if missing:
             offered = ListedVersion.objects.filter(repository=self.repository, gone=False, refusal="").values("name")
-            leaving.let_go(Package.objects.filter(provider=self.repository.provider_id).exclude(name__in=offered))
+            leaving.delete_unused(
+                Package.objects.filter(provider=self.repository.provider_id).exclude(name__in=offered)
+            )
         report = summary(self.repository)
         report.changed, report.added = changed, added
         return report

@@ -7,7 +7,7 @@ from django.db.models import OuterRef, QuerySet, Subquery
 from catalog.models import Listing, Package, Version
 
 
-def let_go(packages: QuerySet[Package]) -> int:
+def delete_unused(packages: QuerySet[Package]) -> int:
     """Delete the packages, except those that somebody has installed: their archives are kept for repairs and rollbacks.
 
     Return how many stay; only who has them installed finds them.

@@ -21,7 +21,7 @@ LONGEST = timedelta(hours=24)
 SPREAD = 0.2
 AT_ONCE = 20
 BUDGET_SECONDS = 45.0
-ASKED_OTHERWISE = (
+SOURCE_CHANGED = (
     "The address or the credentials changed meanwhile, so this answer was not taken. The new ones are asked."
 )
 CLAIM = timedelta(minutes=10)  # a repository whose worker was lost is due again after that
@@ -45,9 +45,9 @@ def refresh(repository: Repository, *, accept_removals: bool = False) -> Report:
         verification.update_badges(repository)
         unfit = fetching.fetch_upgrades(repository)
         report.refusals, report.refused = unfit + report.refusals, report.refused + len(unfit)
-    except importing.AskedOtherwise:
+    except importing.SourceChanged:
         report = importing.summary(repository)
-        report.kept = ASKED_OTHERWISE
+        report.kept = SOURCE_CHANGED
         return report
     except AppError as fault:
         _save_failure(repository, fault)
@@ -56,7 +56,7 @@ def refresh(repository: Repository, *, accept_removals: bool = False) -> Report:
         _save_failure(repository, errors.not_read())
         raise
     now = timezone.now()
-    importing.as_asked(repository).update(
+    importing.with_same_source(repository).update(
         checked_at=now,
         refreshed_at=now,
         due_at=now + _spread(EVERY),
@@ -72,7 +72,7 @@ def _save_failure(repository: Repository, fault: AppError) -> None:
     now, failures = timezone.now(), repository.failures + 1
     wait = min(EVERY * 2 ** min(failures - 1, 10), LONGEST)
     error = {"code": fault.code, "title": fault.title, "detail": fault.detail}
-    rows = importing.as_asked(repository)
+    rows = importing.with_same_source(repository)
     rows.update(checked_at=now, due_at=now + _spread(wait), failures=failures, error=error)
 
 
@@ -83,18 +83,18 @@ def _spread(wait: timedelta) -> timedelta:
 
 def refresh_due() -> int:
     """Refresh the repositories that are due, and return how many were asked."""
-    moment, asked, ends = timezone.now(), 0, time.monotonic() + BUDGET_SECONDS
+    moment, requested, ends = timezone.now(), 0, time.monotonic() + BUDGET_SECONDS
     for repository in Repository.objects.filter(due_at__lte=moment).order_by("due_at")[:AT_ONCE]:
         if time.monotonic() > ends:
             break
         claimed = Repository.objects.filter(pk=repository.pk, due_at=repository.due_at)
         if not claimed.update(due_at=moment + CLAIM):
             continue
-        asked += 1
+        requested += 1
         try:
             refresh(repository)
         except AppError as fault:
             logger.warning("repository.not_refreshed", extra={"repository": str(repository.pk), "code": fault.code})
         except Exception:  # the others are still due
             logger.exception("repository.not_read", extra={"repository": str(repository.pk)})
-    return asked
+    return requested

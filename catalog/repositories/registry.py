@@ -161,14 +161,14 @@ class OciRegistry:
         challenge = refused.headers.get("WWW-Authenticate", "")
         if challenge.lower().startswith("basic"):
             return self.client.basic() if self.client.password else ""
-        asked = dict(_CHALLENGE.findall(challenge))
-        if not challenge.lower().startswith("bearer") or "realm" not in asked:
+        parameters = dict(_CHALLENGE.findall(challenge))
+        if not challenge.lower().startswith("bearer") or "realm" not in parameters:
             return ""
-        query = {"service": asked.get("service", ""), "scope": asked.get("scope") or scope}
-        realm = f"{asked['realm']}{'&' if '?' in asked['realm'] else '?'}{urlencode(query)}"
+        query = {"service": parameters.get("service", ""), "scope": parameters.get("scope") or scope}
+        realm = f"{parameters['realm']}{'&' if '?' in parameters['realm'] else '?'}{urlencode(query)}"
         headers = {}
         if self.client.password:
-            self._check_realm(asked["realm"])
+            self._check_realm(parameters["realm"])
             headers["Authorization"] = self.client.basic()
         with self.client.get(realm, headers, limit=SMALL, sign_in=False) as answer:
             found = _json(_checked(answer).read_all(), "token")

@@ -69,8 +69,8 @@ def read(repository: Repository) -> Iterator[RepositoryContents | Unchanged]:
 def _download_index(repository: Repository, file: IO[bytes]) -> dict[str, str]:
     """Write the index to a file, and return what tells whether it changed; a 304 writes nothing."""
     before, home = repository.validators, source_of(repository)
-    asked = {"If-None-Match": before.get("etag"), "If-Modified-Since": before.get("last_modified")}
-    headers = {name: value for name, value in asked.items() if value}
+    conditions = {"If-None-Match": before.get("etag"), "If-Modified-Since": before.get("last_modified")}
+    headers = {name: value for name, value in conditions.items() if value}
     with client_of(repository).get(f"{home}/index.yaml", headers, limit=MAX_INDEX) as answer:
         if answer.status == 304 and before:
             return dict(before)
@@ -182,8 +182,8 @@ def _tags(repository: Repository, registry: OciRegistry, address: str, full_name
     if not tags:
         yield UnknownChart(name)
     known = dict(ListedVersion.objects.filter(repository=repository, name=name).values_list("version", "url"))
-    looked_at = {versions.newest(filter(versions.is_version, tags))}
-    looked_at |= set(
+    checked = {versions.newest(filter(versions.is_version, tags))}
+    checked |= set(
         Version.objects.filter(package__provider=repository.provider_id, package__name=name).values_list(
             "version", flat=True
         )
@@ -192,7 +192,7 @@ def _tags(repository: Repository, registry: OciRegistry, address: str, full_name
         if not versions.is_version(version):
             continue  # latest, signatures, notes for Artifact Hub
         url, seen = f"{address}:{tag}", known.get(version, "")
-        if version not in looked_at:
+        if version not in checked:
             yield Tag(name, version, seen or url)
             continue
         digest = registry.digest_of(full_name, tag)

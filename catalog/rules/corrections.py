@@ -22,7 +22,7 @@ PROTOCOLS = (
     "http", "https", "tcp", "postgresql", "mysql", "mongodb", "redis", "rabbitmq", "kafka", "cassandra", "nats",
     "memcached", "zookeeper", "etcd",
 )  # fmt: skip
-_AFTER_ASKED = 1000  # what the chart asks for and no correction names comes after the fields that are named
+_AFTER_NAMED = 1000  # what the chart asks for and no correction names comes after the fields that are named
 _MISSING = object()
 Corrections = Mapping[str, Any]
 
@@ -69,7 +69,7 @@ def correct(chart: Published, corrections: Corrections) -> Corrected:
     if connect := {key: corrections[key] for key in ("address", "login") if key in corrections}:
         unfit = dict(_unfit_places(connect, chart.reach or {}))
         found.unfit |= unfit
-        found.definition["connect"] = {key: said for key, said in connect.items() if key not in unfit}
+        found.definition["connect"] = {key: value for key, value in connect.items() if key not in unfit}
     return found
 
 
@@ -93,8 +93,8 @@ def _ask(schema: dict[str, Any], fields: Sequence[Mapping[str, Any]], chart: Pub
             _hide(schema, node)
     for other, part in list(properties(schema)):
         form = _form(part)
-        if form and other not in named and form.get("order", 0) < _AFTER_ASKED:
-            form["order"] = form.get("order", 0) + _AFTER_ASKED
+        if form and other not in named and form.get("order", 0) < _AFTER_NAMED:
+            form["order"] = form.get("order", 0) + _AFTER_NAMED
     return unfit
 
 
@@ -127,7 +127,7 @@ def _show(node: dict[str, Any], entry: Mapping[str, Any], order: int, is_secret:
         node["writeOnly"] = True
         form.setdefault("widget", "password")
     node["x-form"] = form
-    node |= {key: entry[said] for key, said in (("title", "label"), ("description", "help")) if entry.get(said)}
+    node |= {key: entry[source] for key, source in (("title", "label"), ("description", "help")) if entry.get(source)}
 
 
 def _hide(schema: Mapping[str, Any], node: dict[str, Any]) -> None:
@@ -157,7 +157,7 @@ def _fitting_defaults(defaults: Mapping[str, Any], chart: Published) -> tuple[di
     unfit: dict[str, str] = {}
     for path, value in leaves(defaults):
         plan = next((plan for plan in chart.plans if find(plan["values"], path, _MISSING) is not _MISSING), None)
-        why = next((said for at, said in wrong.items() if at == path or at.startswith(f"{path}.")), "")
+        why = next((reason for at, reason in wrong.items() if at == path or at.startswith(f"{path}.")), "")
         if not has_value(path, chart.values, chart.schema):
             why = f"The chart has no value {path}."
         elif path in secrets:

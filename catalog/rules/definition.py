@@ -133,8 +133,10 @@ def _named_paths(definition: Mapping[str, Any]) -> Iterator[tuple[str, list[str]
     for part in NAMING_VALUES:
         for entry in definition.get(part) or []:
             items = [f"{entry['per']}.*."] if "per" in entry else []
-            asked = (condition["path"] for key in ("when", "showIf") for condition in conditions(entry.get(key)))
-            for path in (*_paths_of(part, entry), entry.get("confirm"), entry.get("times"), *asked):
+            in_conditions = (
+                condition["path"] for key in ("when", "showIf") for condition in conditions(entry.get(key))
+            )
+            for path in (*_paths_of(part, entry), entry.get("confirm"), entry.get("times"), *in_conditions):
                 if isinstance(path, str):
                     yield part, [path, *(item + path for item in items)]
             if items:

@@ -128,11 +128,11 @@ def node_at(schema: dict[str, Any], keys: Sequence[str]) -> dict[str, Any]:
     return node
 
 
-def _describe(schema: dict[str, Any], said: Mapping[tuple[str, ...], str]) -> None:
+def _describe(schema: dict[str, Any], descriptions: Mapping[tuple[str, ...], str]) -> None:
     """Put the comments of values into their parts of the schema, where it has no words of its own."""
     for keys, node in properties(schema):
-        if isinstance(node, dict) and keys in said and not node.get("description"):
-            node["description"] = said[keys]
+        if isinstance(node, dict) and keys in descriptions and not node.get("description"):
+            node["description"] = descriptions[keys]
 
 
 def _take_marked(parts: Sequence[tuple[tuple[str, ...], Any]]) -> bool:

@@ -45,7 +45,7 @@ _COMMAND = re.compile(  # the line by which notes tell people to read a password
     r"get\s+secrets?[/\s]+(?P<before>[^|`\n)]*?)-o\s*=?\s*(?:jsonpath|go-template)=?"
     r"\s*[\"'{ ]*\.data\.(?P<key>[\w.\\-]+)"
 )
-_SAID_USER = re.compile(r"(?im)^\W*(?:echo\W+)?(?:user ?name|user|login)\W*[:=]\s*[\"'`]?([\w.@-]{2,40})[\"'`]?\s*$")
+_NOTES_USER = re.compile(r"(?im)^\W*(?:echo\W+)?(?:user ?name|user|login)\W*[:=]\s*[\"'`]?([\w.@-]{2,40})[\"'`]?\s*$")
 _SASL_USER = re.compile(r"(?i)LoginModule required\s+username=\\?[\"']([\w.@-]{2,40})")
 _FIRST_OF_LIST = re.compile(r"cut -d ?[\"']?,[\"']? -f ?1")
 _FILED_PASSWORD = re.compile(r"(?i)(^|[._-])((default|admin|root|super)[._-]?(user[._-]?)?)?pass(word|wd)?$")
@@ -134,14 +134,14 @@ def _port_rank(port: Mapping[str, Any]) -> tuple[bool, bool, bool]:
 
 def _find_login(own: Sequence[Object], notes: str, inner: Collection[str], kind: str) -> dict[str, Place]:
     """Return the login: as the chart's notes name it, else by its Secrets and by what its containers are told."""
-    said = _said_login(notes, inner)
+    in_notes = _login_in_notes(notes, inner)
     seen = _seen_login(own, inner)
-    password = said.get("password") or seen.get("password")
+    password = in_notes.get("password") or seen.get("password")
     if password is None:
         return _filed_login(own, kind)  # a user alone is mostly a guess
     found = {"password": password}
     if (
-        user := said.get("username")
+        user := in_notes.get("username")
         or _user_beside(password, own)
         or seen.get("username")
         or _usual_user(password, kind)
@@ -152,7 +152,7 @@ def _find_login(own: Sequence[Object], notes: str, inner: Collection[str], kind:
     return found
 
 
-def _said_login(notes: str, inner: Collection[str]) -> dict[str, Place]:
+def _login_in_notes(notes: str, inner: Collection[str]) -> dict[str, Place]:
     """Return the Secrets that the chart's own notes name; they know of those made at run time, too."""
     found: dict[str, Place] = {}
     for line in notes.replace("\\\n", " ").splitlines():
@@ -166,8 +166,8 @@ def _said_login(notes: str, inner: Collection[str]) -> dict[str, Place]:
             if _FIRST_OF_LIST.search(line):
                 place["part"] = "first"
             found.setdefault("username" if is_user else "password", place)
-    if said := _SAID_USER.search(notes) or _SASL_USER.search(notes):
-        found.setdefault("username", {"value": said[1]})
+    if named_user := _NOTES_USER.search(notes) or _SASL_USER.search(notes):
+        found.setdefault("username", {"value": named_user[1]})
     return found
 
 
@@ -262,13 +262,13 @@ def _decoded(text: Any) -> str:
 
 def _user_beside(password: Place, own: Sequence[Object]) -> Place | None:
     """Return the user whom the containers are told together with this password, such as POSTGRES_USER."""
-    told = list(_environment(own))
-    for name, value in told:
+    variables = list(_environment(own))
+    for name, value in variables:
         if not isinstance(value, Mapping) or (value.get("name"), value.get("key")) != tuple(password.values()):
             continue
         stem = re.sub(r"(?i)_?(password|passwd|pass|pwd)(_file)?$", "", name)
         names = {f"{stem}_{end}".strip("_").upper() for end in ("USER", "USERNAME", "ADMIN_USER")}
-        for other, user in told:
+        for other, user in variables:
             if other.upper() in names and user:
                 if isinstance(user, Mapping):
                     return {"secret": str(user.get("name")), "key": str(user.get("key"))}

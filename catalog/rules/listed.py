@@ -67,7 +67,7 @@ def read(name: str, data: Mapping[str, Any]) -> Listed:
     if found.refusal:
         return found
     notes = data.get("annotations") if isinstance(data.get("annotations"), Mapping) else {}
-    words = data.get("keywords")
+    keywords = data.get("keywords")
     digest = _DIGEST.fullmatch(text(data.get("digest"), 80))
     found.app_version = text(data.get("appVersion"), MAX_VERSION)
     found.digest = digest[1] if digest else ""
@@ -75,7 +75,7 @@ def read(name: str, data: Mapping[str, Any]) -> Listed:
     found.deprecated = data.get("deprecated") in (True, "true", "True")
     found.summary = text(data.get("description"), 300) or f"The chart {name}."
     found.category = derive.category({**data, "name": name}, dict(notes or {}))
-    found.keywords = [text(word, 40) for word in words[:20]] if isinstance(words, list) else []
+    found.keywords = [text(word, 40) for word in keywords[:20]] if isinstance(keywords, list) else []
     return found
 
 

@@ -9,7 +9,16 @@ from typing import Any
 ENTRY = re.compile(r"\{([a-z0-9][a-z0-9.-]*)\}")  # an entry of the binding Secret
 WEB, S3 = "web", "s3"  # the service answers with the page, or the portal makes one of its buckets
 S3_KEY = ("access-key-id", "secret-access-key")
-OURS = ("host", "connection", "upgrade", "content-length", "transfer-encoding", "content-type", "cookie", "origin")
+RESERVED_HEADERS = (
+    "host",
+    "connection",
+    "upgrade",
+    "content-length",
+    "transfer-encoding",
+    "content-type",
+    "cookie",
+    "origin",
+)
 
 
 def problems(definition: Mapping[str, Any]) -> Iterator[str]:
@@ -36,7 +45,7 @@ def _s3_problems(page: Mapping[str, Any], definition: Mapping[str, Any]) -> Iter
 
 
 def _sign_in_problems(name: str, sign_in: Mapping[str, str], definition: Mapping[str, Any]) -> Iterator[str]:
-    if sign_in.get("header", "").lower() in OURS:
+    if sign_in.get("header", "").lower() in RESERVED_HEADERS:
         yield f"The page {name} signs in with the header {sign_in['header']}, which is not free for that."
     if sign_in and "binding" not in definition:
         yield f"The page {name} signs in with credentials, but there is no binding."

@@ -42,11 +42,11 @@ def check(expression: str, namespace: str, release: str = "") -> None:
     except ValueError as exc:
         raise Refused(f"This is not PromQL: {str(exc)[:300]}.") from exc
 
-    def look(node: Expr) -> None:
+    def visit(node: Expr) -> None:
         if isinstance(node, Call) and node.func.name in CROSS_NAMESPACE:
             raise Refused(f"{node.func.name}() reads other namespaces.")
 
-    walk(tree, pre_visit=look)
+    walk(tree, pre_visit=visit)
     for selector in _selectors(tree):
         _check_selector(selector, namespace, release)
 
@@ -54,12 +54,12 @@ def check(expression: str, namespace: str, release: str = "") -> None:
 def _selectors(tree: Expr) -> list[VectorSelector]:
     found: list[VectorSelector] = []
 
-    def look(node: Expr) -> None:
+    def visit(node: Expr) -> None:
         selector = node.vector_selector if isinstance(node, MatrixSelector) else node
         if isinstance(selector, VectorSelector):
             found.append(selector)
 
-    walk(tree, pre_visit=look)
+    walk(tree, pre_visit=visit)
     return found
 
 

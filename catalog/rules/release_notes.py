@@ -36,8 +36,8 @@ def _line(change: Any) -> str:
     if not isinstance(change, Mapping):
         return " ".join(str(change or "").split())
     kind = str(change.get("kind") or "").strip().capitalize()
-    words = " ".join(str(change.get("description") or "").split())
-    return f"{kind}: {words}" if kind and words else words
+    description = " ".join(str(change.get("description") or "").split())
+    return f"{kind}: {description}" if kind and description else description
 
 
 def _of_changelog(text: str, version: str) -> str:

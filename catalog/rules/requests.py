@@ -55,10 +55,10 @@ def _storage(claim: Mapping[str, Any]) -> float:
 
 def _add_pods(total: dict[str, float], pod: Mapping[str, Any], count: int) -> None:
     """Add what `count` pods of a spec request."""
-    asked = pod_resources.requests(pod)
+    requested = pod_resources.requests(pod)
     total["pods"] += count
     for name in ("cpu", "memory"):
-        total[name] += count * float(asked.get(name, 0))
+        total[name] += count * float(requested.get(name, 0))
 
 
 def workload_kinds(objects: Iterable[Mapping[str, Any]]) -> set[str]:

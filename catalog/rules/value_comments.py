@@ -28,7 +28,7 @@ def comments(text: str) -> dict[tuple[str, ...], str]:
     except yaml.YAMLError:
         return {}  # several documents, which Helm lays over one another
     texts = {keys: named.get(".".join(keys)) or _beside(lines, line) for keys, line in _places(root, ())}
-    return {keys: " ".join(said.split())[:MAX_TEXT] for keys, said in texts.items() if said}
+    return {keys: " ".join(comment.split())[:MAX_TEXT] for keys, comment in texts.items() if comment}
 
 
 def with_commented_keys(values: dict[str, Any], text: str) -> dict[str, Any]:
@@ -76,10 +76,10 @@ def _beside(lines: list[str], line: int) -> str:
             break
         if mark := _HELM_DOCS.match(each):
             return " ".join([mark[1], *found]).strip()
-        words = each.strip().lstrip("#").strip()
-        if words and not _NO_SENTENCE.match(words):
-            found.insert(0, words)
-        elif found and not words:
+        comment = each.strip().lstrip("#").strip()
+        if comment and not _NO_SENTENCE.match(comment):
+            found.insert(0, comment)
+        elif found and not comment:
             break
     behind = _BEHIND.search(lines[line])
     return " ".join(found) or (behind[1] if behind else "")

@@ -92,17 +92,17 @@ def remove(value: Any, old: Fields, new: Fields, others: list[Fields]) -> None:
     for step, inner in old.items():
         if step == ".":
             continue
-        theirs = [other[step] for other in others if step in other]
+        foreign = [other[step] for other in others if step in other]
         if step in new:
             inside = child(value, step)
             if isinstance(inside, dict | list):
-                remove(inside, inner, new[step], theirs)
-        elif not theirs:
+                remove(inside, inner, new[step], foreign)
+        elif not foreign:
             _cut(value, step)
         else:
             inside = child(value, step)
             if isinstance(inside, dict | list):
-                remove(inside, inner, {}, theirs)
+                remove(inside, inner, {}, foreign)
 
 
 def _find(value: list[Any], step: str) -> int | None:
@@ -134,16 +134,16 @@ def _same(live: Any, applied: Any, step: str) -> bool:
     return child(live, step) == child(applied, step)
 
 
-def conflicts(live: Any, applied: Any, mine: Fields, theirs: Fields, path: str = "") -> list[str]:
+def conflicts(live: Any, applied: Any, own: Fields, foreign: Fields, path: str = "") -> list[str]:
     """The paths of fields that someone else owns with another value."""
     found: list[str] = []
-    for step, inner in mine.items():
-        if step == "." or step not in theirs:
+    for step, inner in own.items():
+        if step == "." or step not in foreign:
             continue
         here = path + (f".{step[2:]}" if step[0] == "f" else f"[{_readable(step)}]")
-        if inner and theirs[step]:
-            found += conflicts(child(live, step), child(applied, step), inner, theirs[step], here)
-        elif not inner and not theirs[step] and not _same(live, applied, step):
+        if inner and foreign[step]:
+            found += conflicts(child(live, step), child(applied, step), inner, foreign[step], here)
+        elif not inner and not foreign[step] and not _same(live, applied, step):
             found.append(here)
     return found
 

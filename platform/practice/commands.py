@@ -30,7 +30,7 @@ async def serve(raw: web.Request, cluster: SimulatedCluster, command: tuple[str,
         if raw.query.get("stdin") == "true" and simulated.is_there(command) and not done.exit_code:
             code = await consoles.talk(socket, tty=raw.query.get("tty") == "true")
             done = simulated.Pretended(code)
-        for stream, text in done.said:
+        for stream, text in done.output:
             await socket.send_bytes(bytes([stream]) + text.encode())
         await _wait(socket, done.seconds)
         if not socket.closed:
@@ -55,8 +55,8 @@ async def _wait(socket: web.WebSocketResponse, seconds: float) -> None:
 
 def _status(command: tuple[str, ...], done: simulated.Pretended) -> dict[str, Any]:
     if not simulated.is_there(command):
-        words = f'error executing command in container: exec: "{command[0]}": executable file not found in $PATH'
-        return {"kind": "Status", "status": "Failure", "reason": "InternalError", "message": words, "code": 500}
+        message = f'error executing command in container: exec: "{command[0]}": executable file not found in $PATH'
+        return {"kind": "Status", "status": "Failure", "reason": "InternalError", "message": message, "code": 500}
     if not done.exit_code:
         return {"kind": "Status", "status": "Success", "metadata": {}}
     causes = [{"reason": "ExitCode", "message": str(done.exit_code)}]

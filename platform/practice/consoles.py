@@ -17,10 +17,10 @@ INTERRUPT, END, ERASE = "\x03", "\x04", "\x7f\b"
 async def talk(socket: web.WebSocketResponse, *, tty: bool) -> int:
     """Return the exit code once the input ends or somebody typed `exit`."""
     terminal = _Terminal()
-    await _say(socket, GREETING + PROMPT if tty else "This is a practice cluster: nothing is run here.\n")
+    await _write(socket, GREETING + PROMPT if tty else "This is a practice cluster: nothing is run here.\n")
     async for text in _typed(socket):
         if tty:
-            await _say(socket, "".join(terminal.take(character) for character in text))
+            await _write(socket, "".join(terminal.take(character) for character in text))
         if terminal.exit_code is not None:
             return terminal.exit_code
     return 0
@@ -57,7 +57,7 @@ class _Terminal:
         return f"\r\n{words[0]} is not run here.\r\n{PROMPT}" if words else f"\r\n{PROMPT}"
 
 
-async def _say(socket: web.WebSocketResponse, text: str) -> None:
+async def _write(socket: web.WebSocketResponse, text: str) -> None:
     await socket.send_bytes(bytes([simulated.STDOUT]) + text.encode())
 
 

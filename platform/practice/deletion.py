@@ -48,8 +48,8 @@ def _grace(resource: ServedResource, obj: Obj, options: Obj) -> int:
     spec, status = obj["spec"], obj.get("status") or {}
     if not spec.get("nodeName") or status.get("phase") in ("Succeeded", "Failed"):
         return 0
-    asked = options.get("gracePeriodSeconds")
-    return int(spec.get("terminationGracePeriodSeconds", 30) if asked is None else asked)
+    requested = options.get("gracePeriodSeconds")
+    return int(spec.get("terminationGracePeriodSeconds", 30) if requested is None else requested)
 
 
 def _mark(cluster: SimulatedCluster, resource: ServedResource, obj: Obj, finalizers: list[str], grace: int) -> Obj:

@@ -13,7 +13,7 @@ from practice.kinds import Obj
 KEPT_SECONDS = 3600
 
 
-def tell(
+def record(
     cluster: SimulatedCluster, obj: Obj, kind: str, reason: str, message: str, component: str, path: str = ""
 ) -> None:
     """Record an event about an object; the same words again raise its count."""

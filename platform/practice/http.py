@@ -24,7 +24,7 @@ def answer(cluster: SimulatedCluster, request: Request) -> ApiAnswer:
     if user is None:
         raise unauthorized()
     request.user = user
-    found = _told(cluster, request) or prometheus.answer(cluster, request.path, request.query)
+    found = _discovery_answer(cluster, request) or prometheus.answer(cluster, request.path, request.query)
     if found is not None:
         return found
     target = locate(cluster, request.path)
@@ -33,7 +33,7 @@ def answer(cluster: SimulatedCluster, request: Request) -> ApiAnswer:
     return _act(cluster, request, user, target)
 
 
-def _told(cluster: SimulatedCluster, request: Request) -> ApiAnswer | None:
+def _discovery_answer(cluster: SimulatedCluster, request: Request) -> ApiAnswer | None:
     parts = request.path.split("/")
     registry = cluster.registry
     request.what = f"{request.method.lower()} discovery"
@@ -43,9 +43,9 @@ def _told(cluster: SimulatedCluster, request: Request) -> ApiAnswer | None:
         if parts[1:2] == ["v3"]:
             return as_json(discovery.openapi(registry, "/".join(parts[2:])))
         raise no_such_path()
-    asked = request.headers.get("Accept", "")
+    accept = request.headers.get("Accept", "")
     if request.path in ("api", "apis"):
-        if "APIGroupDiscoveryList" in asked and "v=v2;" in asked.replace(" ", ""):
+        if "APIGroupDiscoveryList" in accept and "v=v2;" in accept.replace(" ", ""):
             return as_json(discovery.aggregated(registry, parts[0] == "api"), content_type=discovery.AGGREGATED)
         return as_json(discovery.core_versions() if parts[0] == "api" else discovery.groups(registry))
     if parts[0] == "api" and len(parts) == 2:
@@ -119,8 +119,8 @@ def _metrics(cluster: SimulatedCluster, request: Request, target: ApiTarget) -> 
 
 def _get(cluster: SimulatedCluster, request: Request, target: ApiTarget) -> ApiAnswer:
     entry = resources.fetch(cluster, target.resource, target.namespace or "", target.name)
-    asked = request.headers.get("Accept", "")
-    if watch.PARTIAL in asked and watch.PARTIAL_LIST not in asked:
+    accept = request.headers.get("Accept", "")
+    if watch.PARTIAL in accept and watch.PARTIAL_LIST not in accept:
         return ApiAnswer(entry.partial())
     return ApiAnswer(entry.raw)
 

@@ -18,7 +18,7 @@ _STS_FREE = {
     "persistentVolumeClaimRetentionPolicy",
     "minReadySeconds",
 }
-_STS_WORDS = (
+_STS_MESSAGE = (
     "Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', "
     "'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' "
     "are forbidden"
@@ -38,7 +38,7 @@ def _fixed_stateful_set(old: Obj, new: Obj) -> Causes:
         claims = [{**c, "status": None} for c in obj["spec"].get("volumeClaimTemplates") or []]
         return {**{k: v for k, v in obj["spec"].items() if k not in _STS_FREE}, "volumeClaimTemplates": claims}
 
-    return [] if rest(old) == rest(new) else [("spec", "FieldValueForbidden", _STS_WORDS)]
+    return [] if rest(old) == rest(new) else [("spec", "FieldValueForbidden", _STS_MESSAGE)]
 
 
 def _fixed_job(old: Obj, new: Obj) -> Causes:

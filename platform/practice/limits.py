@@ -55,8 +55,8 @@ def _causes(key: str, spec: Obj, rule: Obj) -> Iterator[str]:
     elif key == "pods" and kind == "Pod":
         yield from _out_of_bounds(kind, rule, pod_resources.requests(spec), pod_resources.limits(spec))
     elif key == "persistentvolumeclaims" and kind == "PersistentVolumeClaim":
-        asked = _numbers((spec.get("resources") or {}).get("requests"))
-        yield from _out_of_bounds(kind, rule, asked, asked)
+        requested = _numbers((spec.get("resources") or {}).get("requests"))
+        yield from _out_of_bounds(kind, rule, requested, requested)
 
 
 def _numbers(given: Obj | None) -> Amounts:

@@ -17,7 +17,7 @@ from practice.kinds import Obj
 from practice.status import bad_request
 
 KEPT_LINES, KEPT_SECONDS = 5000, 60  # a node keeps the last lines only, but those of a minute in any case
-LOOK_SECONDS = 0.1
+POLL_SECONDS = 0.1
 PART = 2000  # lines written at once
 _GAP = 20_000_000  # nanoseconds between the first lines
 _SECOND = 10**9
@@ -59,9 +59,9 @@ class Printed:
         for number in range(begin, end):
             whole, rest = divmod(self.moment(number), _SECOND)
             later = number - len(self.first)
-            said = self.first[number] if later < 0 else images.later_line(self.image, later)
+            line = self.first[number] if later < 0 else images.later_line(self.image, later)
             stamp = f"{_stamp(whole)}.{rest:09d}Z " if with_times else ""
-            shown.append(f"{stamp}{_stamp(whole)}Z {said}\n")
+            shown.append(f"{stamp}{_stamp(whole)}Z {line}\n")
         return "".join(shown).encode()
 
 
@@ -101,8 +101,8 @@ def _nothing(container: str, pod: str, state: Obj, is_previous: bool) -> Excepti
     if is_previous:
         return bad_request(f'previous terminated container "{container}" in pod "{pod}" not found')
     why = (state.get("waiting") or {}).get("reason", "ContainerCreating")
-    words = {"ErrImagePull": "image can't be pulled", "ImagePullBackOff": "trying and failing to pull image"}
-    return bad_request(f'container "{container}" in pod "{pod}" is waiting to start: {words.get(why, why)}')
+    messages = {"ErrImagePull": "image can't be pulled", "ImagePullBackOff": "trying and failing to pull image"}
+    return bad_request(f'container "{container}" in pod "{pod}" is waiting to start: {messages.get(why, why)}')
 
 
 def _begin(log: Printed, query: Mapping[str, str], now: int) -> int:
@@ -121,22 +121,22 @@ async def stream(cluster: SimulatedCluster, namespace: str, pod: Obj, query: Map
     """The lines that are asked for; with `follow` until the container ends."""
     log, name = printed(cluster, pod, query), pod["metadata"]["name"]
     with_times, left = query.get("timestamps") == "true", query.get("limitBytes", "")
-    room = int(left) if left.isdigit() else None
+    bytes_left = int(left) if left.isdigit() else None
     number = _begin(log, query, time.time_ns())
     while True:
         is_over = query.get("follow") != "true" or log.ended is not None
         until = log.count(time.time_ns())
         while number < until:
-            part = log.text(number, min(until, number + PART), with_times)[:room]
+            part = log.text(number, min(until, number + PART), with_times)[:bytes_left]
             number += PART
-            room = None if room is None else room - len(part)
+            bytes_left = None if bytes_left is None else bytes_left - len(part)
             yield part
-            if room == 0:
+            if bytes_left == 0:
                 return
         number = until
         if is_over:
             return
-        await asyncio.sleep(LOOK_SECONDS)
+        await asyncio.sleep(POLL_SECONDS)
         entry = cluster.store.get("pods", namespace, name)
         if entry is None or entry.terminating:
             return

@@ -39,32 +39,32 @@ def apply_object(resource: ServedResource, live: Obj | None, applied: Obj, manag
     if not resource.custom:
         applied = _without_nulls(applied)
     applied.get("metadata", {}).pop("managedFields", None)
-    mine = apply.owned_fields(applied, resource.custom)
+    own = apply.owned_fields(applied, resource.custom)
     if live is None:
         result = copy.deepcopy(applied)
-        result["metadata"]["managedFields"] = [_row(resource, manager, "Apply", mine, now)]
+        result["metadata"]["managedFields"] = [_row(resource, manager, "Apply", own, now)]
         return result
     rows = _rows(live)
     before = next(
         (r for r in rows if r["manager"] == manager and r["operation"] == "Apply" and not r.get("subresource")), None
     )
     others = [r for r in rows if r is not before]
-    found = [(r["manager"], apply.conflicts(live, applied, mine, r["fieldsV1"])) for r in others]
+    found = [(r["manager"], apply.conflicts(live, applied, own, r["fieldsV1"])) for r in others]
     found = [(who, paths) for who, paths in found if paths]
     if found and not force:
         raise apply.conflict_error(resource, live["metadata"]["name"], found)
     taken = {who for who, _ in found}
     for row in others:
         if row["manager"] in taken:
-            row["fieldsV1"] = apply.subtract(row["fieldsV1"], _clashing(live, applied, mine, row["fieldsV1"]))
+            row["fieldsV1"] = apply.subtract(row["fieldsV1"], _clashing(live, applied, own, row["fieldsV1"]))
     result = apply.merge(live, applied, "", resource.custom)
     if before:
-        stays = {"f:metadata": {}, **mine}  # it has the name, which nobody owns
+        stays = {"f:metadata": {}, **own}  # it has the name, which nobody owns
         apply.remove(result, before["fieldsV1"], stays, [r["fieldsV1"] for r in others])
-    if before and before["fieldsV1"] == mine and _bare(result) == _bare(live):
+    if before and before["fieldsV1"] == own and _bare(result) == _bare(live):
         now = before["time"]
     kept = [r for r in others if r["fieldsV1"]]
-    result["metadata"]["managedFields"] = [_row(resource, manager, "Apply", mine, now), *kept]
+    result["metadata"]["managedFields"] = [_row(resource, manager, "Apply", own, now), *kept]
     return result
 
 
@@ -72,14 +72,14 @@ def _bare(obj: Obj) -> Obj:
     return {**obj, "metadata": {k: v for k, v in obj["metadata"].items() if k != "managedFields"}}
 
 
-def _clashing(live: Any, applied: Any, mine: Fields, theirs: Fields) -> Fields:
+def _clashing(live: Any, applied: Any, own: Fields, foreign: Fields) -> Fields:
     result: Fields = {}
-    for step, inner in mine.items():
-        if step == "." or step not in theirs:
+    for step, inner in own.items():
+        if step == "." or step not in foreign:
             continue
         one, two = apply.child(live, step), apply.child(applied, step)
-        if inner and theirs[step]:
-            if rest := _clashing(one, two, inner, theirs[step]):
+        if inner and foreign[step]:
+            if rest := _clashing(one, two, inner, foreign[step]):
                 result[step] = rest
         elif one != two:
             result[step] = {}
@@ -101,13 +101,13 @@ def record_update(
     if not changed:
         return
     kept = []
-    mine: Obj | None = None
+    own: Obj | None = None
     for row in rows:
         if (row["manager"], row["operation"], row.get("subresource", "")) == (manager, "Update", sub):
-            mine = row
+            own = row
         elif rest := apply.subtract(row["fieldsV1"], changed):
             kept.append({**row, "fieldsV1": rest})
-    total = _union(mine["fieldsV1"], changed) if mine else changed
+    total = _union(own["fieldsV1"], changed) if own else changed
     after["metadata"]["managedFields"] = [*kept, _row(resource, manager, "Update", total, now, sub)]
 
 

@@ -17,12 +17,12 @@ PROTOCOL = "v4.channel.k8s.io"
 DATA, ERROR = 0, 1
 FIRST_WORD_SECONDS = 1.0  # within which a client speaks, unless its protocol lets the server begin
 LONGEST_HEAD = 64 * 1024
-WORDS = "This is a practice cluster: nothing runs here, and no real server answers."
+NOTICE = "This is a practice cluster: nothing runs here, and no real server answers."
 PAGE = f"""\
 <!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <title>Practice cluster</title>
 <body style="font: 1rem/1.5 system-ui; margin: 3rem auto; max-width: 34rem; padding: 1rem">
-<h1>Practice cluster</h1><p>{WORDS}</p><p>On a real cluster the service's own page is here.</p></body></html>
+<h1>Practice cluster</h1><p>{NOTICE}</p><p>On a real cluster the service's own page is here.</p></body></html>
 """
 _HTTP = re.compile(rb"(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) ")
 
@@ -55,10 +55,10 @@ async def serve(raw: web.Request, cluster: SimulatedCluster, port: int, is_open:
         for channel in (DATA, ERROR):
             await socket.send_bytes(bytes([channel]) + struct.pack("<H", port))
         if is_open:
-            await socket.send_bytes(bytes([DATA]) + _answer(await _first_words(socket)))
+            await socket.send_bytes(bytes([DATA]) + _answer(await _first_bytes(socket)))
         else:
-            words = f"error forwarding port {port} to pod: connect: connection refused"
-            await socket.send_bytes(bytes([ERROR]) + words.encode())
+            message = f"error forwarding port {port} to pod: connect: connection refused"
+            await socket.send_bytes(bytes([ERROR]) + message.encode())
         await socket.close()
     except ConnectionResetError:
         pass  # the one who asked is gone
@@ -67,28 +67,28 @@ async def serve(raw: web.Request, cluster: SimulatedCluster, port: int, is_open:
     return socket
 
 
-async def _first_words(socket: web.WebSocketResponse) -> bytes:
+async def _first_bytes(socket: web.WebSocketResponse) -> bytes:
     """What the client says first: the whole head of a request of HTTP; nothing when it waits for the server."""
-    said = b""
+    received = b""
     try:
         async with asyncio.timeout(FIRST_WORD_SECONDS) as limit:
             async for message in socket:
                 limit.reschedule(None)
                 if message.type is WSMsgType.BINARY and message.data[:1] == bytes([DATA]):
-                    said += message.data[1:]
-                if said and (not _HTTP.match(said) or b"\r\n\r\n" in said or len(said) > LONGEST_HEAD):
+                    received += message.data[1:]
+                if received and (not _HTTP.match(received) or b"\r\n\r\n" in received or len(received) > LONGEST_HEAD):
                     break
     except TimeoutError:
         pass
-    return said
+    return received
 
 
-def _answer(said: bytes) -> bytes:
-    if not _HTTP.match(said):
-        return f"{WORDS}\r\n".encode()
+def _answer(received: bytes) -> bytes:
+    if not _HTTP.match(received):
+        return f"{NOTICE}\r\n".encode()
     body = PAGE.encode()
     head = [
         "HTTP/1.1 200 OK", "Content-Type: text/html; charset=utf-8", f"Content-Length: {len(body)}",
         "Cache-Control: no-store", "Connection: close",
     ]  # fmt: skip
-    return "\r\n".join(head).encode() + b"\r\n\r\n" + (b"" if said.startswith(b"HEAD ") else body)
+    return "\r\n".join(head).encode() + b"\r\n\r\n" + (b"" if received.startswith(b"HEAD ") else body)

@@ -97,15 +97,15 @@ def _results(expression: str, subjects: list[_Subject]) -> Iterator[tuple[dict[s
 
 def _shape(expression: str, subject: _Subject) -> Shape:
     """Return the shape of a series; what the cluster knows of the subject limits it."""
-    asked = {name: float(value) for name, value in subject.amounts.items()}
+    requested = {name: float(value) for name, value in subject.amounts.items()}
     if "cpu_usage_seconds" in expression:
-        cores = asked.get("cpu") or 0.05
+        cores = requested.get("cpu") or 0.05
         return Shape(cores * 0.05, cores * 0.6)
     if "memory_working_set" in expression:
-        size = asked.get("memory") or 64 * 1024.0 * 1024
+        size = requested.get("memory") or 64 * 1024.0 * 1024
         return Shape(size * 0.45, size * 0.7)
     if "kubelet_volume_stats" in expression:
-        size = asked.get("storage") or 1024.0**3
+        size = requested.get("storage") or 1024.0**3
         return Shape(size, size) if "capacity" in expression else Shape(size * 0.2, size * 0.24)
     return series.shape_of(expression)
 

@@ -18,7 +18,7 @@ class Pretended:
 
     exit_code: int = 0
     seconds: float = 0.0
-    said: list[tuple[int, str]] = field(default_factory=list)
+    output: list[tuple[int, str]] = field(default_factory=list)
 
 
 def is_there(command: Sequence[str]) -> bool:
@@ -42,7 +42,7 @@ def _run(words: list[str], done: Pretended) -> bool:
     if name in SHELLS and len(words) > 2 and words[1].startswith("-") and "c" in words[1]:
         return _script(words[2], done)
     if name == "echo":
-        done.said.append((stream, " ".join(words[1:]) + "\n"))
+        done.output.append((stream, " ".join(words[1:]) + "\n"))
     elif name == "sleep":
         done.seconds += _number(words)
     elif name == "false":
@@ -51,7 +51,7 @@ def _run(words: list[str], done: Pretended) -> bool:
         done.exit_code = int(_number(words))
         return False
     elif name != "true":
-        done.said.append((STDOUT, f"{name} is not really run here; it counts as done.\n"))
+        done.output.append((STDOUT, f"{name} is not really run here; it counts as done.\n"))
     return True
 
 

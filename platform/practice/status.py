@@ -83,9 +83,9 @@ def bad_request(message: str) -> ApiError:
     return ApiError(400, "BadRequest", message)
 
 
-def expired(asked: int, oldest: int) -> ApiError:
+def expired(requested: int, oldest: int) -> ApiError:
     """410 for a resource version the cluster no longer remembers."""
-    return ApiError(410, "Expired", f"too old resource version: {asked} ({oldest})")
+    return ApiError(410, "Expired", f"too old resource version: {requested} ({oldest})")
 
 
 def unauthorized() -> ApiError:

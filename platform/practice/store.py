@@ -172,7 +172,7 @@ class Store:
         if before:
             self._drop(before)
         self._keep(entry)
-        self._tell(StoreChange(entry.version, "MODIFIED" if before else "ADDED", entry, before))
+        self._notify(StoreChange(entry.version, "MODIFIED" if before else "ADDED", entry, before))
         return entry
 
     def remove(self, key: str, namespace: str, name: str) -> Entry | None:
@@ -185,7 +185,7 @@ class Store:
         obj = before.obj()
         obj["metadata"]["resourceVersion"] = str(self.next_version())
         entry = Entry(key, obj, dumps(obj))
-        self._tell(StoreChange(entry.version, "DELETED", entry, before))
+        self._notify(StoreChange(entry.version, "DELETED", entry, before))
         return entry
 
     def _keep(self, entry: Entry) -> None:
@@ -203,7 +203,7 @@ class Store:
             if not rows:
                 self._owned.pop(uid, None)
 
-    def _tell(self, change: StoreChange) -> None:
+    def _notify(self, change: StoreChange) -> None:
         self.feed(change.entry.key).add(change)
         for listener in self.listeners:
             listener(change)

@@ -15,12 +15,12 @@ _LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 _SUBDOMAIN = re.compile(rf"^{_LABEL}(\.{_LABEL})*$")
 _DNS_LABEL = re.compile(rf"^{_LABEL}$")
 _VALUE = re.compile(r"^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$")
-_LABEL_WORDS = (
+_LABEL_MESSAGE = (
     "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and "
     "end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is "
     "'[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
 )
-_NAME_WORDS = (
+_NAME_MESSAGE = (
     "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must "
     "start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is "
     "'[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
@@ -98,8 +98,8 @@ def _name(resource: ServedResource, obj: Obj) -> Causes:
     label = resource.key in _LABEL_NAMED
     limit = 63 if label else 253
     if not (_DNS_LABEL if label else _SUBDOMAIN).match(name):
-        words = _LABEL_WORDS if label else _NAME_WORDS
-        return [("metadata.name", "FieldValueInvalid", f'Invalid value: "{name}": {words}')]
+        message = _LABEL_MESSAGE if label else _NAME_MESSAGE
+        return [("metadata.name", "FieldValueInvalid", f'Invalid value: "{name}": {message}')]
     if len(name) > limit:
         return [
             ("metadata.name", "FieldValueInvalid", f'Invalid value: "{name}": must be no more than {limit} characters')
@@ -234,7 +234,9 @@ def _pod_spec(spec: Obj, path: str) -> Causes:
 def _container(one: Obj, path: str, volumes: set[Any]) -> Causes:
     causes: Causes = []
     if not _DNS_LABEL.match(str(one.get("name", ""))):
-        causes.append((f"{path}.name", "FieldValueInvalid", f'Invalid value: "{one.get("name", "")}": {_LABEL_WORDS}'))
+        causes.append(
+            (f"{path}.name", "FieldValueInvalid", f'Invalid value: "{one.get("name", "")}": {_LABEL_MESSAGE}')
+        )
     if not one.get("image"):
         causes.append((f"{path}.image", "FieldValueRequired", "Required value"))
     for at, mount in enumerate(one.get("volumeMounts") or []):

@@ -89,7 +89,7 @@ def pause(rollout: Rollout, user: User) -> Rollout:
 
 
 @transaction.atomic
-def go_on(rollout: Rollout, user: User) -> Rollout:
+def continue_rollout(rollout: Rollout, user: User) -> Rollout:
     """Return the rollout, which goes on with the same services."""
     row = _locked(rollout, RolloutState.PAUSED)
     row.state = RolloutState.RUNNING
@@ -105,7 +105,7 @@ def offer_to_everybody(rollout: Rollout, user: User) -> Rollout:
     """Return the rollout in its last stage, which is for all services; failures still stop it."""
     row = _locked(rollout, *ACTIVE)
     if row.state == RolloutState.PAUSED:
-        row = go_on(row, user)
+        row = continue_rollout(row, user)
     if not row.is_last_stage:
         row.stage, row.stage_since = len(row.stages) - 1, timezone.now()
         row.save(update_fields=["stage", "stage_since"])

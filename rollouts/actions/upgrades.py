@@ -52,10 +52,15 @@ def roll_back(offer: Offer, rollout: Rollout) -> None:
     Nothing happens when somebody is at work on the service: then it is theirs.
     """
     service = _locked(offer)
-    is_theirs = service.version_id != rollout.version_id or service.operation_id != offer.operation_id
+    is_changed_by_customer = service.version_id != rollout.version_id or service.operation_id != offer.operation_id
     revision = selectors.revision_before(service, rollout.version_id)
     user = offer.operation.requested_by if offer.operation else None
-    if is_theirs or revision is None or user is None or not selectors.may_change(user, service.organization_id):
+    if (
+        is_changed_by_customer
+        or revision is None
+        or user is None
+        or not selectors.may_change(user, service.organization_id)
+    ):
         return
     try:
         with transaction.atomic():

@@ -56,22 +56,22 @@ class OneRollout(ApiView):
         return self.show(RolloutOut, access.get_rollout(request.user, id))
 
 
-def _steer(verb: str, does: Callable[[Rollout, User], Rollout], says: str) -> type[ApiView]:
+def _steer(verb: str, action: Callable[[Rollout, User], Rollout], description: str) -> type[ApiView]:
     """Return the address by which an owner does one thing with a rollout."""
 
     class Steer(ApiView):
-        __doc__ = says
+        __doc__ = description
 
-        @extend_schema(operation_id=f"rollouts_{verb}", request=EmptyIn, responses=RolloutOut, description=says)
+        @extend_schema(operation_id=f"rollouts_{verb}", request=EmptyIn, responses=RolloutOut, description=description)
         def post(self, request: ApiRequest, id: UUID) -> Response:
             self.read(EmptyIn)
-            return self.show(RolloutOut, does(access.get_rollout(request.user, id, to="own"), request.user))
+            return self.show(RolloutOut, action(access.get_rollout(request.user, id, to="own"), request.user))
 
     return Steer
 
 
 Pause = _steer("pause", steering.pause, "Offer the version to nobody until it goes on. An owner does it.")
-Continue = _steer("continue", steering.go_on, "Go on with a paused rollout, with the same services.")
+Continue = _steer("continue", steering.continue_rollout, "Go on with a paused rollout, with the same services.")
 Stop = _steer("stop", steering.stop, "End it: nobody is offered the version any more; waiting upgrades are cancelled.")
 OfferToEverybody = _steer(
     "offer_to_everybody", steering.offer_to_everybody, "Go to the last stage now; failures still stop it."

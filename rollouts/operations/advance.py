@@ -83,7 +83,7 @@ def _follow_one(offer: Offer, rollout: Rollout, now: datetime) -> None:
     before = offer.state
     seen = _seen(offer, rollout)
     outcome, cause = assess(seen, now, timedelta(seconds=rollout.watch_seconds))
-    if outcome == UpgradeOutcome.FAILED and practice.is_told_to_fail(offer.service.cluster):
+    if outcome == UpgradeOutcome.FAILED and practice.is_set_to_fail(offer.service.cluster):
         outcome, cause = UpgradeOutcome.LEFT, ""
     offer.state, offer.cause = OfferState(outcome.value), cause[:60]
     if offer.is_automatic and (outcome == UpgradeOutcome.FAILED or seen.operation == State.FAILED):

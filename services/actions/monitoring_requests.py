@@ -13,7 +13,7 @@ from anywhere.operations.models import Operation
 from catalog.models import Version
 from services import errors
 from services.actions import service_requests
-from services.selectors.monitoring import OURS, Endpoint, endpoint_of
+from services.selectors.monitoring import OWN_PROMETHEUS, Endpoint, endpoint_of
 
 
 def request_monitoring(cluster: Cluster, user: User, version: Version, api_servers: Sequence[str]) -> Operation:
@@ -29,8 +29,8 @@ def request_monitoring(cluster: Cluster, user: User, version: Version, api_serve
         raise errors.MonitoringRefused(f"{cluster.name} has {known.service} in {known.namespace} already.")
     values = {"networkPolicy": {"addresses": list(api_servers)}} if api_servers else {}
     _, operation = service_requests.request_install(
-        cluster.organization, user, cluster=cluster, version=version, name=OURS.service, namespace=OURS.namespace,
-        values=values,
+        cluster.organization, user, cluster=cluster, version=version, name=OWN_PROMETHEUS.service,
+        namespace=OWN_PROMETHEUS.namespace, values=values,
     )  # fmt: skip
     return operation
 

@@ -159,14 +159,14 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
     return replace(validated_choice(version, plan, values, kept), scaled=scaled)
 
 
-def _domain_patch(service: Service, asked: Mapping[str, Any] | None) -> dict[str, Any]:
+def _domain_patch(service: Service, requested: Mapping[str, Any] | None) -> dict[str, Any]:
     """Return the values that share the service under a domain; CannotShare when its package does not say where."""
     paths = service_details.domain_paths(service)
     if not paths:
         raise errors.not_shareable(service.package.title)
-    if asked and (lacking := domains.missing_part(paths, asked)):
+    if requested and (lacking := domains.missing_part(paths, requested)):
         raise errors.no_certificates(service.package.title, lacking)
-    return domains.patch(paths, service.name, asked, effective_values.merged_values(service))
+    return domains.patch(paths, service.name, requested, effective_values.merged_values(service))
 
 
 def sizes_overriding_plan(

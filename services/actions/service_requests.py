@@ -289,8 +289,8 @@ def request_plan(service: Service, user: User, body: Mapping[str, Any]) -> Opera
     service keeps although the new plan says otherwise.
     """
     _check_present(service)
-    asked = plan_question(service, choice_after_change(service, body))
-    return operations.request(kind="plan", organization=service.organization, requested_by=user, input=asked)
+    question = plan_question(service, choice_after_change(service, body))
+    return operations.request(kind="plan", organization=service.organization, requested_by=user, input=question)
 
 
 def plan_question(service: Service, choice: Choice) -> dict[str, Any]:

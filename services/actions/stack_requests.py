@@ -213,11 +213,11 @@ def request_change(stack: Stack, user: User, body: Mapping[str, Any]) -> Operati
     when one of the members refuses its part.
     """
     row = _lock_present(stack)
-    plan, asked = _asked_of_members(row, body)
-    changes = {service.member: found for service, wanted in asked if (found := _change_member(service, wanted))}
+    plan, requested = _member_requests(row, body)
+    changes = {service.member: found for service, wanted in requested if (found := _change_member(service, wanted))}
     summary = f"Change plan {row.plan} → {plan}" if plan != row.plan else f"Change {', '.join(changes) or 'nothing'}"
     Stack.objects.filter(pk=row.pk).update(plan=plan)
-    steps = [PREFLIGHT_STEP, *((service.member, stack_details.member_title(row, service)) for service, _ in asked)]
+    steps = [PREFLIGHT_STEP, *((service.member, stack_details.member_title(row, service)) for service, _ in requested)]
     return _start_operation(row, user, "change", summary, steps, {"changes": changes}, _changes_of_stack(changes))
 
 
@@ -230,7 +230,7 @@ def _changes_of_stack(changes: Mapping[str, Sequence[Mapping[str, Any]]]) -> lis
     ]
 
 
-def _asked_of_members(stack: Stack, body: Mapping[str, Any]) -> tuple[str, list[tuple[Service, dict[str, Any]]]]:
+def _member_requests(stack: Stack, body: Mapping[str, Any]) -> tuple[str, list[tuple[Service, dict[str, Any]]]]:
     """Return the stack's plan after a change, and for each member what is asked of it; UnknownMember."""
     plan = service_choices.plan_name(stack.version, body.get("plan") or stack.plan)
     definitions = {member["name"]: member for member in stack.version.definition["members"]}
@@ -239,14 +239,14 @@ def _asked_of_members(stack: Stack, body: Mapping[str, Any]) -> tuple[str, list[
     _check_members([*values, *replicas], [service.member for service in members])
     found = []
     for service in members:
-        asked: dict[str, Any] = {"merge": True, "sizes": body.get("sizes")}
+        requested: dict[str, Any] = {"merge": True, "sizes": body.get("sizes")}
         if plan != stack.plan:
-            asked["plan"] = rules.plan_of(definitions[service.member], plan)
+            requested["plan"] = rules.plan_of(definitions[service.member], plan)
         if service.member in values:
-            asked["values"] = values[service.member]
+            requested["values"] = values[service.member]
         if service.member in replicas:
-            asked["replicas"] = replicas[service.member]
-        found.append((service, asked))
+            requested["replicas"] = replicas[service.member]
+        found.append((service, requested))
     return plan, found
 
 
@@ -255,10 +255,12 @@ def request_plan(stack: Stack, user: User, body: Mapping[str, Any]) -> Operation
     if stack.state != StackState.PRESENT:
         raise errors.stack_uninstalled(stack.name)
     parts = []
-    for service, asked in _asked_of_members(stack, body)[1]:
+    for service, requested in _member_requests(stack, body)[1]:
         if service.state == ServiceState.PRESENT:
             with _naming(service):
-                question = service_requests.plan_question(service, service_choices.choice_after_change(service, asked))
+                question = service_requests.plan_question(
+                    service, service_choices.choice_after_change(service, requested)
+                )
             parts.append({**question, "member": service.member})
     return operations.request(
         kind="plan", organization=stack.organization, requested_by=user, input={"parts": parts}
@@ -271,11 +273,11 @@ def _check_members(named: Sequence[str], members: Sequence[str]) -> None:
             raise errors.unknown_member(name, name, members)
 
 
-def _change_member(service: Service, asked: Mapping[str, Any]) -> list[dict[str, Any]]:
+def _change_member(service: Service, requested: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return what changes of a member, written down as asked for; an error names the member."""
     row = Service.objects.select_for_update(of=("self",)).select_related("version", "package").get(pk=service.pk)
     with _naming(service):
-        choice = service_choices.choice_after_change(row, asked)
+        choice = service_choices.choice_after_change(row, requested)
         if not service_choices.changed_fields(row, choice):
             return []
         if row.state == ServiceState.PRESENT:

@@ -42,7 +42,7 @@ async def serve(scope: Scope, id_: str, receive: Receive, send: Send) -> None:
     except (AppError, APIException) as exc:
         ended = Ended("refused", error=as_app_error(exc))
     problem = ended.error.problem() if ended.error else None
-    await person.tell("end", why=ended.why, exit_code=ended.exit_code, problem=problem)
+    await person.send_event("end", why=ended.why, exit_code=ended.exit_code, problem=problem)
     await person.close()
 
 
@@ -67,7 +67,7 @@ class SocketPerson:
         """Send output of the command."""
         await self._give({"type": "websocket.send", "bytes": bytes([stream]) + data})
 
-    async def tell(self, event: str, **facts: Any) -> None:
+    async def send_event(self, event: str, **facts: Any) -> None:
         """Send an event."""
         text = json.dumps({"event": event, **facts}, default=str)
         await self._give({"type": "websocket.send", "text": text})
@@ -80,13 +80,13 @@ class SocketPerson:
 def _control(text: str) -> Received:
     """Return what a text message says; what is no such message is only a sign of life."""
     try:
-        told = json.loads(text)
+        control = json.loads(text)
     except (ValueError, RecursionError):
         return Received()
-    if not isinstance(told, dict):
+    if not isinstance(control, dict):
         return Received()
-    size = _size(told.get("cols"), told.get("rows")) if "cols" in told else None
-    return Received(size=size, is_end=told.get("end") is True, stays=told.get("stay") is True)
+    size = _size(control.get("cols"), control.get("rows")) if "cols" in control else None
+    return Received(size=size, is_end=control.get("end") is True, stays=control.get("stay") is True)
 
 
 def _size(columns: Any, rows: Any) -> tuple[int, int]:

@@ -45,14 +45,14 @@ _open: Counter[UUID] = Counter()  # connections of each person in this process
 async def serve(scope: Scope, id_: str, receive: Receive, send: Send) -> None:
     """Serve one connection until it ends."""
     client = SocketClient(receive, send)
-    told: dict[str, Any] = {}
+    last_event: dict[str, Any] = {}
     try:
         why = await _serve(scope, id_, client)
         if why in ("idle", "longest"):
-            told = {"why": why}
+            last_event = {"why": why}
     except (AppError, APIException) as exc:
-        told = {"why": "refused", "problem": as_app_error(exc).problem()}
-    await client.close(told)
+        last_event = {"why": "refused", "problem": as_app_error(exc).problem()}
+    await client.close(last_event)
 
 
 class SocketClient:
@@ -94,10 +94,10 @@ class SocketClient:
         if not self._sending.locked():
             await self._send({"type": "websocket.send", "text": ""})
 
-    async def close(self, told: Mapping[str, Any]) -> None:
+    async def close(self, last_event: Mapping[str, Any]) -> None:
         """Close the connection, with the reason where there is one to tell."""
-        if told:
-            await self._send({"type": "websocket.send", "text": json.dumps(told, default=str)})
+        if last_event:
+            await self._send({"type": "websocket.send", "text": json.dumps(last_event, default=str)})
         await self._send({"type": "websocket.close", "code": 1000})
 
     async def _send(self, message: Mapping[str, Any]) -> None:

@@ -35,7 +35,7 @@ from services.rules.logs.lines import Line
 RECHECK_SECONDS = 10.0  # between looks whether the reader may still see the service
 MOST_STREAMS = 10  # open ones of one person
 FIRST_WAIT, LONGEST_WAIT = 0.5, 10.0  # before a cluster that was lost is asked again
-GOES_ON = "The cluster's page has details. The logs continue as soon as it responds."
+WILL_RESUME = "The cluster's page has details. The logs continue as soon as it responds."
 _open: Counter[Any] = Counter()
 
 
@@ -104,7 +104,7 @@ async def _events(
         async for batch in batches:
             if isinstance(batch, GatewayError) and not follow:
                 raise batch
-            yield _problem(batch, GOES_ON) if isinstance(batch, GatewayError) else _event(batch)
+            yield _problem(batch, WILL_RESUME) if isinstance(batch, GatewayError) else _event(batch)
             if time.monotonic() - checked > RECHECK_SECONDS:
                 await in_thread(_open_service, request, id_)
                 checked = time.monotonic()

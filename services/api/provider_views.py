@@ -74,10 +74,10 @@ class ProviderInstalls(ApiView):
     )
     def get(self, request: ApiRequest, slug: str) -> Response:
         """Return a page of installs, newest first, without anybody's names, values and logs."""
-        asked = {name: request.query_params.get(name, "") for name in ("package", "version")}
+        filters = {name: request.query_params.get(name, "") for name in ("package", "version")}
         is_affected = request.query_params.get("affected") == "true"
         provider = catalog.get_provider(request.user, slug)
-        return self.page(provider_installs.installs(provider, **asked, is_affected=is_affected), ProviderInstallOut)
+        return self.page(provider_installs.installs(provider, **filters, is_affected=is_affected), ProviderInstallOut)
 
 
 class ProviderInstallsExport(ApiView):

@@ -42,5 +42,5 @@ def _moment(query: QueryDict, name: str) -> float:
     return found.timestamp()
 
 
-def _wrong(name: str, said: str) -> InvalidRequest:
-    return InvalidRequest(f"{name}: {said}", fields={name: [said]})
+def _wrong(name: str, message: str) -> InvalidRequest:
+    return InvalidRequest(f"{name}: {message}", fields={name: [message]})

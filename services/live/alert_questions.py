@@ -10,7 +10,7 @@ from typing import Any
 from anywhere.kubernetes.errors import BadResponse, GatewayError, Invalid, TooLarge
 from anywhere.kubernetes.gateway import KubernetesGateway
 from anywhere.lib import redact
-from services.rules.alerting.course import Found
+from services.rules.alerting.firing import Found
 from services.selectors.monitoring import Endpoint
 
 LABEL = "anywhere_rule"  # tells which expression a series is of

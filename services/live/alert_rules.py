@@ -28,9 +28,9 @@ from anywhere.kubernetes.objects import mapping_at, name_of, namespace_of, text_
 from catalog.rules import promql
 from services.live.alert_questions import Answer, Questions
 from services.models import ActiveRule, RuleRound, Service, Verdict
-from services.rules.alerting import course, memory_limits
+from services.rules.alerting import firing, memory_limits
 from services.rules.alerting.alert_rules import Rule
-from services.rules.alerting.course import Active
+from services.rules.alerting.firing import Active
 from services.rules.alerting.wording import describe
 from services.rules.metrics import fence
 from services.rules.metrics.members import members_of
@@ -88,33 +88,33 @@ class _Round:
         """Ask, and write what holds."""
         services = watched(self.cluster)
         objects = self._objects(services)
-        asked = [
+        requested = [
             (service, rule)
             for service in services
             for rule in rules_of(service, self.others.get(service.namespace, ()), objects.get(str(service.pk), []))
             if not rule.problem and (rule.is_of_cluster or offers_metrics(service))
         ]
-        answers = self.questions.ask(self._with_limits(asked))
+        answers = self.questions.ask(self._with_limits(requested))
         before = {(row.service_id, row.rule): row for row in ActiveRule.objects.filter(service__cluster=self.cluster)}
-        states = self._states(asked, answers, before)
+        states = self._states(requested, answers, before)
         refused: dict[str, dict[str, str]] = {}
-        for (service, rule), answer in zip(asked, answers, strict=True):
+        for (service, rule), answer in zip(requested, answers, strict=True):
             if isinstance(answer, str):
                 refused.setdefault(str(service.pk), {})[rule.name] = answer
         self.row.refused, self.row.longest = refused, self.questions.longest
         self.row.evaluated_at, self.row.problem = self.now, ""
         self._write(states)
 
-    def _with_limits(self, asked: Sequence[Key]) -> list[str]:
+    def _with_limits(self, requested: Sequence[Key]) -> list[str]:
         """Return the expressions; those that read limits of containers have those of their service's pods in them."""
-        reading = {service.pk: service for service, rule in asked if memory_limits.METRIC in rule.expression}
+        reading = {service.pk: service for service, rule in requested if memory_limits.METRIC in rule.expression}
         pods = {namespace: self._pods(namespace) for namespace in {one.namespace for one in reading.values()}}
         limits = {}
         for id_, seen in Service.objects.filter(pk__in=reading).values_list("pk", "objects_seen"):
             members = members_of(seen or {})
             own = [pod for pod in pods[reading[id_].namespace] if members.has_pod(name_of(pod))]
             limits[id_] = memory_limits.limits_of(own)
-        return [memory_limits.fill_in(rule.expression, limits.get(service.pk, [])) for service, rule in asked]
+        return [memory_limits.fill_in(rule.expression, limits.get(service.pk, [])) for service, rule in requested]
 
     def _pods(self, namespace: str) -> Objects:
         try:
@@ -140,7 +140,7 @@ class _Round:
         return found
 
     def _states(
-        self, asked: Sequence[Key], answers: Sequence[Answer], before: Mapping[Any, ActiveRule]
+        self, requested: Sequence[Key], answers: Sequence[Answer], before: Mapping[Any, ActiveRule]
     ) -> list[tuple[Service, Rule, Active]]:
         """Return the alerts whose expression holds, and those of which nobody knows.
 
@@ -148,17 +148,17 @@ class _Round:
         """
         states, silent = [], []
         may_fire = self.row.resumed_at is None or self.now - self.row.resumed_at >= START
-        for (service, rule), answer in zip(asked, answers, strict=True):
+        for (service, rule), answer in zip(requested, answers, strict=True):
             known = before.get((service.pk, rule.name))
             old = _active(known) if known else None
             if isinstance(answer, list) and answer:
                 unseen = max(self.unseen, self._missing(old) if old else 0.0)
-                new = course.holds(old, answer, rule.seconds, self.now.timestamp(), unseen)
+                new = firing.holds(old, answer, rule.seconds, self.now.timestamp(), unseen)
                 if new.fires and not may_fire and not (old and old.fires):
                     new = Active(new.series)
                 states.append((service, rule, new))
             elif old and isinstance(answer, str):
-                new = course.is_missing(old, self.now.timestamp())
+                new = firing.is_missing(old, self.now.timestamp())
                 if not self._is_forgotten(service, new):
                     states.append((service, rule, new))
             elif old and old.fires:
@@ -171,7 +171,7 @@ class _Round:
         answers = self.questions.ask(questions) if questions else []
         missing = []
         for (service, rule, old), answer in zip(silent, answers, strict=True):
-            new = course.is_missing(old, self.now.timestamp())
+            new = firing.is_missing(old, self.now.timestamp())
             if not answer and not self._is_forgotten(service, new):
                 missing.append((service, rule, new))
         return missing

@@ -50,7 +50,7 @@ class Person(Protocol):
         """Send output."""
         ...
 
-    async def tell(self, event: str, **facts: Any) -> None:
+    async def send_event(self, event: str, **facts: Any) -> None:
         """Send something about the console itself."""
         ...
 
@@ -109,7 +109,7 @@ class OpenTerminal:
     async def _carry(self, running: InteractiveCommand, keeper: InteractiveCommand, signs: Any) -> Ended:
         if self.wanted.tty:
             await running.resize(*self.wanted.size)
-        await self.person.tell("open", pod=self.wanted.place.pod, container=self.wanted.place.name)
+        await self.person.send_event("open", pod=self.wanted.place.pod, container=self.wanted.place.name)
         output = asyncio.create_task(self._from_container(running))
         others = [
             asyncio.create_task(part) for part in (self._to_container(running), self._watch(keeper), _until_lost(signs))
@@ -162,11 +162,11 @@ class OpenTerminal:
                 return Ended(why)
             if (left <= WARNING_SECONDS) != warned:
                 warned = not warned
-                await self.person.tell("closing" if warned else "staying", why=why, seconds=round(left))
+                await self.person.send_event("closing" if warned else "staying", why=why, seconds=round(left))
             if now - signed >= SIGN_SECONDS:
                 signed = now
                 await keeper.write(b"\n")
-                await self.person.tell("here")
+                await self.person.send_event("here")
                 await self._check()
 
     def _time_left(self, now: float) -> tuple[str, float]:

@@ -41,7 +41,7 @@ def found_releases(cluster: Cluster) -> list[dict[str, Any]]:
     ends = time.monotonic() + TOTAL_SECONDS
     with open_cluster(access_of(cluster), cancelled=lambda: time.monotonic() > ends) as gateways:
         found = list_releases(gateways.kubernetes, cluster.namespace or None)
-        free = {"", *ownership.let_go({one.owner for one in found}, cluster.organization_id)}
+        free = {"", *ownership.unmanaged_owners({one.owner for one in found}, cluster.organization_id)}
         rows = [
             one
             for one in found

@@ -27,7 +27,7 @@ MOST = 50  # containers that are read for one reader
 RATE = 10 * 1024 * 1024  # bytes a second that are read for one reader: cutting and cleaning takes the time of others
 BURST_SECONDS = 0.25  # of RATE that may be read at once after a pause
 BATCH_SECONDS = 0.1
-PATIENCE = 10.0  # seconds that logs wait for a reader who takes nothing: a node keeps only the newest lines
+SLOW_READER_SECONDS = 10.0  # seconds that logs wait for a reader who takes nothing: a node keeps only the newest lines
 KEEP_SECONDS = 8.0  # between signs of life
 QUIET_SECONDS = 60.0  # some nodes fall silent when a log is turned over: then it is asked for again
 STATUS_SECONDS = 5.0  # within which a cluster tells that a container ended
@@ -103,7 +103,7 @@ class LogReader:
         self._problems: dict[tuple[str, str], str] = {}
         self._gaps: list[LogSource] = []
         self._reading: set[tuple[str, str]] = set()
-        self._told: list[dict[str, Any]] | None = None
+        self._sent_containers: list[dict[str, Any]] | None = None
         self._next_at = 0.0  # when the next part may be taken, by the clock of the loop
         self._taken_at = 0.0  # when the reader took lines last, by the same clock
 
@@ -133,9 +133,9 @@ class LogReader:
         unread = {one.place for one in self._chosen()} - self._reading
         problems = self._problems | dict.fromkeys(unread, TOO_MANY)
         found = [one.document(problems.get(one.place, "")) for one in self.pods.containers.values()]
-        if found == self._told:
+        if found == self._sent_containers:
             return None
-        self._told = found
+        self._sent_containers = found
         return found
 
     def _give(self, lines: Sequence[Line], skipped: int = 0) -> Batch:
@@ -156,7 +156,7 @@ class LogReader:
         failing = {one.place for one in self.pods.containers.values() if one.is_failing}
         last = {True: LastLines(self._limit), False: LastLines(self._limit)}
         clock = asyncio.get_running_loop().time
-        batch, told = Batch(), clock()
+        batch, sent_at = Batch(), clock()
         async with aclosing(in_order(read)) as parts:
             async for lines in parts:
                 batch = self._give(lines)
@@ -165,8 +165,8 @@ class LogReader:
                     continue
                 for line in batch.lines:
                     last[line.source[:2] in failing].add(line)
-                if clock() - told > KEEP_SECONDS:
-                    told = clock()
+                if clock() - sent_at > KEEP_SECONDS:
+                    sent_at = clock()
                     yield Batch()
         if self._limit:
             yield Batch(share(last[True], last[False], self._limit), cursor=batch.cursor)
@@ -291,7 +291,7 @@ class LogReader:
                 try:
                     async with aclosing(self._read(one, run, follow=not run.is_previous)) as parts:
                         async for lines in parts:
-                            while not held.has_room and clock() - self._taken_at < PATIENCE:
+                            while not held.has_room and clock() - self._taken_at < SLOW_READER_SECONDS:
                                 await asyncio.sleep(BATCH_SECONDS / 2)  # meanwhile the server waits, too
                             if not held.has_room:
                                 held.drop_oldest()

@@ -15,7 +15,7 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import mappings_at, name_of, namespace_of, number_at, text_at
 from anywhere.operations.models import ACTIVE
 from services.models import Service
-from services.selectors.monitoring import OURS, Endpoint, endpoint_of, monitoring_service
+from services.selectors.monitoring import OWN_PROMETHEUS, Endpoint, endpoint_of, monitoring_service
 
 ASK_SECONDS = 8.0
 LABELS = ("operated-prometheus=true", "app.kubernetes.io/name=prometheus", "app=prometheus")
@@ -33,7 +33,7 @@ ONE_NAMESPACE = "The cluster is connected for one namespace, and monitoring need
 def read_monitoring(cluster: Cluster) -> dict[str, Any]:
     """Return {state, detail, service, endpoint, found, operation}; a cluster that does not answer is a state."""
     if cluster.is_practice:
-        return _shown("ready", SIMULATED, OURS)
+        return _shown("ready", SIMULATED, OWN_PROMETHEUS)
     service, endpoint = monitoring_service(cluster), endpoint_of(cluster)
     operation = service.operation if service else None
     if not cluster.prometheus and operation is not None and operation.state in ACTIVE:
@@ -44,7 +44,9 @@ def read_monitoring(cluster: Cluster) -> dict[str, Any]:
                 state, detail = check(gateways.kubernetes, endpoint)
                 return _shown(state, detail, endpoint, service)
             found = [one.as_dict() for one in _find(gateways.kubernetes, cluster.namespace or None)]
-            if not gateways.kubernetes.can_i("get", "", "services/proxy", OURS.namespace, OURS.proxied):
+            if not gateways.kubernetes.can_i(
+                "get", "", "services/proxy", OWN_PROMETHEUS.namespace, OWN_PROMETHEUS.proxied
+            ):
                 return _shown("no_rights", ONE_NAMESPACE if cluster.namespace else NO_RIGHTS, found=found)
             return _shown("not_installed", NOT_INSTALLED, found=found)
     except (GatewayError, ClusterNotReady) as error:

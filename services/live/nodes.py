@@ -43,13 +43,13 @@ def read_nodes(service: Service) -> list[dict[str, Any]]:
             for entry in entries
             for pod in commands.pods_of(gateways.kubernetes, service.namespace, known[entry["component"]].name)
         ]
-        asked = [
+        probes = [
             pool.submit(_ask, gateways, service.namespace, pod, entry, secrets, ends) if number < most else None
             for number, (entry, pod) in enumerate(found)
         ]
         return [
             {**_row(entry, pod, zones), **(answer.result() if answer else _no_answer())}
-            for (entry, pod), answer in zip(found, asked, strict=True)
+            for (entry, pod), answer in zip(found, probes, strict=True)
         ]
 
 
@@ -73,14 +73,14 @@ def _ask(
         return _no_answer("It is not running.")
     answer = _no_answer()
     for what in ("role", "lag"):
-        if not (asked := entry.get(what)):
+        if not (probe := entry.get(what)):
             continue
         seconds = min(ANSWER_SECONDS, ends - time.monotonic())
         if seconds <= 0:
             return {**answer, "problem": "It was not queried: the others took too long."}
         try:
             ran = gateways.kubernetes.run(
-                namespace, pod["metadata"]["name"], asked["command"], container=container, seconds=seconds
+                namespace, pod["metadata"]["name"], probe["command"], container=container, seconds=seconds
             )
         except CommandTimedOut:
             return {**answer, "problem": f"It did not report its {what} within {seconds:.0f} seconds."}
@@ -91,7 +91,7 @@ def _ask(
         output = redact.text(ran.output, secrets).split()
         if ran.exit_code or not output:
             return {**answer, "problem": f"It did not report its {what}: {' '.join(output)[-200:] or 'no output'}"}
-        answer[what] = output[0][:40] if what == "role" else _lag(output[0], asked["unit"])
+        answer[what] = output[0][:40] if what == "role" else _lag(output[0], probe["unit"])
     return answer
 
 

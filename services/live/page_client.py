@@ -71,9 +71,9 @@ class PodConnector(aiohttp.BaseConnector):
         protocol = None
         try:
             async with self._dial() as port:
-                ours, theirs = socket.socketpair()
-                _, protocol = await asyncio.get_running_loop().create_connection(self._factory, sock=theirs)
-                reader, writer = await asyncio.open_connection(sock=ours)
+                near, far = socket.socketpair()
+                _, protocol = await asyncio.get_running_loop().create_connection(self._factory, sock=far)
+                reader, writer = await asyncio.open_connection(sock=near)
                 begun.set_result(protocol)
                 try:
                     await _copy(port, reader, writer)

@@ -24,23 +24,23 @@ Headers = CIMultiDict[str]
 Socket = web.WebSocketResponse[bool] | aiohttp.ClientWebSocketResponse[bool]
 
 
-async def exchange(request: web.Request, client: PageClient, our_cookie: str) -> web.StreamResponse:
-    """Return the service's response, already sent; an AppError when there is none. `our_cookie` is not passed on."""
-    headers = _passed_on(request, our_cookie)
+async def exchange(request: web.Request, client: PageClient, own_cookie: str) -> web.StreamResponse:
+    """Return the service's response, already sent; an AppError when there is none. `own_cookie` is not passed on."""
+    headers = _passed_on(request, own_cookie)
     if sign_in := await client.sign_in():
         _sign_in(headers, client, sign_in)
     path = request.raw_path if request.raw_path.startswith("/") else "/"
     address = URL(f"http://{request.host}{path}", encoded=True)
     is_socket = request.headers.get("Upgrade", "").lower() == "websocket"
     try:
-        return await (_talk if is_socket else _ask)(request, client, address, headers, our_cookie)
+        return await (_talk if is_socket else _ask)(request, client, address, headers, own_cookie)
     except (aiohttp.ClientError, ConnectionError) as error:
         if request.transport is None:
             raise
         raise errors.page_broken(client.target.service.name) from error
 
 
-def _passed_on(request: web.Request, our_cookie: str) -> Headers:
+def _passed_on(request: web.Request, own_cookie: str) -> Headers:
     named = {name.strip().lower() for name in request.headers.get("Connection", "").split(",")}
     dropped = HOP | named | {"cookie", "forwarded"}
     if "Content-Encoding" in request.headers:  # the server has unpacked the body
@@ -50,7 +50,7 @@ def _passed_on(request: web.Request, our_cookie: str) -> Headers:
         for name, value in request.headers.items()
         if name.lower() not in dropped and not name.lower().startswith(("sec-websocket-", "x-forwarded-"))
     )
-    if others := _without(request.headers.getall("Cookie", ()), our_cookie):
+    if others := _without(request.headers.getall("Cookie", ()), own_cookie):
         headers["Cookie"] = others
     headers["X-Forwarded-Host"] = request.host
     headers["X-Forwarded-Proto"] = request.scheme
@@ -74,12 +74,12 @@ def _sign_in(headers: Headers, client: PageClient, value: str) -> None:
 
 
 async def _ask(
-    request: web.Request, client: PageClient, address: URL, headers: Headers, our_cookie: str
+    request: web.Request, client: PageClient, address: URL, headers: Headers, own_cookie: str
 ) -> web.StreamResponse:
     body = _body(request) if request.body_exists else None
     async with client.http.request(request.method, address, headers=headers, data=body, allow_redirects=False) as found:
         response = web.StreamResponse(
-            status=found.status, reason=found.reason, headers=_answered(found.raw_headers, our_cookie)
+            status=found.status, reason=found.reason, headers=_answered(found.raw_headers, own_cookie)
         )
         return await pass_body(request, found, response)
 
@@ -104,12 +104,12 @@ async def _body(request: web.Request) -> AsyncIterator[bytes]:
         yield piece
 
 
-def _answered(raw: Iterable[tuple[bytes, bytes]], our_cookie: str) -> Headers:
+def _answered(raw: Iterable[tuple[bytes, bytes]], own_cookie: str) -> Headers:
     headers: Headers = CIMultiDict()
     for raw_name, raw_value in raw:
         name, value = raw_name.decode("latin-1"), raw_value.decode("utf-8", "surrogateescape")
-        is_ours = name.lower() == "set-cookie" and value.partition("=")[0].strip() == our_cookie
-        if name.lower() not in HOP and not is_ours:
+        is_own = name.lower() == "set-cookie" and value.partition("=")[0].strip() == own_cookie
+        if name.lower() not in HOP and not is_own:
             headers.add(name, value)
     return headers
 

@@ -30,7 +30,7 @@ logger = logging.getLogger(__name__)
 ENTER = "/.anywhere/enter"
 SAFE = "/?&=%:@!$'()*+,;~[]#"  # what an address keeps as it is
 COOKIE = "__Host-anywhere-page"
-LOOK_SECONDS = 5.0  # between looks whether somebody still waits for a long response, and still may
+CHECK_SECONDS = 5.0  # between looks whether somebody still waits for a long response, and still may
 
 _clients = PageClients()
 _visits = Visits()
@@ -105,9 +105,9 @@ async def _while_wanted(request: web.Request, label: str, cookie: str) -> AsyncI
     """End the response when its reader has left, or may not be here any more."""
     serving = asyncio.current_task()
 
-    async def look() -> None:
+    async def check() -> None:
         while request.transport is not None and not request.transport.is_closing():
-            await asyncio.sleep(LOOK_SECONDS)
+            await asyncio.sleep(CHECK_SECONDS)
             try:
                 await _visits.target(label, cookie)
             except AppError:
@@ -118,8 +118,8 @@ async def _while_wanted(request: web.Request, label: str, cookie: str) -> AsyncI
         assert serving is not None
         serving.cancel()
 
-    looking = asyncio.create_task(look())
+    checking = asyncio.create_task(check())
     try:
         yield
     finally:
-        looking.cancel()
+        checking.cancel()

@@ -109,9 +109,9 @@ class OwnPods:
         """Return when it is known whose the pods are. Only owners that are new take a question to the cluster."""
         new = {_owner_id(pod): pod for pod in pods if _owner_id(pod) not in self._known}
         if new:
-            self._known |= await sync_to_async(self._look, thread_sensitive=False, executor=_threads)(new)
+            self._known |= await sync_to_async(self._check_owners, thread_sensitive=False, executor=_threads)(new)
 
-    def _look(self, pods: Mapping[str, Object]) -> dict[str, bool]:
+    def _check_owners(self, pods: Mapping[str, Object]) -> dict[str, bool]:
         close_old_connections()
         try:
             with open_cluster(access_of(self.service.cluster)) as gateways:

@@ -46,7 +46,7 @@ class PortStream:
         self.sent = self.received = 0
         self._clock = asyncio.get_running_loop().time
         self._begun = self._moved = self._clock()
-        self._has_said_all = False
+        self._has_sent_all = False
 
     async def run(self) -> str:
         """Return why it ended: closed (by the pod), left, idle or longest; an error of the cluster, or of the check."""
@@ -69,7 +69,7 @@ class PortStream:
     async def _to_pod(self) -> str:
         while (data := await self.client.read()) is not None:
             if not data:
-                self._has_said_all = True
+                self._has_sent_all = True
                 self._moved = self._clock()
                 continue
             await self.port.write(data)
@@ -84,8 +84,8 @@ class PortStream:
             now = self._clock()
             if now - self._begun > self.limits.longest:
                 return "longest"
-            if now - self._moved > (LINGER_SECONDS if self._has_said_all else self.limits.idle):
-                return "left" if self._has_said_all else "idle"
+            if now - self._moved > (LINGER_SECONDS if self._has_sent_all else self.limits.idle):
+                return "left" if self._has_sent_all else "idle"
             if now - signed >= SIGN_SECONDS:
                 signed = now
                 await self.client.sign()

@@ -52,7 +52,7 @@ def adopt(run: Run) -> None:
             choice = _choice(run, cluster, chart_of(record), values_of(record))
         with run.step("own"):
             service = _save(run, cluster, choice, release, record, gateways)
-            _say_what_differs(run, service, gateways)
+            _log_differences(run, service, gateways)
     run.result = {"service": str(service.pk), "version": choice.version.version}
 
 
@@ -62,7 +62,7 @@ def _find(gateways: Gateways, cluster: Cluster, name: str, namespace: str, servi
     found = next((one for one in rows if one.name == name), None)
     if found is None:
         raise errors.release_not_there(name, namespace)
-    if found.owner not in ("", service) and not ownership.let_go([found.owner], cluster.organization_id):
+    if found.owner not in ("", service) and not ownership.unmanaged_owners([found.owner], cluster.organization_id):
         raise errors.release_of_a_portal(name, namespace)
     if found.status != DEPLOYED:
         raise errors.release_not_deployed(name, found.status)
@@ -114,7 +114,7 @@ def _save(
     return service
 
 
-def _say_what_differs(run: Run, service: Service, gateways: Gateways) -> None:
+def _log_differences(run: Run, service: Service, gateways: Gateways) -> None:
     """Log what the next change will change besides: objects that were edited by hand since Helm applied them."""
     found = plan.compare(service, desired_release.of_service(service), gateways)
     names = [f"{change.kind} {change.name}" for change in found.changes]

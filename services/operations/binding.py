@@ -59,8 +59,8 @@ def _found_by_rules(
     service: Service, gateways: Gateways, live: Sequence[Mapping[str, Any]], node: str, revision: int
 ) -> dict[str, Any]:
     """Return the same for a chart that says nothing of it, with `access`: what was found, and where the login lies."""
-    told = gateways.helm.explanation(service.name, service.namespace, revision)
-    access = find_access(told.own, told.of_subcharts, told.notes)
+    explanation = gateways.helm.explanation(service.name, service.namespace, revision)
+    access = find_access(explanation.own, explanation.of_subcharts, explanation.notes)
     points = connection.endpoints(service.version.definition, live, service.name, service.namespace, node)
     login, facts = _checked_login(service, gateways, access.login)
     if login:

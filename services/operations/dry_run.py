@@ -53,11 +53,11 @@ def questions(objects: Sequence[Object], release: str, upgrade: bool = False) ->
             yield Question(claim, count, demands.name_of(obj))
 
 
-def ask(kubernetes: KubernetesGateway, asked: Sequence[Question], place: DryRunNamespace) -> list[DryRunResult]:
+def ask(kubernetes: KubernetesGateway, pending: Sequence[Question], place: DryRunNamespace) -> list[DryRunResult]:
     """Return the answers in the order of the questions; errors that a later call may not meet are raised."""
-    defined = demands.defined_kinds(question.obj for question in asked)
+    defined = demands.defined_kinds(question.obj for question in pending)
     with ContextPool(MAX_CONNECTIONS, "dry-run") as pool:
-        return list(pool.map(partial(_ask, kubernetes, place, defined), asked))
+        return list(pool.map(partial(_ask, kubernetes, place, defined), pending))
 
 
 def _ask(

@@ -55,7 +55,7 @@ def find_externally_scaled(
     if not workloads:
         return {}
     scaled = _autoscaled_workloads(gateways, service.namespace, rendered, former)
-    asked_before = cache(
+    previously_requested = cache(
         lambda: _previous_replicas(gateways, service)
     )  # rendered once, and only when somebody scaled by hand
     found: dict[Workload, Object | None] = {}
@@ -64,7 +64,7 @@ def find_externally_scaled(
             continue
         live = gateways.kubernetes.find(Ref.of(obj, service.namespace))
         if key in scaled or (
-            live and _is_scaled_manually(live) and asked_before().get(key, _replicas(obj)) == _replicas(obj)
+            live and _is_scaled_manually(live) and previously_requested().get(key, _replicas(obj)) == _replicas(obj)
         ):
             found[key] = live
     return found
@@ -78,8 +78,8 @@ def _autoscaled_workloads(
     gateways: Gateways, namespace: str, rendered: Sequence[Object], former: Sequence[Object]
 ) -> set[Workload]:
     """Return the workloads that an autoscaler names, once this release is applied."""
-    ours = {_key(obj) for obj in rendered if obj.get("kind") in AUTOSCALER_KINDS}
-    leaving = {_key(obj) for obj in former if obj.get("kind") in AUTOSCALER_KINDS} - ours
+    own = {_key(obj) for obj in rendered if obj.get("kind") in AUTOSCALER_KINDS}
+    leaving = {_key(obj) for obj in former if obj.get("kind") in AUTOSCALER_KINDS} - own
     scalers = [obj for obj in rendered if obj.get("kind") in AUTOSCALER_KINDS]
     try:
         live = gateways.kubernetes.list("autoscaling/v2/horizontalpodautoscalers", namespace)

@@ -32,8 +32,8 @@ def _ingress_findings(
     there = list_seen(kubernetes, INGRESSES, namespace)
     own = _own(there, wanted, namespace)
     found = ingresses.taken_hosts(wanted, there, namespace)
-    asked = {issuer for obj in wanted for issuer in ingresses.issuers(obj)}
-    for issuer in sorted(asked - {issuer for obj in own for issuer in ingresses.issuers(obj)}):
+    requested = {issuer for obj in wanted for issuer in ingresses.issuers(obj)}
+    for issuer in sorted(requested - {issuer for obj in own for issuer in ingresses.issuers(obj)}):
         if not _exists(kubernetes, Ref(CERT_MANAGER, issuer.kind, issuer.name, _namespace_of(issuer.kind, namespace))):
             found.append(preflight_findings.issuer_missing(issuer.kind, issuer.name))
     certificates = {name for obj in wanted if not ingresses.issuers(obj) for name in ingresses.secrets(obj)}

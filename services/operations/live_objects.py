@@ -52,9 +52,9 @@ def read_live_objects(
         c for c in _list(kubernetes, "v1/persistentvolumeclaims", namespace) if c["metadata"]["name"] in names
     ]
     if events:
-        ours = {o["metadata"]["uid"] for o in (*seen.objects, *seen.pods, *seen.claims)} | owners
+        own = {o["metadata"]["uid"] for o in (*seen.objects, *seen.pods, *seen.claims)} | owners
         all_events = _list(kubernetes, "v1/events", namespace)
-        seen.events = [e for e in all_events if (e.get("involvedObject") or {}).get("uid") in ours]
+        seen.events = [e for e in all_events if (e.get("involvedObject") or {}).get("uid") in own]
     return seen
 
 

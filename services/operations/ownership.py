@@ -73,7 +73,7 @@ def may_install(helm: HelmGateway, service: Service, owner: str | None = None) -
     )
 
 
-def let_go(owners: Collection[str], organization_id: UUID) -> set[str]:
+def unmanaged_owners(owners: Collection[str], organization_id: UUID) -> set[str]:
     """Return those owners of releases that are services which the organization took off its list and left running."""
     ids = [id_ for owner in owners if (id_ := uuid_of(owner))]
     gone = Service.objects.filter(pk__in=ids, organization=organization_id, state=ServiceState.UNINSTALLED)

@@ -85,16 +85,16 @@ def _with_member(part: Mapping[str, Any], key: str) -> list[dict[str, Any]]:
     return [{**one, "path": f"{member}.{one['path']}".rstrip(".")} if member else one for one in part.get(key, [])]
 
 
-def _compare_part(run: Run, asked: Mapping[str, Any]) -> Comparison:
+def _compare_part(run: Run, request: Mapping[str, Any]) -> Comparison:
     """Return what the change does to one service."""
-    service = Service.objects.select_related("cluster", "version", "package").get(pk=asked["service"])
-    version = Version.objects.get(pk=asked["version"])
-    run.secrets |= {str(s) for s in (*(service.secrets or {}).values(), *asked["secrets"].values()) if s}
+    service = Service.objects.select_related("cluster", "version", "package").get(pk=request["service"])
+    version = Version.objects.get(pk=request["version"])
+    run.secrets |= {str(s) for s in (*(service.secrets or {}).values(), *request["secrets"].values()) if s}
     after = desired_release.build(
-        name=service.name, namespace=service.namespace, version=version, plan=asked["plan"],
-        values=asked["values"], secrets=asked["secrets"],
+        name=service.name, namespace=service.namespace, version=version, plan=request["plan"],
+        values=request["values"], secrets=request["secrets"],
     )  # fmt: skip
-    choice = Choice(version, asked["plan"], asked["values"], asked["secrets"])
+    choice = Choice(version, request["plan"], request["values"], request["secrets"])
     if refused := service_choices.guard_problems(service, choice):
         return Comparison([], refused)
     with run.connect(access_of(service.cluster)) as gateways:
@@ -192,16 +192,16 @@ def _definitions(
         for one in changed
     ]
     shared = definitions.shared(gateways, changed, service.namespace)
-    return [row for row in rows if row], [_refusal("definition.shared", said) for said in shared]
+    return [row for row in rows if row], [_refusal("definition.shared", message) for message in shared]
 
 
 def _network_findings(
     service: Service, gateways: Gateways, wanted: Sequence[Object], fresh: Sequence[Object]
 ) -> list[Finding]:
     """Return what keeps the Ingresses from answering; of the cluster's controller only what is `fresh` asks."""
-    asked = demands.from_objects([obj for obj in fresh if obj.get("kind") == "Ingress"])
+    requested = demands.from_objects([obj for obj in fresh if obj.get("kind") == "Ingress"])
     inventory = service.cluster.inventory
-    lacking = preflight.network_findings(asked, inventory) if inventory else []
+    lacking = preflight.network_findings(requested, inventory) if inventory else []
     return lacking + ingress_checks.findings(gateways.kubernetes, wanted, service.namespace)
 
 
@@ -249,9 +249,9 @@ def _live_and_dry_run(
         other = _with_namespace(kubernetes, other, namespace)  # as `obj` has it
     obj = dict(remade.steady(obj, other, there))
     grows = bool(changes.growths({changes.key_of(obj, ""): there}, [obj], "")[0])
-    asked = changes.with_claims_of(obj, there) if grows else obj
+    requested = changes.with_claims_of(obj, there) if grows else obj
     try:
-        would_be = kubernetes.apply(asked, field_manager=HELM_FIELD_MANAGER, dry_run=True, force=True)
+        would_be = kubernetes.apply(requested, field_manager=HELM_FIELD_MANAGER, dry_run=True, force=True)
         return there, changes.with_grown_claims(would_be, there, obj) if grows else would_be
     except GatewayError as error:
         if not is_object_error(error):

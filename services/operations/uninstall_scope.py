@@ -93,9 +93,10 @@ def read(gateways: Gateways, name: str, namespace: str) -> UninstallScope:
 def claim_summary(claim: Object, note: str = "") -> ReleaseObject:
     """Return a volume claim with its size and age."""
     meta, spec, status = claim["metadata"], claim.get("spec") or {}, claim.get("status") or {}
-    asked = ((spec.get("resources") or {}).get("requests") or {}).get("storage")
+    requested = ((spec.get("resources") or {}).get("requests") or {}).get("storage")
+    size = (status.get("capacity") or {}).get("storage") or requested
     return ReleaseObject(
-        CLAIM, meta["name"], "v1", str(meta.get("uid") or ""), (status.get("capacity") or {}).get("storage") or asked,
+        CLAIM, meta["name"], "v1", str(meta.get("uid") or ""), size,
         spec.get("storageClassName"), meta.get("creationTimestamp"), note,
     )  # fmt: skip
 

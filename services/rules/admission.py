@@ -27,7 +27,7 @@ _DENIED = re.compile(
     r'(?:"(?P<name>[^"]+)" )?is forbidden: User "[^"]*" cannot (?P<verb>\w+) resource "(?P<resource>[^"]+)" '
     r'in API group "(?P<group>[^"]*)"(?: in the namespace "(?P<namespace>[^"]+)")?'
 )
-_NOT_ASKED = re.compile(r"does not support dry ?run|error looking up service account [^ ]+/default:", re.I)
+_NOT_CHECKED = re.compile(r"does not support dry ?run|error looking up service account [^ ]+/default:", re.I)
 
 
 @dataclass(frozen=True)
@@ -78,7 +78,7 @@ def finding_code(answer: DryRunResult) -> str:
     """Return the code of the finding a refusal leads to; "" when it says nothing about the real apply."""
     if answer.code == "cluster.unknown_kind":
         return "preflight.kind_missing"
-    if not answer.code or _NOT_ASKED.search(answer.detail):
+    if not answer.code or _NOT_CHECKED.search(answer.detail):
         return ""  # a webhook that knows no dry run; a namespace made a moment ago has no account yet
     if answer.code == "cluster.not_found":
         return ""  # what it names, the Role of a RoleBinding, comes with the same release

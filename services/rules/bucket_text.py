@@ -78,8 +78,8 @@ def _size(size: int) -> str:
     return f"{size / 1024**power:.1f} {'KMGT'[power - 1]}iB" if power else f"{size} B"
 
 
-def _link(words: str, path: str = "/", **query: str) -> str:
-    return f'<a href="{escape(address(path, query))}">{escape(words)}</a>'
+def _link(label: str, path: str = "/", **query: str) -> str:
+    return f'<a href="{escape(address(path, query))}">{escape(label)}</a>'
 
 
 def _page(title: str, heading: str, body: str) -> str:

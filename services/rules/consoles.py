@@ -97,9 +97,9 @@ def choose(console: Console, containers: Iterable[Container], pod: str = "", con
     One that is asked for and does not run is returned too: its state tells why not.
     """
     fitting = [one for one in containers if console.fits(one)]
-    asked = [one for one in fitting if pod in ("", one.pod) and container in ("", one.name)]
-    running = [one for one in asked if one.state == "running"]
-    return next(iter([*running, *asked]), None)
+    requested = [one for one in fitting if pod in ("", one.pod) and container in ("", one.name)]
+    running = [one for one in requested if one.state == "running"]
+    return next(iter([*running, *requested]), None)
 
 
 def document(found: Sequence[Console], containers: Sequence[Container]) -> list[dict[str, Any]]:

@@ -132,9 +132,9 @@ def from_objects(objects: Sequence[Object]) -> Demands:
 
 
 def _pod(obj: Object, spec: Mapping[str, Any], count: int) -> PodDemand:
-    asked = pod_resources.requests(spec)
-    cpu, memory = (float(asked.get(name, 0)) for name in ("cpu", "memory"))
-    return PodDemand(obj["kind"], name_of(obj), count, cpu, memory, pod_resources.gpus(asked))
+    requested = pod_resources.requests(spec)
+    cpu, memory = (float(requested.get(name, 0)) for name in ("cpu", "memory"))
+    return PodDemand(obj["kind"], name_of(obj), count, cpu, memory, pod_resources.gpus(requested))
 
 
 def _others(obj: Object, demands: Demands) -> None:

@@ -13,16 +13,16 @@ from services.rules.ingresses import ISSUER_ANNOTATIONS
 
 
 def patch(
-    paths: Mapping[str, str], service: str, asked: Mapping[str, Any] | None, values: Mapping[str, Any] | None = None
+    paths: Mapping[str, str], service: str, requested: Mapping[str, Any] | None, values: Mapping[str, Any] | None = None
 ) -> dict[str, Any]:
     """Return the merge patch of values that shares a service as asked, or no longer (None).
 
-    `paths` are those of the package's `domain`; `asked` has `host`, and `issuer` with `issuer_kind`, or `tls_secret`,
-    or the `gateway` that leads the domain in place of an Ingress. `values` are those in effect now.
+    `paths` are those of the package's `domain`; `requested` has `host`, and `issuer` with `issuer_kind`, or
+    `tls_secret`, or the `gateway` that leads the domain in place of an Ingress. `values` are those in effect now.
     """
-    asked = asked or {}
-    host, issuer = asked.get("host"), asked.get("issuer")
-    secret = f"{service}-domain-tls" if issuer else asked.get("tls_secret")
+    requested = requested or {}
+    host, issuer = requested.get("host"), requested.get("issuer")
+    secret = f"{service}-domain-tls" if issuer else requested.get("tls_secret")
     changes: list[dict[str, Any]] = [_host_patch(paths, host, values or {})]
     if "enabled" in paths:
         changes.append(put({}, paths["enabled"], bool(host)))
@@ -31,9 +31,9 @@ def patch(
     if "tlsList" in paths:
         changes.append(put({}, paths["tlsList"], [{"secretName": secret, "hosts": [host]}] if secret else None))
     if "gateway" in paths:
-        changes.append(put({}, paths["gateway"], asked.get("gateway") or None))
+        changes.append(put({}, paths["gateway"], requested.get("gateway") or None))
     if "annotations" in paths:
-        kind = asked.get("issuer_kind") or "ClusterIssuer"
+        kind = requested.get("issuer_kind") or "ClusterIssuer"
         named = {key: issuer if issuer and kind == one else None for one, key in ISSUER_ANNOTATIONS.items()}
         changes.append(put({}, paths["annotations"], named))
     return overlay(changes)
@@ -52,14 +52,14 @@ def _host_patch(paths: Mapping[str, str], host: str | None, values: Mapping[str,
     return put(put({}, place, entries if is_usable else [{}]), paths["host"], host)
 
 
-def missing_part(paths: Mapping[str, str], asked: Mapping[str, Any]) -> str:
+def missing_part(paths: Mapping[str, str], requested: Mapping[str, Any]) -> str:
     """Return the field that is asked for although the package has no value for it, "" when there is none."""
     has_tls = "tls" in paths or "tlsList" in paths
-    if asked.get("issuer") and not (has_tls and "annotations" in paths):
+    if requested.get("issuer") and not (has_tls and "annotations" in paths):
         return "issuer"
-    if asked.get("gateway") and "gateway" not in paths:
+    if requested.get("gateway") and "gateway" not in paths:
         return "gateway"
-    return "tls_secret" if asked.get("tls_secret") and not has_tls else ""
+    return "tls_secret" if requested.get("tls_secret") and not has_tls else ""
 
 
 def shared(paths: Mapping[str, str], values: Mapping[str, Any]) -> dict[str, str]:

@@ -116,8 +116,10 @@ def places(route: Object, namespace: str) -> Iterator[tuple[str, str, str]]:
 def paths(route: Object) -> list[str]:
     """Return the paths that an HTTPRoute leads on; one that may be a pattern counts as the root."""
     matches = [match for rule in mappings_at(route, "spec", "rules") for match in mappings_at(rule, "matches")]
-    asked = [mapping_at(match, "path") for match in matches]
-    return [str(one.get("value") or "/") if one.get("type") != "RegularExpression" else "/" for one in asked] or ["/"]
+    requested = [mapping_at(match, "path") for match in matches]
+    return [str(one.get("value") or "/") if one.get("type") != "RegularExpression" else "/" for one in requested] or [
+        "/"
+    ]
 
 
 def completed(point: Mapping[str, Any], known: Iterable[Mapping[str, Any]]) -> dict[str, Any]:

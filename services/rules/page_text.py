@@ -16,10 +16,10 @@ background:light-dark(#fff,#161c1f);border:1px solid light-dark(#dbe2e5,#2a3539)
 h1{{font-size:1.25rem;margin:0 0 .5rem}}p{{margin:0 0 1rem;color:light-dark(#44535d,#b1bdc3)}}
 a{{color:light-dark(#0b6473,#5cc4d4);margin-right:1.5rem}}
 </style>
-<main><h1>{title}</h1><p>{detail}</p><a href="">Retry</a><a href="{link}">{words}</a></main></html>
+<main><h1>{title}</h1><p>{detail}</p><a href="">Retry</a><a href="{link}">{label}</a></main></html>
 """
 
 
-def page_text(title: str, detail: str, link: str, words: str) -> str:
+def page_text(title: str, detail: str, link: str, label: str) -> str:
     """Return the HTML that says what is wrong and leads back to the portal."""
-    return _PAGE.format(title=escape(title), detail=escape(detail), link=escape(link), words=escape(words))
+    return _PAGE.format(title=escape(title), detail=escape(detail), link=escape(link), label=escape(label))

@@ -75,11 +75,11 @@ def assess(
     if facts.inventory is None:
         found.append(preflight_findings.inventory_missing())
         return found
-    asked = demands.from_objects(objects)
+    needs = demands.from_objects(objects)
     found += _version(facts, requires)
-    found += _storage(asked, facts) + network_findings(asked, facts.inventory)
+    found += _storage(needs, facts) + network_findings(needs, facts.inventory)
     if not upgrade:
-        found += _capacity(asked, facts)
+        found += _capacity(needs, facts)
     return found
 
 
@@ -170,16 +170,16 @@ def _version(facts: Facts, requires: Mapping[str, Any]) -> list[Finding]:
     return []
 
 
-def _storage(asked: demands.Demands, facts: Facts) -> list[Finding]:
+def _storage(needs: demands.Demands, facts: Facts) -> list[Finding]:
     classes = {c["name"]: c for c in (facts.inventory or {}).get("storage_classes") or []}
-    if not asked.claims:
+    if not needs.claims:
         return []
     found = []
-    for wanted in sorted({name for _, name, _ in asked.claims if name}):
+    for wanted in sorted({name for _, name, _ in needs.claims if name}):
         if classes and wanted not in classes:
             found.append(preflight_findings.storage_class_missing(wanted, sorted(classes)))
     has_default = any(c.get("is_default") for c in classes.values())
-    if any(name is None for _, name, _ in asked.claims) and not has_default:
+    if any(name is None for _, name, _ in needs.claims) and not has_default:
         if classes:
             found.append(preflight_findings.default_storage_class_missing(sorted(classes)))
         elif (facts.inventory or {}).get("storage_classes") is not None:
@@ -187,31 +187,31 @@ def _storage(asked: demands.Demands, facts: Facts) -> list[Finding]:
     return found
 
 
-def network_findings(asked: demands.Demands, inventory: Mapping[str, Any]) -> list[Finding]:
+def network_findings(needs: demands.Demands, inventory: Mapping[str, Any]) -> list[Finding]:
     """Return what the cluster lacks so that Ingresses and load balancers answer."""
     classes = {c["name"]: c for c in inventory.get("ingress_classes") or []}
     found = []
-    for wanted in asked.ingress_classes if inventory.get("ingress_classes") is not None else ():
+    for wanted in needs.ingress_classes if inventory.get("ingress_classes") is not None else ():
         if wanted and wanted not in classes:
             found.append(preflight_findings.ingress_class_missing(wanted, sorted(classes)))
         elif not classes:
             found.append(preflight_findings.ingress_controller_missing())
-    if asked.load_balancers and (inventory.get("load_balancer") or {}).get("supported") is False:
+    if needs.load_balancers and (inventory.get("load_balancer") or {}).get("supported") is False:
         found.append(preflight_findings.load_balancer_missing(str(inventory["load_balancer"].get("evidence") or "")))
     return found
 
 
-def _capacity(asked: demands.Demands, facts: Facts) -> list[Finding]:
+def _capacity(needs: demands.Demands, facts: Facts) -> list[Finding]:
     nodes = [n for n in (facts.inventory or {}).get("nodes") or [] if n.get("ready") and not n.get("unschedulable")]
-    if not nodes or not asked.pods:
+    if not nodes or not needs.pods:
         return []
     free = [{k: _free(n, k) for k in ("cpu", "memory", "pods", "gpu")} for n in nodes]
-    for pod in asked.pods:
+    for pod in needs.pods:
         if pod.count and not any(_fits(pod, node) for node in free):
             return [preflight_findings.pod_too_large(pod.name, _shortages(pod, nodes, free))]
-    if _place(asked.pods, free):
+    if _place(needs.pods, free):
         return []
-    totals = asked.totals
+    totals = needs.totals
     left = {k: sum(max(node[k], 0) for node in free) for k in ("cpu", "memory")}
     requested = f"{_amounts(totals['cpu'], totals['memory'])} in {totals['pods']:.0f} pods"
     return [preflight_findings.capacity_exceeded(requested, _amounts(left["cpu"], left["memory"]), len(nodes))]

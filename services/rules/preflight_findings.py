@@ -348,9 +348,9 @@ def with_manifest(finding: Finding, manifest: str) -> Finding:
     return replace(finding, fix="An administrator of the cluster can grant this with the manifest.", manifest=manifest)
 
 
-def values_unusual(doubts: Iterable[tuple[str, str]]) -> Finding:
+def values_unusual(warnings: Iterable[tuple[str, str]]) -> Finding:
     """Return the finding of values (path, what the chart's own value is) that the chart may not expect."""
-    named = [f"{path}: the chart's own value is {kind}" for path, kind in doubts]
+    named = [f"{path}: the chart's own value is {kind}" for path, kind in warnings]
     more = f"; and {len(named) - 5} more" if len(named) > 5 else ""
     return Finding(
         "warning", "preflight.values_unusual", "Some values differ in kind from the chart's own",

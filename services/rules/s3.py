@@ -35,8 +35,8 @@ class BucketListing:
 
 def address(path: str, query: Mapping[str, str]) -> str:
     """Return path and query in the one spelling that is signed; empty parameters are left out."""
-    asked = "&".join(f"{name}={quote(value, safe='')}" for name, value in sorted(query.items()) if value)
-    return quote(path) + (f"?{asked}" if asked else "")
+    query_string = "&".join(f"{name}={quote(value, safe='')}" for name, value in sorted(query.items()) if value)
+    return quote(path) + (f"?{query_string}" if query_string else "")
 
 
 def signed(method: str, host: str, target: str, binding: Mapping[str, str], now: datetime) -> dict[str, str]:

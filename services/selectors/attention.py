@@ -17,7 +17,7 @@ MAX_REASON = 300  # characters of an error where many are listed
 REPEATED_TAIL = 40  # characters at the end of a title that stand in the detail, too, when one repeats the other
 NOT_INSTALLED = "release.install_failed"
 _BAD = (Verdict.FAILED, Verdict.DEGRADED)
-_SAYS = {Verdict.FAILED: "does not work", Verdict.DEGRADED: "is degraded"}
+_VERDICT_TEXTS = {Verdict.FAILED: "does not work", Verdict.DEGRADED: "is degraded"}
 
 
 def needs_attention(organization: Organization, limit: int = 50) -> list[dict[str, Any]]:
@@ -59,7 +59,7 @@ def needs_attention(organization: Organization, limit: int = 50) -> list[dict[st
         found.append(
             _attention(
                 f"service_{service.verdict}",
-                f"{service.name} {_SAYS[Verdict(service.verdict)]}",
+                f"{service.name} {_VERDICT_TEXTS[Verdict(service.verdict)]}",
                 service.reason,
                 service.health_since,
                 "See why",

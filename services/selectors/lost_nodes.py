@@ -9,7 +9,7 @@ from uuid import UUID
 
 from anywhere.alerts.selectors import covering_alerts
 from anywhere.clusters.models import Cluster
-from anywhere.clusters.observations import NODE_PREFIX, cluster_key, look_again, node_key
+from anywhere.clusters.observations import NODE_PREFIX, cluster_key, node_key, refresh_inventories_soon
 from services.models import Service
 
 NODE_LOST = "pod.node_lost"
@@ -28,7 +28,7 @@ def wider_causes(services: Collection[Row], now: datetime) -> dict[UUID, tuple[s
         return {}
     away = _nodes_away({row["cluster_id"] for row in services})
     waiting = {row["id"]: row["cluster_id"] for row in services if _waits_for_inventory(row, away, now)}
-    look_again(sorted(set(waiting.values())), now)
+    refresh_inventories_soon(sorted(set(waiting.values())), now)
     clusters = {cluster for cluster, nodes in away.items() if nodes}
     node_alerts = covering_alerts(now).filter(key__startswith=NODE_PREFIX)
     clusters.update(filter(None, node_alerts.values_list("cluster_id", flat=True)))

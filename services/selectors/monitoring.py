@@ -34,7 +34,7 @@ class Endpoint:
         return asdict(self)
 
 
-OURS = Endpoint(METRICS_NAMESPACE, "prometheus", PORT)
+OWN_PROMETHEUS = Endpoint(METRICS_NAMESPACE, "prometheus", PORT)
 
 
 def monitoring_service(cluster: Cluster) -> Service | None:
@@ -52,7 +52,7 @@ def _installed(cluster: Cluster) -> QuerySet[Service]:
 def endpoint_of(cluster: Cluster) -> Endpoint | None:
     """Return the Prometheus to ask: a named one, else the installed package; None when there is neither."""
     if cluster.is_practice:
-        return OURS
+        return OWN_PROMETHEUS
     if cluster.prometheus:
         return Endpoint(**cluster.prometheus)
     found = _installed(cluster).values_list("namespace", "name").first()  # whole rows take longer than their query

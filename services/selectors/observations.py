@@ -61,7 +61,7 @@ def _is_seen(row: Row, now: datetime) -> bool:
 
 def _failing(row: Row, covered_by: tuple[str, ...]) -> Observation:
     """Return the observation of a service that fails."""
-    severity, says = BAD[Verdict(row["verdict"])]
+    severity, text = BAD[Verdict(row["verdict"])]
     times = [time for time in (row["health_since"], row["operation__finished_at"]) if time is not None]
     return Observation(
         row["organization_id"],
@@ -70,7 +70,7 @@ def _failing(row: Row, covered_by: tuple[str, ...]) -> Observation:
         severity=severity,
         source="health",
         code=row["health_code"],
-        title=f"{row['name']} {says}",
+        title=f"{row['name']} {text}",
         detail=row["reason"],
         next=remedies.remedy(row["health_code"]),
         cluster=Subject(row["cluster_id"], row["cluster__name"]),

@@ -81,12 +81,12 @@ def _failed_operations(
     package = Coalesce(
         *(Subquery(kind.objects.filter(pk=OuterRef("subject_id")).values("package_id")[:1]) for kind in kinds)
     )
-    mine = Q()
+    own = Q()
     for kind in kinds:
-        mine |= Q(subject_id__in=kind.objects.filter(package__in=shown).values("pk"))
+        own |= Q(subject_id__in=kind.objects.filter(package__in=shown).values("pk"))
     rows = (
         Operation.objects.filter(
-            mine,
+            own,
             state="failed",
             subject_type__in=("service", "stack"),
             created_at__gt=since - timedelta(days=days),
@@ -98,8 +98,8 @@ def _failed_operations(
     causes: dict[tuple[Any, str], dict[str, Any]] = {}
     for row in rows:
         code = row["code"] or "operation.failed"
-        words = {"cause_code": code, "title": title_of(code), "last_at": row["finished_at"]}
-        fresh: dict[str, Any] = {**words, "count": 0, "before": 0, "examples": []}
+        details = {"cause_code": code, "title": title_of(code), "last_at": row["finished_at"]}
+        fresh: dict[str, Any] = {**details, "count": 0, "before": 0, "examples": []}
         cause = causes.setdefault((row["package_id"], code), fresh)
         cause["count" if row["created_at"] > since else "before"] += 1
         if row["organization_id"] == provider.organization_id and len(cause["examples"]) < MAX_EXAMPLES:

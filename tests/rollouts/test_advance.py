@@ -227,7 +227,7 @@ def test_a_paused_rollout_offers_nothing_and_goes_on_with_the_same_services() ->
     steering.pause(rollout, world.publisher)
     world.turn(rollout, succeed)
     assert world.offered() == 0
-    steering.go_on(rollout, world.publisher)
+    steering.continue_rollout(rollout, world.publisher)
     world.turn(rollout, succeed)
     assert set(Service.objects.filter(staged=world.new)) == before
     steering.offer_to_everybody(rollout, world.publisher)
@@ -236,7 +236,7 @@ def test_a_paused_rollout_offers_nothing_and_goes_on_with_the_same_services() ->
     steering.stop(rollout, world.publisher)
     assert world.offered() == 0
     with pytest.raises(AppError, match="stopped"):
-        steering.go_on(rollout, world.publisher)
+        steering.continue_rollout(rollout, world.publisher)
 
 
 def test_a_stop_takes_back_what_no_worker_has_begun() -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from anywhere.cli.errors import CliError
-from anywhere.cli.rollouts import in_words
+from anywhere.cli.rollouts import state_text
 from anywhere.cli.updates import window_of
 
 
@@ -30,4 +30,4 @@ def test_other_hours_are_refused(text: str) -> None:
     ],
 )
 def test_the_state_in_words(state: str, reason: str, words: str) -> None:
-    assert in_words({"state": state, "stop_reason": reason, "stages": [5, 25, 100], "stage": 1}) == words
+    assert state_text({"state": state, "stop_reason": reason, "stages": [5, 25, 100], "stage": 1}) == words

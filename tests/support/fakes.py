@@ -346,13 +346,13 @@ class FakeKubernetes:
         if not simulated.is_there(command):
             raise Invalid(f"{command[0]}: executable file not found in $PATH", code="command.not_started")
         done = self.cluster.commands(namespace, pod, list(command))
-        said = "".join(text for _, text in done.said)
+        said = "".join(text for _, text in done.output)
         for line in said.splitlines() if on_line else ():
             assert on_line is not None
             on_line(line)
         if done.seconds > seconds:
             raise CommandTimedOut(f"The command did not end within {seconds:g} seconds.", output=said)
-        errors = "".join(text for stream, text in done.said if stream == simulated.STDERR)
+        errors = "".join(text for stream, text in done.output if stream == simulated.STDERR)
         return Ran(done.exit_code, said, errors=errors)
 
     def ask_service(

@@ -28,8 +28,8 @@ def portal(known: Known, now: datetime) -> Iterator[Observation]:
     seen = beacons.processes()
     alive, ever = {one.kind for one in seen if one.is_alive}, {one.kind for one in seen}
     waits = queue(now).is_stuck(now)
-    told = set(_of_administrators())
-    for organization in told:
+    notified = set(_of_administrators())
+    for organization in notified:
         for kind, (title, detail) in PROCESSES.items():
             if kind in ever | {"worker"}:
                 yield Observation(
@@ -44,7 +44,7 @@ def portal(known: Known, now: datetime) -> Iterator[Observation]:
                 )
         yield waiting_queue(organization, waits and "worker" in alive)
     for organization, key in known:
-        if key.startswith("portal:") and organization not in told:
+        if key.startswith("portal:") and organization not in notified:
             yield Observation(organization, key, is_failing=False)
 
 

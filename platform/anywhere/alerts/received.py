@@ -38,12 +38,12 @@ def receive(organization: Organization, given: Sequence[Given], now: datetime | 
         raise InvalidRequest(problem, fields={"alerts": [problem]})
     own = _sent_by_this_portal(given)
     last = {one["fingerprint"]: one for one in given if one["labels"].get("alert") not in own}
-    mine = ReceivedAlert.objects.filter(organization=organization)
-    mine.filter(fingerprint__in=[key for key, one in last.items() if one["status"] == "resolved"]).delete()
+    stored = ReceivedAlert.objects.filter(organization=organization)
+    stored.filter(fingerprint__in=[key for key, one in last.items() if one["status"] == "resolved"]).delete()
     firing = {key: one for key, one in sorted(last.items()) if one["status"] == "firing"}
-    known = set(mine.filter(fingerprint__in=list(firing)).values_list("fingerprint", flat=True))
+    known = set(stored.filter(fingerprint__in=list(firing)).values_list("fingerprint", flat=True))
     new = [key for key in firing if key not in known]
-    room = max(0, MAX_KEPT - mine.filter(heard_at__gte=now - UNHEARD).count()) if new else 0
+    room = max(0, MAX_KEPT - stored.filter(heard_at__gte=now - UNHEARD).count()) if new else 0
     refused = set(new[room:])
     ReceivedAlert.objects.bulk_create(
         [_row(organization, key, one, now) for key, one in firing.items() if key not in refused],

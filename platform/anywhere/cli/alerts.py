@@ -78,9 +78,9 @@ def _metrics(client: Client, alert: dict[str, Any]) -> str:
 def _state(alert: dict[str, Any]) -> str:
     if alert["state"] == "resolved":
         return "resolved"
-    told = ["acknowledged"] if alert["acknowledged_at"] else []
-    told += [f"muted until {local(alert['muted_until'])}"] if alert["muted_until"] else []
-    return ", ".join(told) or "open"
+    remarks = ["acknowledged"] if alert["acknowledged_at"] else []
+    remarks += [f"muted until {local(alert['muted_until'])}"] if alert["muted_until"] else []
+    return ", ".join(remarks) or "open"
 
 
 @app.command("ack")

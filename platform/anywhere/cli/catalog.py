@@ -79,8 +79,8 @@ def verify(
     if output.options.json:
         output.document(found)
     else:
-        said = "a verified publisher" if found["verified"] else "not a verified publisher any more"
-        output.out.print(Text(f"{found['name']} is {said}."))
+        status = "a verified publisher" if found["verified"] else "not a verified publisher any more"
+        output.out.print(Text(f"{found['name']} is {status}."))
 
 
 @app.command("show")
@@ -104,7 +104,7 @@ def show(package: PackageName, version: Annotated[str, typer.Option(help="An old
         output.out.print(f"Installs {member['title']}: {member['package']} {member['version']}{bound}")
     if found["creates"]:
         output.out.print("Creates: " + "; ".join(found["creates"]))
-    output.out.print(Text("Versions: " + ", ".join(releases.in_words(version) for version in found["versions"])))
+    output.out.print(Text("Versions: " + ", ".join(releases.version_text(version) for version in found["versions"])))
 
 
 def _listed(package: dict) -> None:
@@ -116,8 +116,8 @@ def _listed(package: dict) -> None:
     if output.options.json:
         output.document(package)
     else:
-        said = f" {package['message']}" if package.get("message") else ""
-        output.out.print(Text(f"{package['name']}: {labels[package['listing']]}{said}"), soft_wrap=True)
+        message = f" {package['message']}" if package.get("message") else ""
+        output.out.print(Text(f"{package['name']}: {labels[package['listing']]}{message}"), soft_wrap=True)
 
 
 @app.command("share")

@@ -18,7 +18,7 @@ from anywhere.cli.errors import FAILED, NOT_FOUND, TIMED_OUT, CliError, of_probl
 
 FINAL = {"succeeded", "failed", "cancelled", "superseded"}
 TIMEOUT = httpx.Timeout(30, connect=10)
-PATIENT_ATTEMPTS = 4  # before a person is told what is waited for
+QUIET_ATTEMPTS = 4  # before a person is told what is waited for
 SILENT_SECONDS = 15.0  # after which an event stream counts as broken
 SILENT_CLUSTER_SECONDS = 75.0  # longer than the portal waits for a cluster, so that its error arrives
 UNAVAILABLE = (502, 503, 504)  # what a proxy or the portal answers while it starts
@@ -49,7 +49,7 @@ class Client:
         if config.token:
             headers["Authorization"] = f"Bearer {config.token}"
         self.fetch: Callable[[dict[str, Any]], None] | None = None  # has the chart fetched that a refusal misses
-        self.patient_until = 0.0  # by the monotonic clock: until then a server that is away is asked again
+        self.retry_until = 0.0  # by the monotonic clock: until then a server that is away is asked again
         self.http = httpx.Client(base_url=config.server.rstrip("/") + "/api/v1/", headers=headers, timeout=TIMEOUT)
 
     # calls
@@ -75,12 +75,12 @@ class Client:
         if seen is not None:
             headers["If-Match"] = f'"{seen}"'
         for attempt in itertools.count():
-            in_time = attempt < 2 or time.monotonic() < self.patient_until
+            in_time = attempt < 2 or time.monotonic() < self.retry_until
             try:
                 answer = self.http.request(method, self._here(path), json=body, params=params, headers=headers)
             except httpx.TransportError as exc:
                 if not in_time or not (method == "GET" or headers):
-                    code = TIMED_OUT if self.patient_until else FAILED
+                    code = TIMED_OUT if self.retry_until else FAILED
                     raise errors.server_unreachable(self.config.server, exc, code) from None
             else:
                 if answer.status_code not in UNAVAILABLE or not in_time:
@@ -140,10 +140,10 @@ class Client:
     def org(self) -> str:
         """Return the organization's path; the only one when none was chosen."""
         if not self.config.organization:
-            mine = self.pages("organizations/")
-            if len(mine) != 1:
-                raise errors.organization_needed(one["slug"] for one in mine)
-            self.config.organization = mine[0]["slug"]
+            own = self.pages("organizations/")
+            if len(own) != 1:
+                raise errors.organization_needed(one["slug"] for one in own)
+            self.config.organization = own[0]["slug"]
         return f"organizations/{self.config.organization}/"
 
     def cluster(self, name: str) -> Any:
@@ -204,7 +204,7 @@ class Client:
         A stream that breaks and a portal that restarts are waited for: the operation goes on without them.
         """
         last = 0
-        self.patient_until = until
+        self.retry_until = until
         while time.monotonic() < until:
             try:
                 for message in self._messages(f"operations/{operation_id}/events/", str(last)):
@@ -244,9 +244,9 @@ class Client:
             except httpx.TransportError:
                 pass  # asked again below
             attempt += 1
-            if attempt == PATIENT_ATTEMPTS and not follows:
+            if attempt == QUIET_ATTEMPTS and not follows:
                 raise errors.logs_incomplete(self.config.server)
-            if attempt == PATIENT_ATTEMPTS:
+            if attempt == QUIET_ATTEMPTS:
                 yield "problem", {"detail": f"{self.config.server} does not respond. The logs continue when it does."}
             time.sleep(min(0.3 * attempt, 5))
 

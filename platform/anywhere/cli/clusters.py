@@ -141,8 +141,8 @@ def _lifetime(credential: dict[str, Any]) -> str:
 
 
 def _of(node: dict[str, Any], key: str, unit: int, name: str) -> str:
-    asked, have = (float((node.get(k) or {}).get(key) or 0) / unit for k in ("requested", "allocatable"))
-    return f"{asked:.1f} of {have:.1f} {name}"
+    requested, have = (float((node.get(k) or {}).get(key) or 0) / unit for k in ("requested", "allocatable"))
+    return f"{requested:.1f} of {have:.1f} {name}"
 
 
 @app.command("set")

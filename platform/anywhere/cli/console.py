@@ -105,36 +105,36 @@ class _Session:
                 stream.buffer.write(data[1:])
                 stream.buffer.flush()
                 continue
-            told = json.loads(data)
-            if told["event"] == "end":
-                return dict(told)
-            self._take(told)
+            event = json.loads(data)
+            if event["event"] == "end":
+                return dict(event)
+            self._take(event)
 
-    def _take(self, told: dict[str, Any]) -> None:
-        if told["event"] == "open":
+    def _take(self, event: dict[str, Any]) -> None:
+        if event["event"] == "open":
             threading.Thread(target=self._read_input, daemon=True).start()
-        elif told["event"] == "here":
-            self.tell(here=True)
-        elif told["event"] == "closing":
+        elif event["event"] == "here":
+            self.send_control(here=True)
+        elif event["event"] == "closing":
             stay = "Press a key to keep it open." if self.is_terminal else "Input or output keeps it open."
-            way = stay if told["why"] == "idle" else "No console is open longer."
-            sys.stderr.write(f"\r\nThis console closes in {told['seconds']} seconds. {way}\r\n")
+            way = stay if event["why"] == "idle" else "No console is open longer."
+            sys.stderr.write(f"\r\nThis console closes in {event['seconds']} seconds. {way}\r\n")
             sys.stderr.flush()
 
     def _read_input(self) -> None:
         with suppress(websocket.WebSocketException, OSError):
             while data := os.read(sys.stdin.fileno(), CHUNK):
                 self.socket.send_binary(data)
-            self.tell(end=True)
+            self.send_control(end=True)
 
-    def tell(self, **facts: Any) -> None:
+    def send_control(self, **facts: Any) -> None:
         """Send something about the console itself."""
         with suppress(websocket.WebSocketException, OSError):
             self.socket.send(json.dumps(facts))
 
     def resize(self, *_: object) -> None:
         """Tell the size of the terminal; from a thread, since a signal may interrupt what is being sent."""
-        threading.Thread(target=self.tell, kwargs=_size(), daemon=True).start()
+        threading.Thread(target=self.send_control, kwargs=_size(), daemon=True).start()
 
 
 @contextmanager

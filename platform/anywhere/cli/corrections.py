@@ -39,8 +39,8 @@ def correct(
     if not file and not card:
         _print(package, client.get(address))
         return
-    said = read(file) if file else client.get(address)["corrections"]
-    found = client.call("PUT", address, {**said, **card})
+    corrections = read(file) if file else client.get(address)["corrections"]
+    found = client.call("PUT", address, {**corrections, **card})
     if output.options.json:
         output.document(found)
     else:

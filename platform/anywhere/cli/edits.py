@@ -33,14 +33,14 @@ def patch(client: Client, service: dict[str, Any], body: dict[str, Any]) -> Any:
 
 def _collides(edits: list[dict[str, Any]], body: Mapping[str, Any]) -> bool:
     """Return whether one of the edits changed what the body changes too; one that says nothing may have."""
-    mine = {("value", path) for path in _paths(body.get("values") or {})}
-    mine |= {(what, "") for what in ("plan", "version") if body.get(what)}
+    own = {("value", path) for path in _paths(body.get("values") or {})}
+    own |= {(what, "") for what in ("plan", "version") if body.get(what)}
     for edit in edits:
         if not edit["changes"]:
             return True
         for change in edit["changes"]:
-            theirs = change["path"]
-            if any(what == change["what"] and _overlaps(path, theirs) for what, path in mine):
+            foreign = change["path"]
+            if any(what == change["what"] and _overlaps(path, foreign) for what, path in own):
                 return True
     return not edits
 

@@ -75,7 +75,7 @@ class Forwarder:
         self.connections = 0
         self.refusal: CliError | None = None
         self.ended = threading.Event()
-        self._told: set[str] = set()
+        self._printed: set[str] = set()
         self._loop = asyncio.new_event_loop()
         self._running = self._loop.create_task(self._run())
         self._thread = threading.Thread(target=self._carry, daemon=True)
@@ -134,9 +134,11 @@ class Forwarder:
                         part.cancel()
                     await asyncio.gather(*parts, return_exceptions=True)
         except aiohttp.WSServerHandshakeError as exc:
-            self._say(f"The portal answered {exc.status}. A reverse proxy in front of it has to pass WebSockets on.")
+            self._print_once(
+                f"The portal answered {exc.status}. A reverse proxy in front of it has to pass WebSockets on."
+            )
         except aiohttp.ClientError as exc:
-            self._say(f"The portal cannot be reached: {exc}")
+            self._print_once(f"The portal cannot be reached: {exc}")
         except OSError:
             pass  # the program here broke off
         finally:
@@ -147,7 +149,7 @@ class Forwarder:
             try:
                 message = await there.receive(SILENT_SECONDS)
             except TimeoutError:
-                self._say("Nothing comes from the portal any more. Connections to the service were closed.")
+                self._print_once("Nothing comes from the portal any more. Connections to the service were closed.")
                 writer.close()  # first of all, as closing the other side may take a while
                 return
             if message.type in CLOSED:
@@ -158,24 +160,24 @@ class Forwarder:
             elif message.type is aiohttp.WSMsgType.TEXT and message.data:
                 self._take(json.loads(message.data))
         if there.close_code != aiohttp.WSCloseCode.OK:
-            self._say("The portal closed a connection. Connect again.")
+            self._print_once("The portal closed a connection. Connect again.")
 
-    def _take(self, told: dict[str, Any]) -> None:
+    def _take(self, event: dict[str, Any]) -> None:
         """Take why the portal ended a connection."""
-        problem = told.get("problem")
+        problem = event.get("problem")
         if not problem:
-            self._say(ENDS.get(told.get("why", ""), "The portal closed a connection."))
+            self._print_once(ENDS.get(event.get("why", ""), "The portal closed a connection."))
             return
         error = errors.of_problem(int(problem.get("status", 500)), problem)
         if problem.get("status") in FINAL:
             self.refusal = error
         else:
-            self._say(f"A connection was refused: {error.title}. {error.detail}")
+            self._print_once(f"A connection was refused: {error.title}. {error.detail}")
 
-    def _say(self, text: str) -> None:
+    def _print_once(self, text: str) -> None:
         """Print a text, once: programs try again and again."""
-        if text not in self._told:
-            self._told.add(text)
+        if text not in self._printed:
+            self._printed.add(text)
             output.err.print(text, markup=False, soft_wrap=True)
 
 

@@ -46,19 +46,19 @@ def join(
     if agent_ca:
         options["ca"] = files.read(agent_ca, "The CA cannot be read")
     given |= {"agent": agent, "agent_options": {key: value for key, value in options.items() if value}}
-    asked = client.post(f"{client.org}clusters/join/", given)
+    invitation = client.post(f"{client.org}clusters/join/", given)
     if run:
-        _run(client, asked)
+        _run(client, invitation)
     elif output.options.json:
-        output.document(asked)
+        output.document(invitation)
         return DONE
     else:
         output.err.print("Run this where kubectl works. It works once, for 30 minutes:")
-        output.out.print(Text(asked["command"]), soft_wrap=True)
+        output.out.print(Text(invitation["command"]), soft_wrap=True)
     if not wait:
         return DONE
     until = time.monotonic() + timeout
-    operation = output.watch(client, _arrival(client, asked, until), max(until - time.monotonic(), 1))
+    operation = output.watch(client, _arrival(client, invitation, until), max(until - time.monotonic(), 1))
     if operation["state"] != "succeeded":
         if output.options.json:
             output.document(operation)
@@ -68,15 +68,15 @@ def join(
     return DONE
 
 
-def _run(client: Client, asked: dict[str, Any]) -> None:
+def _run(client: Client, invitation: dict[str, Any]) -> None:
     """Run the script with this machine's shell; its own messages go to standard error."""
     shell = shutil.which("sh")
     if shell is None:
         raise errors.shell_missing()
-    script = client.http.get(_here(client, asked["command"])).text
+    script = client.http.get(_here(client, invitation["command"])).text
     done = subprocess.run([shell], input=script, text=True, check=False)
     if done.returncode:
-        client.call("DELETE", f"{client.org}clusters/join/{asked['id']}/")
+        client.call("DELETE", f"{client.org}clusters/join/{invitation['id']}/")
         raise typer.Exit(FAILED)
 
 
@@ -86,16 +86,16 @@ def _here(client: Client, command: str) -> str:
     return f"{client.config.server.rstrip('/')}/join/{code}"
 
 
-def _arrival(client: Client, asked: dict[str, Any], until: float) -> dict[str, Any]:
+def _arrival(client: Client, invitation: dict[str, Any], until: float) -> dict[str, Any]:
     """Return the operation that registers the cluster, once it has come; each new refusal is printed meanwhile."""
     refusal = None
     try:
         while time.monotonic() < until:
-            seen = client.get(f"{client.org}clusters/join/{asked['id']}/")
+            seen = client.get(f"{client.org}clusters/join/{invitation['id']}/")
             if seen["operation"]:
                 return dict(client.operation(seen["operation"]))
             if seen["state"] != "waiting":
-                raise errors.join_ended(asked["name"], seen["state"])
+                raise errors.join_ended(invitation["name"], seen["state"])
             if seen["refusal"] and seen["refusal"] != refusal:
                 refusal = seen["refusal"]
                 output.problem(refusal)

@@ -13,7 +13,7 @@ from anywhere.cli.auth import connected
 from anywhere.cli.completion import ClusterOfService, Namespace, ServiceName
 
 
-def in_words(labels: Mapping[str, str]) -> str:
+def labels_text(labels: Mapping[str, str]) -> str:
     """Return the labels as they are typed."""
     return " ".join(f"{name}={value}" if value else name for name, value in labels.items())
 
@@ -40,12 +40,12 @@ def label(
     """Label a service, to find it by and to route its alerts. Without a label to set or remove, show those it has."""
     given = changes or []
     removed = {text for text in given if "=" not in text and text.endswith("-")}
-    asked: dict[str, str | None] = {**read(text for text in given if text not in removed)}
-    asked |= {text[:-1]: None for text in removed}
+    requested: dict[str, str | None] = {**read(text for text in given if text not in removed)}
+    requested |= {text[:-1]: None for text in removed}
     client = connected()
     address = f"services/{client.service(name, cluster, namespace)['id']}/"
-    found = client.call("PATCH", f"{address}labels/", {"labels": asked}) if asked else client.get(address)
+    found = client.call("PATCH", f"{address}labels/", {"labels": requested}) if requested else client.get(address)
     if output.options.json:
         output.document(found["labels"])
         return
-    output.out.print(Text(f"{name}: {in_words(found['labels']) or 'no labels'}"), soft_wrap=True)
+    output.out.print(Text(f"{name}: {labels_text(found['labels']) or 'no labels'}"), soft_wrap=True)

@@ -11,7 +11,7 @@ BLOCKS, PLAIN_BLOCKS = "▁▂▃▄▅▆▇█", "_.-~=+*#"
 WIDTH = 30
 
 
-def in_words(value: float | None, unit: str) -> str:
+def format_measure(value: float | None, unit: str) -> str:
     """Return "0.25 cores", "512 MiB", "21.3 ms"; "–" where there is no value."""
     if value is None:
         return "–"
@@ -31,7 +31,7 @@ def _short(value: float) -> str:
 
 
 def sparkline(values: Sequence[float | None]) -> str:
-    """Return the course of a series in at most WIDTH blocks, each the highest value of its part; a gap is a space."""
+    """Return a series in at most WIDTH blocks, each the highest value of its part; a gap is a space."""
     blocks = BLOCKS if terminal.knows_all_characters() else PLAIN_BLOCKS
     size = max(-(-len(values) // WIDTH), 1)
     parts = [[v for v in values[at : at + size] if v is not None] for at in range(0, len(values), size)]

@@ -14,7 +14,7 @@ from anywhere.cli import output
 from anywhere.cli.auth import connected
 from anywhere.cli.completion import Namespace, ServiceName
 from anywhere.cli.errors import DONE, FAILED, NOT_FOUND, CliError
-from anywhere.cli.measures import in_words, sparkline
+from anywhere.cli.measures import format_measure, sparkline
 from anywhere.cli.services import Cluster
 
 LATE = 3  # so many steps a value may be old and still be the present one
@@ -79,12 +79,12 @@ def _print_hint(hint: dict[str, str], name: str, cluster: str, namespace: str) -
 def _print_now(name: str, answer: dict[str, Any]) -> None:
     now = answer["now"]
     rows = [
-        (title, *(in_words(now[key][part], unit) for part in ("used", "requested", "limit")))
+        (title, *(format_measure(now[key][part], unit) for part in ("used", "requested", "limit")))
         for title, key, unit in (("CPU", "cpu", "cores"), ("Memory", "memory", "bytes"))
     ]
-    rows += [(one["name"], in_words(one["used"], "bytes"), "", in_words(one["capacity"], "bytes"))
+    rows += [(one["name"], format_measure(one["used"], "bytes"), "", format_measure(one["capacity"], "bytes"))
              for one in now["volumes"]]  # fmt: skip
-    rows.append(("Restarts", in_words(now["restarts"], "count"), "", ""))
+    rows.append(("Restarts", format_measure(now["restarts"], "count"), "", ""))
     output.table(("WHAT", "USED", "REQUESTED", "LIMIT"), rows, "")
     if answer["panels"]:
         output.out.print(f"\nPanels: {', '.join(one['id'] for one in answer['panels'])}", soft_wrap=True)
@@ -100,7 +100,8 @@ def _print_panel(panel: dict[str, Any], span: str) -> None:
         known = [value for value in one["values"] if value is not None]
         newest = next((value for value in reversed(one["values"][-LATE:]) if value is not None), None)
         shown = [
-            in_words(value, panel["unit"]) for value in (newest, min(known, default=None), max(known, default=None))
+            format_measure(value, panel["unit"])
+            for value in (newest, min(known, default=None), max(known, default=None))
         ]
         rows.append((one["label"], *shown, "" if one["limit"] else sparkline(one["values"])))
     output.table(("SERIES", "NOW", "LEAST", "MOST", f"LAST {span}"), rows, "No values in this time.")

@@ -50,7 +50,7 @@ def publish(
 
 def _wait(client: Client, address: str, timeout: float) -> dict[str, Any]:
     """Return the upload as it ended; raise CliError when the time is up."""
-    until = client.patient_until = time.monotonic() + timeout
+    until = client.retry_until = time.monotonic() + timeout
     pauses = list(PAUSES)
     while True:
         upload: dict[str, Any] = client.get(address)
@@ -73,14 +73,14 @@ def _ended(upload: dict[str, Any], chart: Path) -> int:
         )
     if not is_done:
         error = upload["error"] or {}
-        said = {finding["message"] for finding in upload["findings"]}
-        detail = "" if error.get("detail") in said else error.get("detail")
+        messages = {finding["message"] for finding in upload["findings"]}
+        detail = "" if error.get("detail") in messages else error.get("detail")
         output.problem({"title": error.get("title") or "The chart was not published", "detail": detail})
         return FAILED
     version = f"{upload['package']} {upload['version']}"
     channel = f", and {upload['channel']} points to it" if upload["channel"] else ""
-    words = {"draft": "is a draft: see the warnings", "checked": "is checked, and not listed yet"}
-    output.out.print(Text(f"{version} {words.get(upload['version_state'], 'is published')}{channel}."), soft_wrap=True)
+    labels = {"draft": "is a draft: see the warnings", "checked": "is checked, and not listed yet"}
+    output.out.print(Text(f"{version} {labels.get(upload['version_state'], 'is published')}{channel}."), soft_wrap=True)
     return DONE
 
 

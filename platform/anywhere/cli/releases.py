@@ -17,22 +17,22 @@ Version = Annotated[str, typer.Argument(help="The version.")]
 Successor = Annotated[str, typer.Option("--use", help="The version or package to use in its place.")]
 
 
-def _describe(package: str, version: str, **said: str) -> None:
+def _describe(package: str, version: str, **changes: str) -> None:
     address = f"{package_address(package)}versions/{quote(version, safe='')}/"
-    found = connected().call("PATCH", address, said)
+    found = connected().call("PATCH", address, changes)
     if output.options.json:
         output.document(found)
     else:
-        output.out.print(Text(f"{package} {in_words(found)}"), soft_wrap=True)
+        output.out.print(Text(f"{package} {version_text(found)}"), soft_wrap=True)
 
 
-def in_words(version: dict[str, Any]) -> str:
+def version_text(version: dict[str, Any]) -> str:
     """Return a version with its channels and what its publisher says of it."""
     state, channels = version.get("state", "listed"), version.get("channels") or []
     beside = ", ".join([*channels, *([state] if state != "listed" else [])])
-    words = version["version"] + (f" ({beside})" if beside else "")
+    text = version["version"] + (f" ({beside})" if beside else "")
     reason = f": {version['reason']}" if version.get("reason") else ""
-    return words + reason + (f" Use {version['successor']}." if version.get("successor") else "")
+    return text + reason + (f" Use {version['successor']}." if version.get("successor") else "")
 
 
 def offer(package: PackageName, version: Version) -> None:

@@ -104,13 +104,13 @@ def show(name: Name) -> None:
     if output.options.json:
         output.document(found)
         return
-    say = output.out.print
-    say(f"{found['name']}  {found['url']}", markup=False, soft_wrap=True)
+    write = output.out.print
+    write(f"{found['name']}  {found['url']}", markup=False, soft_wrap=True)
     if found["mirror"]:
-        say(f"Asked by its mirror {found['mirror']}", markup=False, soft_wrap=True)
-    say(f"For {'everybody' if found['everybody'] else found['organization']}. {_state(found)}.", markup=False)
+        write(f"Asked by its mirror {found['mirror']}", markup=False, soft_wrap=True)
+    write(f"For {'everybody' if found['everybody'] else found['organization']}. {_state(found)}.", markup=False)
     if found["refreshed_at"]:
-        say(f"Refreshed {output.age(found['refreshed_at'])} ago.")
+        write(f"Refreshed {output.age(found['refreshed_at'])} ago.")
     if found["error"]:
         output.problem(found["error"])
     _print_report(found["report"])
@@ -174,8 +174,8 @@ def _suggestion(client: Client, name: str) -> Any:
 
 
 def _state(row: dict[str, Any]) -> str:
-    words = {"new": "is read for the first time", "ok": "ok", "kept": "list of before kept", "failing": "fails"}
-    return words[row["state"]]
+    labels = {"new": "is read for the first time", "ok": "ok", "kept": "list of before kept", "failing": "fails"}
+    return labels[row["state"]]
 
 
 def _follow(client: Client, operation: Any) -> int:
@@ -186,8 +186,8 @@ def _follow(client: Client, operation: Any) -> int:
 
 
 def _print_report(report: dict[str, Any]) -> None:
-    say = output.out.print
-    say(f"{output.count(report['packages'], 'package')} in {output.count(report['versions'], 'version')}.")
+    write = output.out.print
+    write(f"{output.count(report['packages'], 'package')} in {output.count(report['versions'], 'version')}.")
     counts = {
         "{} new": report["added"],
         "{} with another archive than before; installed services keep theirs": report["changed"],
@@ -195,11 +195,11 @@ def _print_report(report: dict[str, Any]) -> None:
         "{} libraries, which are not shown": report["libraries"],
         "{} not offered": report["refused"],
     }
-    for words, count in counts.items():
+    for label, count in counts.items():
         if count:
-            say(f"  {words.format(count)}")
+            write(f"  {label.format(count)}")
     for refusal in report["refusals"][:10]:
-        say(f"    {refusal['package']} {refusal['version']}: {refusal['detail']}", markup=False, soft_wrap=True)
+        write(f"    {refusal['package']} {refusal['version']}: {refusal['detail']}", markup=False, soft_wrap=True)
     if report["kept"]:
-        say(report["kept"], markup=False, soft_wrap=True)
-        say("  anywhere repositories refresh NAME --accept-removals", markup=False)
+        write(report["kept"], markup=False, soft_wrap=True)
+        write("  anywhere repositories refresh NAME --accept-removals", markup=False)

@@ -57,14 +57,14 @@ def _show(rollout: dict[str, Any]) -> None:
     if output.options.json:
         output.document(rollout)
         return
-    output.out.print(Text(f"{rollout['title']} {rollout['version']}: {in_words(rollout)}"), soft_wrap=True)
+    output.out.print(Text(f"{rollout['title']} {rollout['version']}: {state_text(rollout)}"), soft_wrap=True)
     shown = [f"{number} {state}" for state, number in rollout["services"].items() if number]
     output.out.print(f"Of {rollout['total']} services: {', '.join(shown) or 'none reached yet'}.")
     for cause in rollout["causes"]:
         output.out.print(Text(f"  {cause['count']} {cause['state']}: {cause['title']}"), soft_wrap=True)
 
 
-def in_words(rollout: dict[str, Any]) -> str:
+def state_text(rollout: dict[str, Any]) -> str:
     """Return the state of a rollout in words."""
     if rollout["state"] in ACTIVE:
         return f"{rollout['state']}, offered to {rollout['stages'][rollout['stage']]} %"
@@ -80,7 +80,7 @@ def list_rollouts(provider: Annotated[str, typer.Argument(help="The provider.")]
         output.document(found)
         return
     rows = [
-        (one["package"], one["version"], in_words(one), one["services"]["works"], one["services"]["failed"],
+        (one["package"], one["version"], state_text(one), one["services"]["works"], one["services"]["failed"],
          one["total"], output.age(one["created_at"]))
         for one in found
     ]  # fmt: skip
@@ -106,7 +106,7 @@ def pause(package: PackageName) -> None:
 
 
 @app.command("continue")
-def go_on(package: PackageName) -> None:
+def continue_rollout(package: PackageName) -> None:
     """Go on with a paused rollout, with the same services."""
     _steer(package, "continue")
 

@@ -76,11 +76,11 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
     output.out.print(Text(f"We are doing   {doing}"))
     output.out.print(Text.assemble("We see         ", output.verdict(service), f"  {service['health']['reason']}"))
     if service.get("version_state") in ("withdrawn", "deprecated"):
-        said = {key: service[name] for key, name in (("reason", "version_reason"), ("successor", "successor"))}
-        notice = releases.in_words({"version": service["version"], "state": service["version_state"], **said})
+        details = {key: service[name] for key, name in (("reason", "version_reason"), ("successor", "successor"))}
+        notice = releases.version_text({"version": service["version"], "state": service["version_state"], **details})
         output.out.print(Text(f"Its package    {notice}", "yellow"), soft_wrap=True)
     if service.get("labels"):
-        output.out.print(Text(f"Its labels     {labels.in_words(service['labels'])}"), soft_wrap=True)
+        output.out.print(Text(f"Its labels     {labels.labels_text(service['labels'])}"), soft_wrap=True)
     if service["costs"]:
         output.out.print("It asks for    " + _costs(service["costs"]))
 
@@ -106,9 +106,7 @@ def change(
     sets: Sets = None,
     plan_size: Annotated[
         bool | None,
-        typer.Option(
-            "--plan-size/--keep-size", help="With --plan: take its number of pods, or keep the one set here."
-        ),
+        typer.Option("--plan-size/--keep-size", help="With --plan: take its number of pods, or keep the one set here."),
     ] = None,
     strings: Strings = None,
     jsons: Jsons = None,
@@ -202,11 +200,11 @@ def share(
     address = f"services/{service['id']}/"
     if not domain and not stop:
         return sharing.show(client.get(f"{address}connect/"))
-    asked = None if stop else sharing.asked(client, address, domain, issuer, tls_secret, gateway)
+    requested = None if stop else sharing.domain_request(client, address, domain, issuer, tls_secret, gateway)
     if dry_run:
-        return edits.plan(client, address, {"domain": asked, "merge": True}, timeout)
+        return edits.plan(client, address, {"domain": requested, "merge": True}, timeout)
     seen = service["desired"]["generation"]
-    return output.follow(client, client.call("PATCH", address, {"domain": asked}, seen=seen), wait, timeout)
+    return output.follow(client, client.call("PATCH", address, {"domain": requested}, seen=seen), wait, timeout)
 
 
 @app.command("retry")

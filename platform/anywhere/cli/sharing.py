@@ -13,7 +13,9 @@ from anywhere.cli.errors import DONE
 INGRESS = "ingress"  # in place of a Gateway: lead it through an Ingress
 
 
-def asked(client: Client, address: str, domain: str, issuer: str, tls_secret: str, gateway: str) -> dict[str, str]:
+def domain_request(
+    client: Client, address: str, domain: str, issuer: str, tls_secret: str, gateway: str
+) -> dict[str, str]:
     """Return the domain and its certificate as the API takes them; a Gateway leads it where that is the usual way."""
     if not (gateway or issuer or tls_secret):
         gateway = client.get(f"{address}gateways/")["preferred"]

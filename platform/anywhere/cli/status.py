@@ -10,7 +10,7 @@ from rich.text import Text
 from anywhere.cli import output
 from anywhere.cli.auth import connected
 from anywhere.cli.errors import DONE, FAILED
-from anywhere.cli.measures import in_words
+from anywhere.cli.measures import format_measure
 
 STYLES = {"critical": "red", "warning": "yellow"}
 
@@ -43,14 +43,18 @@ def _facts(found: dict[str, Any]) -> list[tuple[str, str]]:
     queue, database, disk = found["queue"], found["database"], found["disk"]
     oldest = f", the first for {output.age(queue['oldest_since'])}" if queue["oldest_since"] else ""
     clusters = Counter(_state(one) for one in found["clusters"])
-    largest = ", ".join(f"{one['name']} {in_words(one['size'], 'bytes')}" for one in database["tables"][:3])
+    largest = ", ".join(f"{one['name']} {format_measure(one['size'], 'bytes')}" for one in database["tables"][:3])
     return [
         ("Operations", f"{queue['running']} running, {queue['waiting']} waiting{oldest}"),
         ("Clusters", ", ".join(f"{number} {state}" for state, number in clusters.items()) or "none"),
-        ("Database", f"{in_words(database['size'], 'bytes')}; {largest}"),
+        ("Database", f"{format_measure(database['size'], 'bytes')}; {largest}"),
         ("Connections", f"{database['connections']} of {database['max_connections']}"),
         ("Messages", f"{found['notices']['waiting']} waiting, {found['notices']['failing_count']} channels fail"),
-        ("Disk", f"{in_words(disk['free'], 'bytes')} of {in_words(disk['size'], 'bytes')} free in {disk['path']}"),
+        (
+            "Disk",
+            f"{format_measure(disk['free'], 'bytes')} of {format_measure(disk['size'], 'bytes')} "
+            f"free in {disk['path']}",
+        ),
     ]
 
 

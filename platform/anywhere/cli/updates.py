@@ -34,21 +34,21 @@ def updates(
     namespace: Namespace = "",
 ) -> None:
     """Choose whether versions that are rolled out are installed by themselves. Without an option, show what holds."""
-    asked = {"automatic": automatic is not False, "window": window_of(window) if window else None}
+    requested = {"automatic": automatic is not False, "window": window_of(window) if window else None}
     client = connected()
     address = f"services/{client.service(name, cluster, namespace)['id']}/updates/"
     is_change = automatic is not None or window
-    found = client.post(address, asked) if is_change else client.get(address)
+    found = client.post(address, requested) if is_change else client.get(address)
     if output.options.json:
         output.document(found)
         return
-    output.out.print(Text(f"{name}: {_in_words(found)}"), soft_wrap=True)
+    output.out.print(Text(f"{name}: {_updates_text(found)}"), soft_wrap=True)
     if last := found["last"]:
         cause = f": {last['cause']}" if last["cause"] else ""
         output.out.print(Text(f"Version {last['version']}: {last['state']}{cause}"), soft_wrap=True)
 
 
-def _in_words(found: dict[str, Any]) -> str:
+def _updates_text(found: dict[str, Any]) -> str:
     if not found["automatic"]:
         return "You are told of updates, and nothing is installed by itself."
     hours = found["window"]

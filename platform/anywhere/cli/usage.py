@@ -44,7 +44,7 @@ def usage(
         (*(name.upper() for name in names), "HOURS", *head), rows, f"Nothing was used in {found['month']}{where}."
     )
     if rows:
-        total = ", ".join(f"{found['total'][name]:g} {words}" for name, words in AMOUNTS.items())
+        total = ", ".join(f"{found['total'][name]:g} {label}" for name, label in AMOUNTS.items())
         is_free = not provider and all(line["is_practice"] for line in found["lines"])
         free = "Practice clusters are free." if is_free else "Nothing has a price."
         output.out.print(f"In {found['month']}: {total}. {_costs(found['total']) or free}")

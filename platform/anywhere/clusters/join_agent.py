@@ -16,9 +16,9 @@ from anywhere.gate import manifest as gate
 from anywhere.lib.addresses import AddressPolicy, AddressRefused, host_in_url
 
 
-def check(told: Mapping[str, Any], away: str = "") -> None:
+def check(report: Mapping[str, Any], away: str = "") -> None:
     """Raise ClusterOutOfReach when no agent can help; `away` says why the portal does not reach the server itself."""
-    if not (told["identity"] and told["root"] and told["service"]):
+    if not (report["identity"] and report["root"] and report["service"]):
         raise errors.agent_not_possible(
             away, "your account may not see what an agent needs. Ask an administrator to run the command"
         )
@@ -30,10 +30,10 @@ def check(told: Mapping[str, Any], away: str = "") -> None:
         ) from None
 
 
-def endpoint(told: Mapping[str, Any]) -> dict[str, str]:
+def endpoint(report: Mapping[str, Any]) -> dict[str, str]:
     """Return the API server as pods see it, with the CA that they trust."""
-    address, port = told["service"]["clusterIP"], told["service"]["ports"][0]["port"]
-    return {"server": f"https://{host_in_url(address)}:{port}", "certificate-authority-data": authority(told["root"])}
+    address, port = report["service"]["clusterIP"], report["service"]["ports"][0]["port"]
+    return {"server": f"https://{host_in_url(address)}:{port}", "certificate-authority-data": authority(report["root"])}
 
 
 def authority(root: Mapping[str, Any]) -> str:

@@ -112,9 +112,9 @@ def find(code: Any, token: str = "") -> Join:
     return join
 
 
-def arrive(join: Join, told: Mapping[str, Any]) -> str:
+def arrive(join: Join, report: Mapping[str, Any]) -> str:
     """Return what the script creates in its cluster; the refusal of an unfit cluster is kept for the page."""
-    return _keeping_refusal(join, lambda: _arrive(join, told))
+    return _keeping_refusal(join, lambda: _arrive(join, report))
 
 
 def accept(join: Join, token: str, visit: str = "") -> Join:
@@ -125,27 +125,27 @@ def accept(join: Join, token: str, visit: str = "") -> Join:
     return join if _has_got(join, token) else _keeping_refusal(join, lambda: _accept(join, token, visit))
 
 
-def _arrive(join: Join, told: Mapping[str, Any]) -> str:
-    identity, context = str(told["identity"]), told["context"]
-    endpoint = _endpoint(told["cluster"], told["root"])
+def _arrive(join: Join, report: Mapping[str, Any]) -> str:
+    identity, context = str(report["identity"]), report["context"]
+    endpoint = _endpoint(report["cluster"], report["root"])
     namespace = join.namespace
-    if not namespace and not told["wide"]:
+    if not namespace and not report["wide"]:
         namespace = str(context["context"].get("namespace") or "default")
     known = _known(join, identity, endpoint.get("server", ""), namespace)
-    with_agent = join.with_agent or told["agent"] or (known is not None and known.through_agent)
+    with_agent = join.with_agent or report["agent"] or (known is not None and known.through_agent)
     if with_agent:
-        join_agent.check(told)
+        join_agent.check(report)
     else:
         try:
             _check_reach(endpoint)
         except errors.ClusterOutOfReach as away:
-            join_agent.check(told, away.detail)
+            join_agent.check(report, away.detail)
             with_agent = True
     if with_agent:
-        endpoint = join_agent.endpoint(told)
+        endpoint = join_agent.endpoint(report)
     plan = rules.plan(_account_there(known) or join.account, namespace)
-    if told["rights"] is not None:
-        plan = join_objects.reduced(plan, join_objects.permissions(told["rights"]))
+    if report["rights"] is not None:
+        plan = join_objects.reduced(plan, join_objects.permissions(report["rights"]))
     seen = {
         "context": str(context["name"]),
         "identity": identity,
@@ -306,8 +306,8 @@ def _account_name(organization: Organization, name: str, namespace: str, cluster
 
 def _account_there(cluster: Cluster | None) -> str:
     """Return the service account that the portal created in the cluster earlier; "" when there is none."""
-    ours = Credential.objects.filter(cluster=cluster, purpose=PORTAL, kind="service-account") if cluster else None
-    found = ours.first() if ours else None
+    own = Credential.objects.filter(cluster=cluster, purpose=PORTAL, kind="service-account") if cluster else None
+    found = own.first() if own else None
     return found.service_account if found else ""
 
 

@@ -32,12 +32,12 @@ def node_key(cluster: object, node: str) -> str:
 def clusters(known: Known, now: datetime) -> Iterator[Observation]:
     """Return how every registered cluster, its nodes and its credential are."""
     rows = Cluster.objects.filter(state=ClusterState.REGISTERED).defer("inventory", "ca_data")
-    mine = [(organization, key) for organization, key in known if key.startswith(PREFIXES)]
+    own = [(organization, key) for organization, key in known if key.startswith(PREFIXES)]
     nodes = defaultdict(list)
-    for _, key in mine:
+    for _, key in own:
         if key.startswith(NODE_PREFIX):
             nodes[key.split(":")[1]].append(key)
-    look_again(list(nodes), now)
+    refresh_inventories_soon(list(nodes), now)
     registered = {str(row.pk): row for row in rows}
     for row in registered.values():
         if row.reachable is not None:
@@ -50,13 +50,13 @@ def clusters(known: Known, now: datetime) -> Iterator[Observation]:
             yield from _nodes(registered[str(id_)], [], nodes[str(id_)])
     ending = {one.key: one for one in _credentials(now)}
     yield from ending.values()
-    for organization, key in mine:
+    for organization, key in own:
         is_without_end = key.startswith("credential:") and key not in ending
         if is_without_end or key.split(":")[1] not in registered:
             yield Observation(organization, key, is_failing=False)
 
 
-def look_again(ids: Sequence[UUID | str], now: datetime) -> None:
+def refresh_inventories_soon(ids: Sequence[UUID | str], now: datetime) -> None:
     """Have the inventories of these clusters read soon, unless they are fresh."""
     due = Cluster.objects.filter(pk__in=ids, inventory_at__lt=now - FRESH, inventory_due_at__gt=now + FRESH)
     due.update(inventory_due_at=now)

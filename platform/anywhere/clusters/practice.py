@@ -45,7 +45,7 @@ def read(practice_id: str) -> dict[str, Any]:
         return _shown(client.settings(settings.HOME, practice_id))
 
 
-def is_told_to_fail(cluster: Cluster) -> bool:
+def is_set_to_fail(cluster: Cluster) -> bool:
     """Return whether somebody has a practice cluster simulate a failure now."""
     with suppress(errors.PracticeUnavailable):
         return cluster.is_practice and read(cluster.practice_id)["fail"] is not None

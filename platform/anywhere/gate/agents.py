@@ -55,8 +55,8 @@ class Hello:
     def read(cls, payload: bytes) -> Hello:
         """Return the message; Broken when it is another one."""
         try:
-            said = json.loads(payload)
-            return cls(str(said["token"]), str(said["digest"])[:64])
+            hello = json.loads(payload)
+            return cls(str(hello["token"]), str(hello["digest"])[:64])
         except (ValueError, KeyError, TypeError, RecursionError):
             raise Broken("The first message is not that of an agent.") from None
 
@@ -229,14 +229,14 @@ class Agents:
 
 
 async def _receive(visit: Visit, tunnel: Tunnel) -> None:
-    has_said_hello = False
+    has_sent_hello = False
     async for message in visit.socket:
         if message.type is not aiohttp.WSMsgType.BINARY:
             raise Broken("the agent sends something else")
-        if has_said_hello:
+        if has_sent_hello:
             tunnel.receive(message.data)
-        if not has_said_hello or message.data[0] == HELLO:
-            has_said_hello = True
+        if not has_sent_hello or message.data[0] == HELLO:
+            has_sent_hello = True
             with suppress(asyncio.QueueFull):  # one is being checked, and the next one waits
                 visit.hellos.put_nowait(message.data[HEAD.size :])
 

@@ -38,15 +38,21 @@ def problem(file_name: str, archive: bytes, provenance: bytes, keys: str) -> str
     """
     if not _FILE.match(file_name):
         return f"The file name {file_name[:80]!r} cannot be checked."
-    room = private_dirs.make(Path(settings.RUN_DIR))
+    private_dir = private_dirs.make(Path(settings.RUN_DIR))
     try:
         for name, data in ((file_name, archive), (f"{file_name}.prov", provenance), ("keyring.gpg", keyring_of(keys))):
-            private_dirs.write_private(room / name, data)
-        argv = [str(settings.HELM), "verify", str(room / file_name), "--keyring", str(room / "keyring.gpg")]
-        ended = process.run(argv, env={"HOME": str(room), "LANG": "C.UTF-8"}, cwd=room, seconds=SECONDS)
+            private_dirs.write_private(private_dir / name, data)
+        argv = [
+            str(settings.HELM),
+            "verify",
+            str(private_dir / file_name),
+            "--keyring",
+            str(private_dir / "keyring.gpg"),
+        ]
+        ended = process.run(argv, env={"HOME": str(private_dir), "LANG": "C.UTF-8"}, cwd=private_dir, seconds=SECONDS)
     finally:
-        private_dirs.remove(room)
+        private_dirs.remove(private_dir)
     if ended.code == 0:
         return ""
-    said = ended.stderr.decode(errors="replace").strip().replace(f"{room}/", "").splitlines()
-    return said[-1].removeprefix("Error: ")[:300] if said else "Helm gave no reason."
+    lines = ended.stderr.decode(errors="replace").strip().replace(f"{private_dir}/", "").splitlines()
+    return lines[-1].removeprefix("Error: ")[:300] if lines else "Helm gave no reason."

@@ -265,11 +265,11 @@ class KubernetesClient:
     def can_i(self, verb: str, group: str, resource: str, namespace: str | None = None, name: str = "") -> bool:
         """Return whether this credential may do it."""
         plural, _, subresource = resource.partition("/")
-        asked = {"verb": verb, "group": group, "resource": plural, "subresource": subresource, "name": name}
+        attributes = {"verb": verb, "group": group, "resource": plural, "subresource": subresource, "name": name}
         if namespace:
-            asked["namespace"] = namespace
+            attributes["namespace"] = namespace
         kind = {"apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview"}
-        body = kind | {"spec": {"resourceAttributes": {k: v for k, v in asked.items() if v}}}
+        body = kind | {"spec": {"resourceAttributes": {k: v for k, v in attributes.items() if v}}}
         answer = self.request("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", body=body)
         return bool(_object(answer).get("status", {}).get("allowed"))
 

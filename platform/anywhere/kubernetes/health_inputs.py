@@ -115,10 +115,10 @@ def job(obj: Mapping[str, Any]) -> Kept:
 def claim(obj: Mapping[str, Any]) -> Kept:
     """Return what is read of a PersistentVolumeClaim."""
     spec, status = obj.get("spec") or {}, obj.get("status") or {}
-    asked = {"requests": pick((spec.get("resources") or {}).get("requests"), "storage")}
+    requested = {"requests": pick((spec.get("resources") or {}).get("requests"), "storage")}
     kept = _trimmed(
         "PersistentVolumeClaim", "v1", obj,
-        pick(spec, "storageClassName") | {"resources": asked},
+        pick(spec, "storageClassName") | {"resources": requested},
         pick(status, "phase", "capacity", "allocatedResourceStatuses") | {"conditions": _conditions_of(status)},
     )  # fmt: skip
     node = ((obj.get("metadata") or {}).get("annotations") or {}).get("volume.kubernetes.io/selected-node")

@@ -47,10 +47,10 @@ class WatchCounts:
 
 
 class _Checked(AbstractResolver):
-    """Gives the addresses that were checked, whatever the name says now."""
+    """Resolves to the addresses that were checked, whatever the name says now."""
 
-    def __init__(self, look: Callable[[], CheckedEndpoint]) -> None:
-        self.look = look
+    def __init__(self, get_endpoint: Callable[[], CheckedEndpoint]) -> None:
+        self.get_endpoint = get_endpoint
 
     async def resolve(
         self, host: str, port: int = 0, family: socket.AddressFamily = socket.AF_INET
@@ -65,7 +65,7 @@ class _Checked(AbstractResolver):
                 proto=0,
                 flags=socket.AI_NUMERICHOST,
             )
-            for address in self.look().addresses
+            for address in self.get_endpoint().addresses
         ]
 
     async def close(self) -> None:
@@ -85,9 +85,9 @@ class ClusterStream:
 
     async def look_up(self) -> None:
         """Find out where the cluster's server is now, and check that; new connections lead there."""
-        looking = asyncio.get_running_loop().run_in_executor(_names, endpoint_of, self.access)
+        lookup = asyncio.get_running_loop().run_in_executor(_names, endpoint_of, self.access)
         try:
-            self._endpoint = await asyncio.wait_for(looking, CONNECT_SECONDS)
+            self._endpoint = await asyncio.wait_for(lookup, CONNECT_SECONDS)
         except TimeoutError:
             raise Unreachable(
                 "The name of the cluster's server is not answered.", code="cluster.name_timeout"

@@ -46,21 +46,21 @@ def _of_containers(spec: Spec, group: str, resized: Mapping[str, Amounts]) -> Am
     sidecars: Amounts = {}
     starting: Amounts = {}
     for container in spec.get("initContainers") or []:
-        asked = _of_container(container, group, resized)
+        requested = _of_container(container, group, resized)
         if container.get("restartPolicy") == "Always":
-            sidecars = _plus(sidecars, asked)
+            sidecars = _plus(sidecars, requested)
         else:
-            starting = _largest((starting, _plus(sidecars, asked)))
+            starting = _largest((starting, _plus(sidecars, requested)))
     return _largest((_plus(running, sidecars), starting))
 
 
 def _of_container(container: Spec, group: str, resized: Mapping[str, Amounts]) -> Amounts:
     """Return the amounts of one container; the API requests what is limited where nothing is requested."""
     resources = container.get("resources") or {}
-    asked = _read(resources.get(group))
+    requested = _read(resources.get(group))
     if group == "requests":
-        asked = _read(resources.get("limits")) | asked
-    return _largest((asked, resized.get(str(container.get("name")), {})))
+        requested = _read(resources.get("limits")) | requested
+    return _largest((requested, resized.get(str(container.get("name")), {})))
 
 
 def _of_pod(spec: Spec, containers: Amounts) -> Amounts:

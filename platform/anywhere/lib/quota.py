@@ -80,11 +80,11 @@ def _is_in(scope: Object, spec: Object) -> bool:
     if name in {"Terminating", "NotTerminating"}:
         return (spec.get("activeDeadlineSeconds") is not None) == (name == "Terminating")
     if name in {"BestEffort", "NotBestEffort"}:
-        asked = {**pod_resources.requests(spec), **pod_resources.limits(spec)}
-        return not any(asked.get(one) for one in ("cpu", "memory")) == (name == "BestEffort")
+        requested = {**pod_resources.requests(spec), **pod_resources.limits(spec)}
+        return not any(requested.get(one) for one in ("cpu", "memory")) == (name == "BestEffort")
     if name == "PriorityClass":
         return _selects(scope, spec.get("priorityClassName") or "")
-    return name == "CrossNamespacePodAffinity" and _looks_elsewhere(spec)
+    return name == "CrossNamespacePodAffinity" and _has_cross_namespace_affinity(spec)
 
 
 def _selects(scope: Object, value: str) -> bool:
@@ -92,7 +92,7 @@ def _selects(scope: Object, value: str) -> bool:
     return {"Exists": bool(value), "DoesNotExist": not value, "In": among, "NotIn": not among}[scope["operator"]]
 
 
-def _looks_elsewhere(spec: Object) -> bool:
+def _has_cross_namespace_affinity(spec: Object) -> bool:
     """Return whether the pod wants to be near to, or away from, pods of other namespaces."""
     affinity = spec.get("affinity") or {}
     for rules in (affinity.get("podAffinity") or {}, affinity.get("podAntiAffinity") or {}):

@@ -65,9 +65,9 @@ def broker_url(url: str) -> str:
     if scheme != "rediss":
         return urlunsplit(parts._replace(scheme=scheme)) if scheme != parts.scheme else url
     options = dict(parse_qsl(parts.query))
-    asked = options.setdefault("ssl_cert_reqs", "required")
-    if asked not in CERTIFICATE_CHECKS:
-        raise BadEnvironment(f"ssl_cert_reqs in REDIS_URL is {asked!r}; it can be required, optional or none.")
+    requirement = options.setdefault("ssl_cert_reqs", "required")
+    if requirement not in CERTIFICATE_CHECKS:
+        raise BadEnvironment(f"ssl_cert_reqs in REDIS_URL is {requirement!r}; it can be required, optional or none.")
     return urlunsplit(parts._replace(scheme=scheme, query=urlencode(options)))
 
 

@@ -1,7 +1,31 @@
-"""The former place of `Every`: beat pickles its intervals into a file, which names them by module."""
+"""The beat schedule: which task is sent how often."""
 
 from __future__ import annotations
 
+import os
+
 from anywhere.web.beat_interval import Every
 
-__all__ = ["Every"]
+__all__ = ["BEAT_SCHEDULE", "Every"]  # the pickled files of an earlier beat name `Every` by this module
+
+BEAT_SCHEDULE = {
+    "sweep": {"task": "operations.sweep", "schedule": Every(float(os.environ.get("ANYWHERE_SWEEP_SECONDS", "5")))},
+    "forget-old-questions": {"task": "operations.forget_old_questions", "schedule": Every(600.0)},
+    "renew-credentials": {"task": "clusters.renew_due_credentials", "schedule": Every(60.0)},
+    "refresh-inventories": {"task": "clusters.refresh_due_inventories", "schedule": Every(30.0)},
+    "upgrade-agents": {"task": "clusters.upgrade_agents", "schedule": Every(60.0)},
+    "expire-joins": {"task": "clusters.expire_joins", "schedule": Every(30.0)},
+    "refresh-repositories": {"task": "catalog.refresh_due_repositories", "schedule": Every(60.0)},
+    "evaluate-alerts": {"task": "alerts.evaluate", "schedule": Every(10.0)},
+    "evaluate-alert-rules": {"task": "services.evaluate_alert_rules", "schedule": Every(30.0)},
+    "send-heartbeat": {"task": "alerts.send_heartbeat", "schedule": Every(60.0)},
+    "finish-late": {"task": "services.finish_late", "schedule": Every(10.0)},
+    "refresh-bindings": {"task": "services.refresh_bindings", "schedule": Every(300.0)},
+    "close-lost-consoles": {"task": "services.close_lost_consoles", "schedule": Every(30.0)},
+    "end-unused-forwards": {"task": "services.end_unused_forwards", "schedule": Every(60.0)},
+    "record-usage": {"task": "metering.record", "schedule": Every(60.0)},
+    "forget-old-usage": {"task": "metering.forget_old_usage", "schedule": Every(3600.0)},
+    "forget-old-history": {"task": "services.forget_old_history", "schedule": Every(3600.0)},
+    "advance-rollouts": {"task": "rollouts.advance", "schedule": Every(5.0)},
+    "forget-old-records": {"task": "accounts.forget_old_records", "schedule": Every(3600.0)},
+}

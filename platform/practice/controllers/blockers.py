@@ -33,13 +33,13 @@ def fail_pull(cluster: SimulatedCluster, entry: Entry, pod: Obj, broken: list[Ob
         if failed:
             text = f'Back-off pulling image "{image}": ErrImagePull: {cause}'
             row["state"] = {"waiting": {"reason": "ImagePullBackOff", "message": text}}
-            events.tell(cluster, pod, "Normal", "BackOff", f'Back-off pulling image "{image}"', "kubelet", path)
-            events.tell(cluster, pod, "Warning", "Failed", "Error: ImagePullBackOff", "kubelet", path)
+            events.record(cluster, pod, "Normal", "BackOff", f'Back-off pulling image "{image}"', "kubelet", path)
+            events.record(cluster, pod, "Warning", "Failed", "Error: ImagePullBackOff", "kubelet", path)
         else:
             row["state"] = {"waiting": {"reason": "ErrImagePull", "message": cause}}
-            events.tell(cluster, pod, "Normal", "Pulling", f'Pulling image "{image}"', "kubelet", path)
-            events.tell(cluster, pod, "Warning", "Failed", error, "kubelet", path)
-            events.tell(cluster, pod, "Warning", "Failed", "Error: ErrImagePull", "kubelet", path)
+            events.record(cluster, pod, "Normal", "Pulling", f'Pulling image "{image}"', "kubelet", path)
+            events.record(cluster, pod, "Warning", "Failed", error, "kubelet", path)
+            events.record(cluster, pod, "Warning", "Failed", "Error: ErrImagePull", "kubelet", path)
     cluster.store.put("pods", pod)
     controllers = cluster.controllers
     tries = int(controllers.moment(entry.uid, "attempt", 0.0))
@@ -108,7 +108,7 @@ def fail_config(cluster: SimulatedCluster, pod: Obj, missing: dict[str, str]) ->
                 row["state"] = state
     for one in everyone(pod):
         if one["name"] in missing:
-            events.tell(
+            events.record(
                 cluster, pod, "Warning", "Failed", f"Error: {missing[one['name']]}", "kubelet", path_of(pod, one)
             )
     if changed:

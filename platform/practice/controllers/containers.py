@@ -172,13 +172,15 @@ def path_of(pod: Obj, one: Obj) -> str:
     return f"spec.{kind}{{{one['name']}}}"
 
 
-def tell_pulling(cluster: SimulatedCluster, pod: Obj) -> None:
+def record_pulling(cluster: SimulatedCluster, pod: Obj) -> None:
     """Tell that the images are pulled."""
     for one in everyone(pod):
-        events.tell(cluster, pod, "Normal", "Pulling", f'Pulling image "{one["image"]}"', "kubelet", path_of(pod, one))
+        events.record(
+            cluster, pod, "Normal", "Pulling", f'Pulling image "{one["image"]}"', "kubelet", path_of(pod, one)
+        )
 
 
-def tell_started(cluster: SimulatedCluster, pod: Obj, one: Obj) -> None:
+def record_started(cluster: SimulatedCluster, pod: Obj, one: Obj) -> None:
     """Tell that a container was started."""
     path, image = path_of(pod, one), one["image"]
     rows = pod["status"].get("containerStatuses") or []
@@ -188,15 +190,15 @@ def tell_started(cluster: SimulatedCluster, pod: Obj, one: Obj) -> None:
         took = f"{int(cluster.settings.ready_seconds * 400) + 1}ms"
         size = 20_000_000 + len(image) * 1_048_573
         pulled = f'Successfully pulled image "{image}" in {took} ({took} including waiting). Image size: {size} bytes.'
-    events.tell(cluster, pod, "Normal", "Pulled", pulled, "kubelet", path)
-    events.tell(cluster, pod, "Normal", "Created", "Container created", "kubelet", path)
-    events.tell(cluster, pod, "Normal", "Started", "Container started", "kubelet", path)
+    events.record(cluster, pod, "Normal", "Pulled", pulled, "kubelet", path)
+    events.record(cluster, pod, "Normal", "Created", "Container created", "kubelet", path)
+    events.record(cluster, pod, "Normal", "Started", "Container started", "kubelet", path)
 
 
 def run_init(cluster: SimulatedCluster, pod: Obj, now: str) -> int | None:
     """Run the init containers; returns the place of the one that failed, or None."""
     for at, one in enumerate(pod["spec"].get("initContainers") or []):
-        tell_started(cluster, pod, one)
+        record_started(cluster, pod, one)
         row = running(one, now)
         if one.get("restartPolicy") == "Always":
             row["ready"] = True

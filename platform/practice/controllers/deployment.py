@@ -98,7 +98,7 @@ def _resize(cluster: SimulatedCluster, deployment: Obj, one: Obj, replicas: int)
         return
     edit(cluster, cluster.resource(SETS), entry, lambda obj: obj["spec"].update(replicas=replicas))
     one["spec"]["replicas"] = replicas
-    events.tell(
+    events.record(
         cluster,
         deployment,
         "Normal",

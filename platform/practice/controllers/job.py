@@ -28,13 +28,13 @@ def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
         _expire(cluster, entry, job)
         return
     spec = job["spec"]
-    mine = [(e, e.obj()) for e in cluster.store.owned(entry.uid, "pods")]
-    done = sum((p.get("status") or {}).get("phase") == "Succeeded" for _, p in mine)
-    failed = sum((p.get("status") or {}).get("phase") == "Failed" for _, p in mine)
+    own = [(e, e.obj()) for e in cluster.store.owned(entry.uid, "pods")]
+    done = sum((p.get("status") or {}).get("phase") == "Succeeded" for _, p in own)
+    failed = sum((p.get("status") or {}).get("phase") == "Failed" for _, p in own)
     retries = sum(
-        c.get("restartCount", 0) for _, p in mine for c in (p.get("status") or {}).get("containerStatuses") or []
+        c.get("restartCount", 0) for _, p in own for c in (p.get("status") or {}).get("containerStatuses") or []
     )
-    active = [(e, p) for e, p in mine if pods.is_active(p)]
+    active = [(e, p) for e, p in own if pods.is_active(p)]
     outcome = _outcome(job, done, failed + retries)
     if spec.get("suspend") or outcome:
         for one, _ in active:
@@ -68,7 +68,7 @@ def _outcome(job: Obj, done: int, failed: int) -> tuple[str, str, str] | None:
 def _write_status(
     cluster: SimulatedCluster, entry: Entry, outcome: tuple[str, str, str] | None, done: int, failed: int
 ) -> None:
-    mine = [p for e in cluster.store.owned(entry.uid, "pods") if pods.is_active(p := e.obj())]
+    own = [p for e in cluster.store.owned(entry.uid, "pods") if pods.is_active(p := e.obj())]
 
     def write(obj: Obj) -> None:
         was, now = obj.get("status") or {}, stamp()
@@ -79,8 +79,8 @@ def _write_status(
         elif pods.condition(obj, "Suspended"):
             pods.set_condition(status, "Suspended", "False", now, "JobResumed", "Job resumed")
         counts = {
-            "active": 0 if outcome else len(mine),
-            "ready": sum(map(pods.is_ready, mine)),
+            "active": 0 if outcome else len(own),
+            "ready": sum(map(pods.is_ready, own)),
             "terminating": 0,
             "succeeded": done,
             "failed": failed,
@@ -102,7 +102,7 @@ def _write_status(
     if outcome:
         kind, reason, message = outcome
         good = kind == "Complete"
-        events.tell(
+        events.record(
             cluster,
             job,
             "Normal" if good else "Warning",
@@ -163,7 +163,7 @@ def _launch(cluster: SimulatedCluster, cron: Obj, due: float) -> None:
     }
     if cluster.store.get("jobs.batch", meta["namespace"], job["metadata"]["name"]) is None:
         create(cluster, cluster.resource("jobs.batch"), meta["namespace"], job)
-        events.tell(
+        events.record(
             cluster, cron, "Normal", "SuccessfulCreate", f"Created job {job['metadata']['name']}", "cronjob-controller"
         )
 

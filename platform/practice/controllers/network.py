@@ -38,7 +38,7 @@ def reconcile_service(cluster: SimulatedCluster, entry: Entry) -> None:
         if not cluster.settings.load_balancer:
             return
         if _early(cluster, entry):
-            events.tell(
+            events.record(
                 cluster, service, "Normal", "EnsuringLoadBalancer", "Ensuring load balancer", "service-controller"
             )
             return
@@ -50,7 +50,7 @@ def reconcile_service(cluster: SimulatedCluster, entry: Entry) -> None:
             lambda obj: obj.update(status={"loadBalancer": {"ingress": [row]}}),
             "status",
         )
-        events.tell(cluster, service, "Normal", "EnsuredLoadBalancer", "Ensured load balancer", "service-controller")
+        events.record(cluster, service, "Normal", "EnsuredLoadBalancer", "Ensured load balancer", "service-controller")
 
 
 def _early(cluster: SimulatedCluster, entry: Entry) -> bool:
@@ -176,4 +176,4 @@ def reconcile_ingress(cluster: SimulatedCluster, entry: Entry) -> None:
         lambda obj: obj.update(status={"loadBalancer": {"ingress": [row]}}),
         "status",
     )
-    events.tell(cluster, ingress, "Normal", "Sync", "Scheduled for sync", "ingress-controller")
+    events.record(cluster, ingress, "Normal", "Sync", "Scheduled for sync", "ingress-controller")

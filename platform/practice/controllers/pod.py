@@ -99,14 +99,14 @@ def pod_address(uid: str) -> str:
 
 def _start(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
     if (left := _left(cluster, entry, pod, 0.4)) > 0:
-        containers.tell_pulling(cluster, pod)
+        containers.record_pulling(cluster, pod)
         cluster.controllers.requeue(entry, left)
         return
     if (left := cluster.controllers.moments.get((entry.uid, "retry"), 0.0) - cluster.controllers.now()) > 0:
         cluster.controllers.requeue(entry, left)
         return
     if mount := blockers.mount_problem(cluster, pod):
-        events.tell(cluster, pod, "Warning", "FailedMount", mount, "kubelet")
+        events.record(cluster, pod, "Warning", "FailedMount", mount, "kubelet")
         cluster.controllers.requeue(entry, BLOCKED_SECONDS)
         return
     if broken := blockers.missing_images(cluster, pod):
@@ -126,7 +126,7 @@ def _run(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
         _fail_init(cluster, entry, pod, failed)
         return
     for one in spec["containers"]:
-        containers.tell_started(cluster, pod, one)
+        containers.record_started(cluster, pod, one)
     status["containerStatuses"] = [containers.running(c, now) for c in spec["containers"]]
     status.update(phase="Running", podIP=pod_address(entry.uid), podIPs=[{"ip": pod_address(entry.uid)}])
     for kind in ("PodReadyToStartContainers", "Initialized"):
@@ -201,7 +201,7 @@ def _crash(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
         containers.wait_for_restart(pod, wait)
         cluster.store.put("pods", pod)
         for one in pod["spec"]["containers"]:
-            events.tell(
+            events.record(
                 cluster,
                 pod,
                 "Warning",
@@ -218,7 +218,7 @@ def _crash(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
         return
     containers.restart(pod, stamp())
     for one in pod["spec"]["containers"]:
-        containers.tell_started(cluster, pod, one)
+        containers.record_started(cluster, pod, one)
     controllers.forget(entry.uid, "started")
     controllers.moment(entry.uid, "started")
     cluster.store.put("pods", pod)
@@ -232,7 +232,7 @@ def _stop(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
         began = controllers.moment(entry.uid, "stopping")
         if new:
             for one in pod["spec"]["containers"]:
-                events.tell(
+                events.record(
                     cluster,
                     pod,
                     "Normal",

@@ -49,7 +49,7 @@ def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
         refusal = _grow(cluster, owner, reference, missing) if missing > 0 else None
         for one, pod in sorted(have, key=lambda pair: rank(pair[1]))[: max(-missing, 0)]:
             delete(cluster, cluster.resource("pods"), one, {})
-            events.tell(
+            events.record(
                 cluster,
                 owner,
                 "Normal",

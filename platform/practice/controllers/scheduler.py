@@ -200,7 +200,7 @@ def schedule(cluster: SimulatedCluster, entry: Entry, bind: Callable[[Obj, str],
                 )
         cluster.controllers.waiting.add((entry.key, entry.namespace, entry.name))
         return
-    events.tell(
+    events.record(
         cluster,
         pod,
         "Normal",
@@ -216,6 +216,6 @@ def _refuse(cluster: SimulatedCluster, entry: Entry, pod: Obj, sentence: str) ->
     if had.get("message") != sentence:
         pods.set_condition(pod.setdefault("status", {}), "PodScheduled", "False", stamp(), "Unschedulable", sentence)
         cluster.store.put("pods", pod)
-        events.tell(cluster, pod, "Warning", "FailedScheduling", sentence, "default-scheduler")
+        events.record(cluster, pod, "Warning", "FailedScheduling", sentence, "default-scheduler")
     cluster.controllers.waiting.add((entry.key, entry.namespace, entry.name))
     cluster.controllers.requeue(entry, RETRY_SECONDS)

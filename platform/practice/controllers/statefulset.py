@@ -104,7 +104,7 @@ def _roll(cluster: SimulatedCluster, owner: Obj, have: Pods, wanted: range, revi
 
 def _remove(cluster: SimulatedCluster, owner: Obj, entry: Entry) -> None:
     delete(cluster, cluster.resource("pods"), entry, {})
-    events.tell(
+    events.record(
         cluster,
         owner,
         "Normal",
@@ -152,7 +152,7 @@ def _claim(cluster: SimulatedCluster, owner: Obj, template: Obj, name: str) -> N
     try:
         create(cluster, cluster.resource("persistentvolumeclaims"), meta["namespace"], claim)
     except ApiError as refusal:
-        events.tell(
+        events.record(
             cluster,
             owner,
             "Warning",
@@ -161,7 +161,7 @@ def _claim(cluster: SimulatedCluster, owner: Obj, template: Obj, name: str) -> N
             _BY,
         )
         raise
-    events.tell(
+    events.record(
         cluster,
         owner,
         "Normal",

@@ -83,14 +83,14 @@ def create_pod(cluster: SimulatedCluster, owner: Obj, space: str, pod: Obj, comp
             if stateful
             else f"Error creating: {refusal.message}"
         )
-        events.tell(cluster, owner, "Warning", "FailedCreate", text, component)
+        events.record(cluster, owner, "Warning", "FailedCreate", text, component)
         raise
     text = (
         f"create Pod {name} in StatefulSet {owner['metadata']['name']} successful"
         if stateful
         else f"Created pod: {made['metadata']['name']}"
     )
-    events.tell(cluster, owner, "Normal", "SuccessfulCreate", text, component)
+    events.record(cluster, owner, "Normal", "SuccessfulCreate", text, component)
     entry = cluster.store.get("pods", space, made["metadata"]["name"])
     assert entry is not None
     return entry

@@ -21,14 +21,14 @@ def reconcile_claim(cluster: SimulatedCluster, entry: Entry) -> None:
     """Bind a pending claim, grow a bound one, let an unused one go."""
     claim = entry.obj()
     if entry.terminating:
-        _let_go(cluster, entry, claim)
+        _release(cluster, entry, claim)
     elif (claim.get("status") or {}).get("phase") != "Bound":
         _bind(cluster, entry, claim)
     else:
         _grow(cluster, entry, claim)
 
 
-def _let_go(cluster: SimulatedCluster, entry: Entry, claim: Obj) -> None:
+def _release(cluster: SimulatedCluster, entry: Entry, claim: Obj) -> None:
     for one in cluster.store.each("pods", entry.namespace):
         pod = one.obj()
         if not pods.is_over(pod) and entry.name in pods.claims(pod):
@@ -46,11 +46,11 @@ def _bind(cluster: SimulatedCluster, entry: Entry, claim: Obj) -> None:
             _take(cluster, entry, volume)
             return
         if name:
-            events.tell(
+            events.record(
                 cluster, claim, "Warning", "ProvisioningFailed", f'storageclass.storage.k8s.io "{name}" not found', _BY
             )
         else:
-            events.tell(
+            events.record(
                 cluster,
                 claim,
                 "Normal",
@@ -63,7 +63,7 @@ def _bind(cluster: SimulatedCluster, entry: Entry, claim: Obj) -> None:
     storage = kind.obj()
     chosen = (claim["metadata"].get("annotations") or {}).get(SELECTED_NODE)
     if storage.get("volumeBindingMode") == "WaitForFirstConsumer" and not chosen:
-        events.tell(
+        events.record(
             cluster,
             claim,
             "Normal",
@@ -75,7 +75,7 @@ def _bind(cluster: SimulatedCluster, entry: Entry, claim: Obj) -> None:
     began = cluster.controllers.moment(entry.uid, "bound")
     left = began + cluster.settings.ready_seconds * 0.3 - cluster.controllers.now()
     if left > 0:
-        events.tell(
+        events.record(
             cluster,
             claim,
             "Normal",
@@ -153,7 +153,7 @@ def _provision(cluster: SimulatedCluster, entry: Entry, claim: Obj, storage: Obj
                 lambda obj: obj.update(status={"phase": "Bound"}),
                 "status",
             )
-    events.tell(
+    events.record(
         cluster,
         claim,
         "Normal",
@@ -203,7 +203,7 @@ def _grow(cluster: SimulatedCluster, entry: Entry, claim: Obj) -> None:
             volume,
             lambda obj: obj["spec"].update(capacity={"storage": wanted}),
         )
-    events.tell(
+    events.record(
         cluster,
         claim,
         "Normal",

@@ -49,10 +49,10 @@ def _evaluate(code: str, labels: Mapping[str, str], value: float) -> str | None:
 def _call(function: str, given: float | str) -> str:
     if found := _PRINTF.fullmatch(function):
         before, digits, verb, after = found.groups()
-        said = str(given) if isinstance(given, str) else number(given)
+        argument = str(given) if isinstance(given, str) else number(given)
         if verb not in "sv":
-            said = f"%.{digits or 6}{verb}" % float(given)
-        return before + said + after.replace("%%", "%")
+            argument = f"%.{digits or 6}{verb}" % float(given)
+        return before + argument + after.replace("%%", "%")
     if function in ("toUpper", "toLower"):
         return str(given).upper() if function == "toUpper" else str(given).lower()
     return _FORMATS[function](float(given))

@@ -45,8 +45,8 @@ def fill_in(expression: str, limits: Sequence[ContainerLimit]) -> str:
         selector = parse(found[0])
         assert isinstance(selector, VectorSelector)
         chosen = {one.name: one.value for one in selector.matchers.matchers if one.op == MatchOp.Equal}
-        mine = [one for one in limits if all(chosen.get(key, known) == known for key, known in one._asdict().items())]
-        made = " or ".join(_vector(one) for one in mine[:MOST])
+        own = [one for one in limits if all(chosen.get(key, known) == known for key, known in one._asdict().items())]
+        made = " or ".join(_vector(one) for one in own[:MOST])
         return f"({found[0]} or (({made}) unless on () {found[0]}))" if made else found[0]
 
     return _SELECTOR.sub(put, expression)

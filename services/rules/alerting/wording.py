@@ -8,7 +8,7 @@ from typing import Any
 
 from services.rules.alerting.alert_rules import Rule
 from services.rules.alerting.annotations import render
-from services.rules.alerting.course import Active
+from services.rules.alerting.firing import Active
 
 MAX_NAMED = 5  # series in one text
 UNSAID = ("namespace", "job", "instance", "endpoint", "prometheus")

@@ -197,11 +197,11 @@ def _head(release: ReleaseDescription) -> str:
             f"#   sha256:{release.source.kept_digest}",
         ]
     if release.left_out:
-        lines += ["# Left out, because it is secret:", *(f"#   {_in_words(one)}" for one in release.left_out)]
+        lines += ["# Left out, because it is secret:", *(f"#   {_left_out_text(one)}" for one in release.left_out)]
     return "".join(f"{line}\n" for line in lines)
 
 
-def _in_words(one: LeftOut) -> str:
+def _left_out_text(one: LeftOut) -> str:
     where = f" (in the Secret {one.secret}, key {one.key})" if one.secret else ""
     return f"{json.dumps(one.path)[1:-1]}{where}"
 

@@ -13,16 +13,16 @@ START = datetime(2026, 1, 2, 12, tzinfo=UTC)
 
 def told(seen: dict[int, bool], until: int) -> list[tuple[int, str]]:
     """Return what receivers are told at which second when a cause is looked at every 10 seconds."""
-    found, course, is_failing = [], None, None
+    found, current, is_failing = [], None, None
     for second in range(0, until + 1, 10):
         now, is_failing = START + timedelta(seconds=second), seen.get(second, is_failing)
-        if course is None:
-            course = lifecycle.begin(now, now) if is_failing else None
+        if current is None:
+            current = lifecycle.begin(now, now) if is_failing else None
         else:
-            course = lifecycle.observe(course, is_failing, now)
-        if course is not None and course.untold:
-            found.append((second, course.untold))
-            course = lifecycle.replace(course, untold="")
+            current = lifecycle.observe(current, is_failing, now)
+        if current is not None and current.unsent_event:
+            found.append((second, current.unsent_event))
+            current = lifecycle.replace(current, unsent_event="")
     return found
 
 
@@ -53,7 +53,7 @@ def test_what_is_told(seen: dict[int, bool], expected: list[tuple[int, str]]) ->
 
 
 def test_a_cause_that_is_old_already_is_told_at_once() -> None:
-    assert lifecycle.begin(START - timedelta(minutes=5), START).untold == "opened"
+    assert lifecycle.begin(START - timedelta(minutes=5), START).unsent_event == "opened"
 
 
 def test_reminders_come_after_three_hours_and_then_daily() -> None:

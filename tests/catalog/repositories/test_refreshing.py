@@ -282,7 +282,7 @@ def test_what_the_old_address_or_credentials_gave_is_not_taken(charts, repositor
     for name, value in change.items():
         setattr(row, name, value)
     row.save()
-    assert refreshing.refresh(began).kept == refreshing.ASKED_OTHERWISE
+    assert refreshing.refresh(began).kept == refreshing.SOURCE_CHANGED
     charts.status = 503
     with pytest.raises(RepositoryFault):
         refreshing.refresh(began)

@@ -17,7 +17,7 @@ from catalog.errors import InvalidPackage
 from practice.simulated import STDOUT, Pretended
 from services.live import metrics
 from services.models import Sighting
-from services.selectors.monitoring import OURS
+from services.selectors.monitoring import OWN_PROMETHEUS
 from tests.charts.chart import ROOT
 from tests.support import factories, fakes
 
@@ -59,7 +59,7 @@ def service(there, *, is_practice=True, **fields):
 
 
 def prometheus(there, answer):
-    there.services[OURS.namespace, OURS.proxied] = answer
+    there.services[OWN_PROMETHEUS.namespace, OWN_PROMETHEUS.proxied] = answer
     return there
 
 
@@ -130,7 +130,7 @@ def with_volume(there, *answers):
         ran.append(command)
         if isinstance(said := answers[len(ran) - 1], Exception):
             raise said
-        return Pretended(said=[(STDOUT, said)])
+        return Pretended(output=[(STDOUT, said)])
 
     there.commands = answer
     return made, ran
@@ -164,7 +164,7 @@ def test_no_command_runs_while_prometheus_has_values(there):
         return matrix({"metric": {"persistentvolumeclaim": "data-db-0"}, "values": [[int(query["end"]), str(value)]]})
 
     made, ran = with_volume(prometheus(there, answer))
-    made.cluster.prometheus = OURS.as_dict()
+    made.cluster.prometheus = OWN_PROMETHEUS.as_dict()
     assert read(made)["now"]["volumes"] == [{"name": "data-db-0", "used": 2**35, "capacity": 2**36}] and not ran
 
 
@@ -239,7 +239,7 @@ def test_a_real_prometheus_is_asked_once_and_each_query_alone_when_it_refuses(th
 
     prometheus(there, answer)
     made = service(there, is_practice=False)
-    made.cluster.prometheus = OURS.as_dict()
+    made.cluster.prometheus = OWN_PROMETHEUS.as_dict()
     found = read(made)
     assert (found["state"], sent) == ("ready", [5] if is_taken else [5, 1, 1, 1, 1, 1])
     assert [len([one for one in panel["series"] if not one["limit"]]) for panel in found["panels"]] == [1] * 4
@@ -299,7 +299,7 @@ def test_empty_panels_of_a_package_come_with_what_to_do(there, settings, tmp_pat
     settings.CHART_CACHE = tmp_path
     package = publish_archive(factories.provider(), pack_folder(ROOT / "valkey")).package
     made = service(there, is_practice=False, package=package)
-    made.cluster.prometheus = OURS.as_dict()
+    made.cluster.prometheus = OWN_PROMETHEUS.as_dict()
 
     def hint(*wanted, **values):
         made.values = {"metrics": values}
@@ -373,7 +373,7 @@ def through_rest(there, made):
         return matrix()
 
     prometheus(there, answer)
-    made.cluster.prometheus = OURS.as_dict()
+    made.cluster.prometheus = OWN_PROMETHEUS.as_dict()
     made.cluster.save()
     viewer = factories.user()
     made.organization.memberships.create(user=viewer, role=10)

@@ -301,7 +301,7 @@ async def test_the_cookie_of_one_page_opens_no_other(gate):
 @pytest.mark.parametrize("what", ["sign out", "membership", "viewer", "uninstall"])
 async def test_a_visit_ends_with_what_allowed_it(gate, what, monkeypatch):
     monkeypatch.setattr(visits, "ASK_AGAIN_SECONDS", 0.1)
-    monkeypatch.setattr(pages, "LOOK_SECONDS", 0.1)
+    monkeypatch.setattr(pages, "CHECK_SECONDS", 0.1)
     label, cookie, browser = await entered(gate)
     headers = {"Host": gate.host(label), "Cookie": f"{COOKIE}={cookie}"}
     async with gate.http.ws_connect(gate.server.make_url("/talk"), headers=headers) as socket:
@@ -321,7 +321,7 @@ async def test_a_visit_ends_with_what_allowed_it(gate, what, monkeypatch):
 
 async def test_a_visit_still_ends_after_the_database_was_away(gate, monkeypatch):
     monkeypatch.setattr(visits, "ASK_AGAIN_SECONDS", 0.1)
-    monkeypatch.setattr(pages, "LOOK_SECONDS", 0.1)
+    monkeypatch.setattr(pages, "CHECK_SECONDS", 0.1)
     label, cookie, browser = await entered(gate)
     headers = {"Host": gate.host(label), "Cookie": f"{COOKIE}={cookie}"}
     asked = []

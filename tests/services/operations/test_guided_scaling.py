@@ -74,7 +74,7 @@ class RingCell(Cell):
         if command[0] == self.dies_in:
             self.dies_in = ""
             raise Killed
-        return self.answers.get(command[0], Pretended(said=[(STDOUT, f"{command[0]} is done\n")]))
+        return self.answers.get(command[0], Pretended(output=[(STDOUT, f"{command[0]} is done\n")]))
 
     def put(self, obj: Object) -> Object:
         """Return the stored object; pods follow the number of a StatefulSet."""

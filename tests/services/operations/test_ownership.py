@@ -428,8 +428,8 @@ def test_a_claim_that_was_there_before_a_service_does_not_go_with_its_data(world
 def test_a_release_whose_service_was_taken_off_the_list_can_be_looked_after_again(world, others):
     service = world.installed()
     owner = str(service.pk)
-    assert ownership.let_go([owner, "of-another-portal"], world.organization.pk) == set()
+    assert ownership.unmanaged_owners([owner, "of-another-portal"], world.organization.pk) == set()
     finish(service_requests.request_uninstall(service, world.owner, delete_data=False, confirm="", forget=True))
     assert world.cell.releases["db", "db"][-1].owner == owner  # the cluster was not asked
-    assert ownership.let_go([owner, "of-another-portal"], world.organization.pk) == {owner}
-    assert ownership.let_go([owner], others.organization.pk) == set()
+    assert ownership.unmanaged_owners([owner, "of-another-portal"], world.organization.pk) == {owner}
+    assert ownership.unmanaged_owners([owner], others.organization.pk) == set()

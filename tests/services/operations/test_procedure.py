@@ -150,8 +150,8 @@ def asked(world: World, service: Service) -> list[dict[str, Any]]:
 
 
 def test_nodes_are_asked_for_their_role_and_lag(world, service):
-    world.cell.answers["role"] = Pretended(said=[(STDOUT, "leader\n")])
-    world.cell.answers["lag"] = Pretended(said=[(STDOUT, "42\n")])
+    world.cell.answers["role"] = Pretended(output=[(STDOUT, "leader\n")])
+    world.cell.answers["lag"] = Pretended(output=[(STDOUT, "42\n")])
     world.cell.objects["v1", "Pod", "ring", "ring-1"]["spec"]["nodeName"] = "n1"
     first, second = asked(world, service)
     assert first == {
@@ -175,7 +175,7 @@ def test_a_node_that_does_not_answer_says_why(world, service, answer, problem):
 
 def test_a_node_that_does_not_run_is_not_asked(world, service):
     world.cell.objects["v1", "Pod", "ring", "ring-1"]["status"] = {"phase": "Pending"}
-    world.cell.answers["role"] = Pretended(said=[(STDOUT, "leader\n")])
+    world.cell.answers["role"] = Pretended(output=[(STDOUT, "leader\n")])
     first, second = asked(world, service)
     assert (first["role"], first["ready"]) == ("leader", True)
     assert (second["role"], second["ready"]) == (None, False) and second["problem"]
@@ -191,7 +191,7 @@ def test_many_silent_nodes_take_no_longer_than_a_few(world, service, monkeypatch
 def test_what_a_node_says_is_masked(world, service):
     service.refresh_from_db()
     password = service.secrets["auth.password"]
-    world.cell.answers["role"] = Pretended(said=[(STDOUT, f"{password}\n")])
+    world.cell.answers["role"] = Pretended(output=[(STDOUT, f"{password}\n")])
     assert password not in str(asked(world, service))
 
 

@@ -21,7 +21,7 @@ from anywhere.alerts.models import REROUTED, Alert, AlertState, Evaluation, Even
 from anywhere.alerts.observations import Observation
 from anywhere.alerts.operations import outbox
 from anywhere.alerts.rules import lifecycle
-from anywhere.alerts.rules.lifecycle import Course
+from anywhere.alerts.rules.lifecycle import Lifecycle
 from anywhere.alerts.rules.matching import Route
 from anywhere.lib import redact
 
@@ -43,7 +43,7 @@ def evaluate(now: datetime | None = None) -> bool:
         known = frozenset(unresolved.values_list("organization_id", "key"))
         report(observations.collect(known, now), now)
         if now - started_at >= START:
-            tell(now)
+            notify(now)
         steady = Alert.objects.filter(state=AlertState.PENDING, is_failing=False)
         steady.filter(is_failing_since__lt=now - lifecycle.WITHIN).delete()
     return True
@@ -125,9 +125,9 @@ def _rows(wanted: Collection[Key], now: datetime) -> dict[Key, Alert]:
 
 
 def _new(one: Observation, now: datetime) -> Alert:
-    course = lifecycle.begin(one.since or now, now)
-    row = Alert(organization_id=one.organization, key=one.key, started_at=course.since, changed_at=now)
-    row.is_failing_since, row.turns = course.since, [turn.timestamp() for turn in course.turns]
+    history = lifecycle.begin(one.since or now, now)
+    row = Alert(organization_id=one.organization, key=one.key, started_at=history.since, changed_at=now)
+    row.is_failing_since, row.turns = history.since, [turn.timestamp() for turn in history.turns]
     return row
 
 
@@ -139,10 +139,10 @@ def _changed(row: Alert, one: Observation, covered: Sequence[Observation], now: 
         row.routes = _routes(one, covered, now)
         row.severity = min((route["severity"] for route in row.routes), key=Severity.rank, default=one.severity)
     turns = tuple(datetime.fromtimestamp(turn, UTC) for turn in row.turns)
-    before = Course(row.state, row.is_failing, row.is_failing_since, turns, row.is_unsteady, row.untold)
+    before = Lifecycle(row.state, row.is_failing, row.is_failing_since, turns, row.is_unsteady, row.untold)
     after = lifecycle.observe(before, bool(one.is_failing), now)
     row.is_failing, row.is_failing_since, row.is_unsteady = after.is_failing, after.since, after.is_unsteady
-    row.turns, row.untold = [turn.timestamp() for turn in after.turns], after.untold
+    row.turns, row.untold = [turn.timestamp() for turn in after.turns], after.unsent_event
     if after.state != before.state:
         _enter(row, after, now)
     if row.state == AlertState.OPEN and row.untold in ("", REROUTED):
@@ -176,22 +176,22 @@ def _identity(route: Mapping[str, Any]) -> str:
     return json.dumps(route, sort_keys=True)
 
 
-def _enter(row: Alert, course: Course, now: datetime) -> None:
+def _enter(row: Alert, history: Lifecycle, now: datetime) -> None:
     """Set what belongs to the state that the alert comes to."""
     row.changed_at = now
-    if course.state == AlertState.RESOLVED:
-        row.resolved_at = course.since
+    if history.state == AlertState.RESOLVED:
+        row.resolved_at = history.since
     else:
         row.occurrence += row.state == AlertState.RESOLVED
-        row.started_at, row.resolved_at = min([course.since, *course.turns[-lifecycle.TURNS :]]), None
+        row.started_at, row.resolved_at = min([history.since, *history.turns[-lifecycle.TURNS :]]), None
         row.acknowledged_at = row.acknowledged_by = None
         row.told_severity = ""
         row.remind_at = lifecycle.next_reminder(row.started_at, now)
-    row.state = AlertState(course.state)
+    row.state = AlertState(history.state)
 
 
-def _is_worse(severity: str, told: str) -> bool:
-    return bool(told) and Severity.rank(severity) < Severity.rank(told)
+def _is_worse(severity: str, notified_severity: str) -> bool:
+    return bool(notified_severity) and Severity.rank(severity) < Severity.rank(notified_severity)
 
 
 def _describe(row: Alert, one: Observation, covered: Sequence[Observation]) -> None:
@@ -209,12 +209,12 @@ def _describe(row: Alert, one: Observation, covered: Sequence[Observation]) -> N
         row.affected_count = len(affected)
 
 
-def tell(now: datetime) -> None:
+def notify(now: datetime) -> None:
     """Write notices of what receivers do not know yet, and the reminders that are due."""
     due = Q(remind_at__lte=now, state=AlertState.OPEN, acknowledged_at=None, is_unsteady=False, untold="")
     rows = Alert.objects.select_for_update(of=("self",)).select_related("organization").filter(~Q(untold="") | due)
     mutes: dict[UUID, list[Mute]] = {}
-    told: list[tuple[Alert, str]] = []
+    events: list[tuple[Alert, str]] = []
     for row in rows.order_by("started_at"):
         event = row.untold or Event.REMINDER
         if row.organization_id not in mutes:
@@ -227,6 +227,6 @@ def tell(now: datetime) -> None:
             row.told_severity = row.severity
         if event != REROUTED:
             row.remind_at = lifecycle.next_reminder(row.started_at, now)
-        told.append((row, event))
-    outbox.write(told, now)
-    _save([row for row, _ in told], ("untold", "told_severity", "remind_at"))
+        events.append((row, event))
+    outbox.write(events, now)
+    _save([row for row, _ in events], ("untold", "told_severity", "remind_at"))

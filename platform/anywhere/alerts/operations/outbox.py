@@ -51,31 +51,31 @@ FAULTY_ATTEMPTS = 5  # of a message that the portal itself cannot send; then the
 UNREADABLE = "The portal has lost the key of this channel's secrets. Enter them again."
 ONLY_TO_WHO_KNOWS = (Event.RESOLVED, Event.REMINDER)
 ESCALATING = (ChannelKind.PAGERDUTY, ChannelKind.ALERTMANAGER)  # they decide by the severity whom to wake
-Told = Sequence[tuple[Alert, str]]
+AlertEvents = Sequence[tuple[Alert, str]]
 
 
-def write(told: Told, now: datetime) -> None:
+def write(events: AlertEvents, now: datetime) -> None:
     """Write the notices of these events. Call it in the transaction that changes the alerts."""
-    if not told:
+    if not events:
         return
-    knows = _who_knows([alert for alert, event in told if event in ONLY_TO_WHO_KNOWS or _has_grown(alert, event)])
-    organizations = {alert.organization_id for alert, _ in told}
+    knows = _who_knows([alert for alert, event in events if event in ONLY_TO_WHO_KNOWS or _has_grown(alert, event)])
+    organizations = {alert.organization_id for alert, _ in events}
     for channel in Channel.objects.filter(organization__in=organizations, enabled=True).defer("secrets_blob"):
         wanted = selectors.filter_of_channel(channel)
-        mine: list[tuple[Alert, str]] = []
-        for alert, event in told:
+        own: list[tuple[Alert, str]] = []
+        for alert, event in events:
             if alert.organization_id != channel.organization_id or _knows_already(channel, alert):
                 continue
             has_notice = channel.pk in knows[alert.pk]
             if not (has_notice if event in ONLY_TO_WHO_KNOWS else is_routed(wanted, alert)):
                 continue
             if not _has_grown(alert, event):
-                mine.append((alert, event))
+                own.append((alert, event))
             elif not has_notice:
-                mine.append((alert, Event.OPENED))
+                own.append((alert, Event.OPENED))
             elif event == Event.WORSE and _needs_severity(channel, alert, now):  # else one cause is one message
-                mine.append((alert, event))
-        _write_for(channel, mine, now)
+                own.append((alert, event))
+        _write_for(channel, own, now)
 
 
 def _has_grown(alert: Alert, event: str) -> bool:
@@ -105,12 +105,12 @@ def _who_knows(alerts: Collection[Alert]) -> dict[UUID, set[UUID]]:
     return found
 
 
-def _write_for(channel: Channel, told: Told, now: datetime) -> None:
+def _write_for(channel: Channel, events: AlertEvents, now: datetime) -> None:
     until = quiet_until(channel.quiet_hours, now)
-    later = [one for one in told if until and not _is_urgent(*one)]
-    woken = _told_as_critical(channel, [alert.pk for alert, event in later if event == Event.RESOLVED])
+    later = [one for one in events if until and not _is_urgent(*one)]
+    woken = _sent_as_critical(channel, [alert.pk for alert, event in later if event == Event.RESOLVED])
     later = [(alert, event) for alert, event in later if str(alert.pk) not in woken]
-    at_once = [one for one in told if one not in later] if later else told
+    at_once = [one for one in events if one not in later] if later else events
     if later and until:
         _add(channel, later, until, is_later=True)
     if at_once:
@@ -119,36 +119,36 @@ def _write_for(channel: Channel, told: Told, now: datetime) -> None:
 
 def _is_urgent(alert: Alert, event: str) -> bool:
     """Return whether quiet hours do not hold this back: who was woken also hears at once that it is over."""
-    told = alert.told_severity if event == Event.RESOLVED else ""
-    return Severity.CRITICAL in (alert.severity, told)
+    sent_severity = alert.told_severity if event == Event.RESOLVED else ""
+    return Severity.CRITICAL in (alert.severity, sent_severity)
 
 
-def _told_as_critical(channel: Channel, alerts: Collection[UUID]) -> set[str]:
+def _sent_as_critical(channel: Channel, alerts: Collection[UUID]) -> set[str]:
     """Return the alerts that a message to the channel has called critical since they opened, whatever followed."""
     rows = NoticeEntry.objects.filter(notice__channel=channel, alert__in=alerts, occurrence=F("alert__occurrence"))
-    told = {(notice, str(alert)) for notice, alert in rows.values_list("notice", "alert")}
-    sent = Notice.objects.filter(pk__in={notice for notice, _ in told}).values_list("pk", "message")
+    pairs = {(notice, str(alert)) for notice, alert in rows.values_list("notice", "alert")}
+    sent = Notice.objects.filter(pk__in={notice for notice, _ in pairs}).values_list("pk", "message")
     return {
         one["alert"]
         for notice, message in sent
         for one in (message or {}).get("entries", ())
-        if one["severity"] == Severity.CRITICAL and (notice, one["alert"]) in told
+        if one["severity"] == Severity.CRITICAL and (notice, one["alert"]) in pairs
     }
 
 
-def _add(channel: Channel, told: Told, due_at: datetime, *, is_later: bool) -> None:
+def _add(channel: Channel, events: AlertEvents, due_at: datetime, *, is_later: bool) -> None:
     """Add to the notice that waits already, if any: a channel that is behind gets one message with everything."""
     waiting = Notice.objects.select_for_update().filter(channel=channel, state=NoticeState.WAITING, attempts=0)
     fits = waiting.filter(due_at__gte=due_at) if is_later else waiting.filter(due_at__lte=due_at)
     notice = fits.order_by("-created_at").first()
     if notice is not None:
-        parts = [(notice, told)]
+        parts = [(notice, events)]
     else:
-        groups = [told] if is_later or len(told) > SINGLE else [[one] for one in told]
+        groups = [events] if is_later or len(events) > SINGLE else [[one] for one in events]
         parts = [(Notice(channel=channel, due_at=due_at), group) for group in groups]
         Notice.objects.bulk_create([new for new, _ in parts])
     if not is_later:
-        _take_along(channel, parts, due_at)
+        _pull_forward_held(channel, parts, due_at)
     NoticeEntry.objects.bulk_create(
         [
             NoticeEntry(notice=notice, alert=alert, event=event, occurrence=alert.occurrence)
@@ -159,14 +159,14 @@ def _add(channel: Channel, told: Told, due_at: datetime, *, is_later: bool) -> N
     )
 
 
-def _take_along(channel: Channel, parts: Sequence[tuple[Notice, Told]], now: datetime) -> None:
+def _pull_forward_held(channel: Channel, parts: Sequence[tuple[Notice, AlertEvents]], now: datetime) -> None:
     """Move here what waits for the end of quiet hours about the same alerts: told later it would be out of date."""
     waiting = Notice.objects.filter(channel=channel, state=NoticeState.WAITING, attempts=0, due_at__gt=now)
     held = [notice.pk for notice in waiting.select_for_update()]
     if not held:
         return
-    for notice, told in parts:
-        entries = NoticeEntry.objects.filter(notice__in=held, alert__in=[alert for alert, _ in told])
+    for notice, events in parts:
+        entries = NoticeEntry.objects.filter(notice__in=held, alert__in=[alert for alert, _ in events])
         entries.update(notice=notice)
     Notice.objects.filter(pk__in=held, entries=None).delete()
 
@@ -294,7 +294,7 @@ def _message(notice: Notice, now: datetime) -> Message:
         tuple(_entry(organization, one, str(incidents[one.alert_id, one.occurrence])) for one in shown),
         format_time(now, numeric_offset=True),
         _ended({incidents[one.alert_id, one.occurrence] for one in entries if one.event == Event.RESOLVED}),
-        _told_before(notice.channel, set(last)) if notice.channel.kind == ChannelKind.ALERTMANAGER else (),
+        _sent_before(notice.channel, set(last)) if notice.channel.kind == ChannelKind.ALERTMANAGER else (),
     )
 
 
@@ -305,7 +305,7 @@ def _incidents(channel: Channel, entries: Collection[NoticeEntry]) -> dict[tuple
     return {(alert, occurrence): notice for alert, occurrence, notice in found}
 
 
-def _told_before(channel: Channel, alerts: Collection[UUID]) -> tuple[tuple[str, str, str], ...]:
+def _sent_before(channel: Channel, alerts: Collection[UUID]) -> tuple[tuple[str, str, str], ...]:
     """Return (alert, code, severity) of all that the channel was told of these alerts."""
     notices = NoticeEntry.objects.filter(notice__channel=channel, alert__in=alerts).values("notice")
     sent = Notice.objects.filter(pk__in=notices, message__isnull=False).values_list("message", flat=True)
@@ -320,8 +320,8 @@ def _ended(incidents: Collection[UUID]) -> tuple[str, ...]:
     return tuple(sorted(str(one) for one in set(incidents) - set(same.values_list("notice", flat=True))))
 
 
-def _entry(organization: Organization, told: NoticeEntry, incident: str) -> MessageEntry:
-    alert, event = told.alert, told.event
+def _entry(organization: Organization, row: NoticeEntry, incident: str) -> MessageEntry:
+    alert, event = row.alert, row.event
     moment = format_time(alert.started_at, "seconds")
     page = f"services/{alert.service_id}/timeline?at={moment}" if alert.service_id else "alerts"
     if alert.cluster_id and not alert.service_id:

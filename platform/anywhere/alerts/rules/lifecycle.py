@@ -23,44 +23,44 @@ OPENED, UNSTEADY = "opened", "unsteady"
 
 
 @dataclass(frozen=True)
-class Course:
-    """What is known of an alert's past. `untold` is the event that receivers have to hear of, or ""."""
+class Lifecycle:
+    """What is known of an alert's past. `unsent_event` is the event that receivers have to hear of, or ""."""
 
     state: str
     is_failing: bool
     since: datetime  # of `is_failing`
     turns: tuple[datetime, ...]
     is_unsteady: bool = False
-    untold: str = ""
+    unsent_event: str = ""
 
 
-def begin(since: datetime, now: datetime) -> Course:
-    """Return the course of a cause that is seen for the first time and has failed since a moment."""
-    return _settle(Course(PENDING, True, min(since, now), (now,)), now)
+def begin(since: datetime, now: datetime) -> Lifecycle:
+    """Return the lifecycle of a cause that is seen for the first time and has failed since a moment."""
+    return _settle(Lifecycle(PENDING, True, min(since, now), (now,)), now)
 
 
-def observe(course: Course, is_failing: bool, now: datetime) -> Course:
-    """Return the course after the cause was seen failing or well."""
-    if course.is_failing != is_failing:
-        turns = (*(turn for turn in course.turns if now - turn < WITHIN), now)
-        course = replace(course, is_failing=is_failing, since=now, turns=turns)
-        if len(turns) >= TURNS and not course.is_unsteady:
-            return replace(course, state=OPEN, is_unsteady=True, untold=UNSTEADY)
-    return _settle(course, now)
+def observe(current: Lifecycle, is_failing: bool, now: datetime) -> Lifecycle:
+    """Return the lifecycle after the cause was seen failing or well."""
+    if current.is_failing != is_failing:
+        turns = (*(turn for turn in current.turns if now - turn < WITHIN), now)
+        current = replace(current, is_failing=is_failing, since=now, turns=turns)
+        if len(turns) >= TURNS and not current.is_unsteady:
+            return replace(current, state=OPEN, is_unsteady=True, unsent_event=UNSTEADY)
+    return _settle(current, now)
 
 
-def _settle(course: Course, now: datetime) -> Course:
-    """Return the course after the state was the same for a while."""
-    if course.state == PENDING and not course.is_failing:  # nobody has heard of it
-        return course
-    if now - course.since < (STEADY if course.is_unsteady else LASTS):
-        return course
-    state = OPEN if course.is_failing else RESOLVED
-    if state == course.state and not course.is_unsteady:
-        return course
-    untold = OPENED if course.is_failing else RESOLVED
-    turns = () if course.is_unsteady else course.turns
-    return replace(course, state=state, is_unsteady=False, turns=turns, untold=untold)
+def _settle(current: Lifecycle, now: datetime) -> Lifecycle:
+    """Return the lifecycle after the state was the same for a while."""
+    if current.state == PENDING and not current.is_failing:  # nobody has heard of it
+        return current
+    if now - current.since < (STEADY if current.is_unsteady else LASTS):
+        return current
+    state = OPEN if current.is_failing else RESOLVED
+    if state == current.state and not current.is_unsteady:
+        return current
+    unsent_event = OPENED if current.is_failing else RESOLVED
+    turns = () if current.is_unsteady else current.turns
+    return replace(current, state=state, is_unsteady=False, turns=turns, unsent_event=unsent_event)
 
 
 def next_reminder(started_at: datetime, now: datetime) -> datetime:

@@ -70,13 +70,13 @@ def from_json(data: Mapping[str, Any]) -> Message:
 def headline(entry: MessageEntry, written_at: str) -> str:
     """Return what has happened, in one line."""
     lasted = _duration(entry.started_at, entry.resolved_at or written_at)
-    words = {
+    labels = {
         RESOLVED: f"Resolved after {lasted}: {entry.title}",
         REMINDER: f"Still open after {lasted}: {entry.title}",
         UNSTEADY: f"Unsteady, it fails and recovers again and again: {entry.title}",
         TEST: entry.title,
     }
-    return _line(words.get(entry.event) or f"{entry.severity.capitalize()}: {entry.title}")
+    return _line(labels.get(entry.event) or f"{entry.severity.capitalize()}: {entry.title}")
 
 
 def subject(message: Message) -> str:

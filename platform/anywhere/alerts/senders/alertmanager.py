@@ -37,9 +37,9 @@ def _alerts(entry: MessageEntry, message: Message, now: datetime) -> list[dict[s
     ended = {(code, severity) for alert, code, severity in message.before if alert == entry.alert}
     if entry.event in (WORSE, RESOLVED):  # also when the earlier messages are not kept any more
         ended |= {(entry.code, severity) for severity in SEVERITIES}
-    told = (entry.code, entry.severity)
-    return [_alert(entry, message.organization, *one, now) for one in sorted(ended - {told})] + [
-        _alert(entry, message.organization, *told, now if is_over else now + LASTS)
+    identity = (entry.code, entry.severity)
+    return [_alert(entry, message.organization, *one, now) for one in sorted(ended - {identity})] + [
+        _alert(entry, message.organization, *identity, now if is_over else now + LASTS)
     ]
 
 

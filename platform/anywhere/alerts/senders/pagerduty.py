@@ -30,12 +30,12 @@ def _send(delivery: Delivery) -> None:
     news = [entry for entry in message.entries if entry.event != RESOLVED]
     for incident in dict.fromkeys(entry.incident or delivery.id for entry in news):
         about = [entry for entry in news if (entry.incident or delivery.id) == incident]
-        told = messages.Message(message.organization, message.url, tuple(about), message.written_at)
+        incident_message = messages.Message(message.organization, message.url, tuple(about), message.written_at)
         payload = {
-            "summary": messages.subject(told),
+            "summary": messages.subject(incident_message),
             "source": about[0].service or about[0].cluster or "Anywhere",
             "severity": about[0].severity,  # the worst comes first
-            "custom_details": {"alerts": messages.plain_text(told)},
+            "custom_details": {"alerts": messages.plain_text(incident_message)},
         }
         links = [{"href": about[0].url if len(about) == 1 else message.url, "text": "Open the page"}]
         event = {"routing_key": key, "event_action": "trigger", "dedup_key": incident}

@@ -76,9 +76,9 @@ def _request(method: str, url: str, data: bytes | None, headers: Mapping[str, st
         connection.close()
     if 200 <= answer.status < 300:
         return received
-    said = redact.text(received.decode(errors="replace"), limit=MAX_REASON).strip()
+    excerpt = redact.text(received.decode(errors="replace"), limit=MAX_REASON).strip()
     is_passing = answer.status >= 500 or answer.status in TRY_AGAIN
-    raise NotDelivered(f"The receiver answered {answer.status}: {said or 'no reason'}", retryable=is_passing)
+    raise NotDelivered(f"The receiver answered {answer.status}: {excerpt or 'no reason'}", retryable=is_passing)
 
 
 def _silent(error: Exception) -> NotDelivered:

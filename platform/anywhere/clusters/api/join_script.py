@@ -75,11 +75,11 @@ def step(request: HttpRequest) -> str:
     shape = JoinTokenIn if isinstance(body, dict) and "token" in body else ArriveIn
     read = shape(data=body)
     read.is_valid(raise_exception=True)
-    told = dict(read.validated_data)
-    join = _find(request, told["code"], told.get("token", ""))
+    report = dict(read.validated_data)
+    join = _find(request, report["code"], report.get("token", ""))
     if shape is ArriveIn:
-        return joins.arrive(join, told)
-    joined = joins.accept(join, told["token"], told["visit"])
+        return joins.arrive(join, report)
+    joined = joins.accept(join, report["token"], report["visit"])
     page = f"{portal_of(request)}/o/{joined.organization.slug}/operations/{joined.operation_id}"
     agent = joins.agent_manifest(joined)
     return (f"# agent\n{agent}# end\n" if agent else "") + f"{joined.name} is being connected. Follow it at {page}"

@@ -450,8 +450,8 @@ class ClusterOut(Out):
     @extend_schema_field(AccessOut)
     def get_access(self, cluster: Cluster) -> dict[str, Any]:
         """Return the reach of our rights."""
-        mine = _portal_credential(cluster)
-        outdated = mine is not None and mine.kind == "service-account" and mine.rights != rights.digest()
+        own = _portal_credential(cluster)
+        outdated = own is not None and own.kind == "service-account" and own.rights != rights.digest()
         return {
             "mode": cluster.access_mode,
             "namespace": cluster.namespace or None,
@@ -474,8 +474,8 @@ class ClusterOut(Out):
     @extend_schema_field(CredentialOut(allow_null=True))
     def get_credential(self, cluster: Cluster) -> Any:
         """Return the life of our credential."""
-        mine = _portal_credential(cluster)
-        return CredentialOut(mine).data if mine else None
+        own = _portal_credential(cluster)
+        return CredentialOut(own).data if own else None
 
     @extend_schema_field(InventoryOut(allow_null=True))
     def get_inventory(self, cluster: Cluster) -> Any:

@@ -147,8 +147,8 @@ def _wait_for_agent(run: Run, access: ClusterAccess) -> None:
 def _account_name(cluster: Cluster, namespace: str) -> str:
     """Return the name of the account the registration has, else one that no other registration uses."""
     known = Credential.objects.filter(purpose=PORTAL, kind="service-account")
-    if mine := known.filter(cluster=cluster).first():
-        return mine.service_account
+    if own := known.filter(cluster=cluster).first():
+        return own.service_account
     name = rules.account_name(cluster.organization_id, cluster.server, namespace)
     return rules.account_name(cluster.pk) if known.filter(service_account=name).exists() else name
 
@@ -233,13 +233,13 @@ def _renewed(run: Run, kubernetes: KubernetesGateway, found: Establishment, give
 def _verify(run: Run, cluster: Cluster, found: Establishment, given: ClusterAccess) -> None:
     """Ask with the new token what it may do, until the cluster has noticed the new rights."""
     access = replace(given, client_certificate=None, client_key=None, token=found.secret["token"])
-    asked = None if found.plan.mode == "cluster" else found.plan.namespace
+    only_namespace = None if found.plan.mode == "cluster" else found.plan.namespace
     wanted = [*rules.NAMESPACED, *rules.CLUSTER_WIDE]
     ends = time.monotonic() + SETTLE_SECONDS
     while True:
         try:
             with run.connect(access) as gateways:
-                lacking = account.missing_rules(gateways.kubernetes, wanted, asked)
+                lacking = account.missing_rules(gateways.kubernetes, wanted, only_namespace)
         except Unauthorized as error:
             if time.monotonic() > ends:
                 raise failures.connection_failure(error, access.server) from error
@@ -248,7 +248,7 @@ def _verify(run: Run, cluster: Cluster, found: Establishment, given: ClusterAcce
             if not vital:
                 break
             if time.monotonic() > ends:
-                raise failures.permissions_missing(asked or "", vital)
+                raise failures.permissions_missing(only_namespace or "", vital)
         run.sleep(0.5)
     found.limits = rules.limits(found.plan.mode, found.plan.namespace, lacking) + found.limits
 
@@ -299,9 +299,9 @@ def abort(run: Run, cluster: Cluster) -> None:
 def settle(cluster: Cluster) -> None:
     """Forget the uploaded credential and say what is true: registered with a credential of ours, else failed."""
     Credential.objects.filter(cluster=cluster, purpose=UPLOADED).delete()
-    is_ours = Credential.objects.filter(cluster=cluster, purpose=PORTAL).exists()
+    has_own_credential = Credential.objects.filter(cluster=cluster, purpose=PORTAL).exists()
     half = Cluster.objects.filter(pk=cluster.pk, state__in=[ClusterState.REGISTERING, ClusterState.REMOVING])
-    half.update(state=ClusterState.REGISTERED if is_ours else ClusterState.FAILED)
+    half.update(state=ClusterState.REGISTERED if has_own_credential else ClusterState.FAILED)
 
 
 def left_behind(run: Run, cluster: Cluster) -> str:

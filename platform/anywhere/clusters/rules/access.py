@@ -393,12 +393,12 @@ def missing(rules: Sequence[AccessRule], may: HasPermission) -> list[AccessRule]
         verb = "create" if "create" in rule.verbs else "list" if "list" in rule.verbs else rule.verbs[0]
         if rule.resource_names or len(rule.api_groups) > 1:
             continue
-        if not all(may(verb, group, resource) for group in rule.api_groups for resource in _asked(rule)):
+        if not all(may(verb, group, resource) for group in rule.api_groups for resource in _resources_to_check(rule)):
             found.append(rule)
     return found
 
 
-def _asked(rule: AccessRule) -> list[str]:
+def _resources_to_check(rule: AccessRule) -> list[str]:
     return [resource for resource in rule.resources if not resource.endswith("/scale")]
 
 

@@ -40,8 +40,8 @@ def rights_of(manifest: str) -> Iterator[Right]:
     for role in yaml.safe_load_all(manifest):
         for rule in role.get("rules") or []:
             names = rule.get("resourceNames") or [""]
-            asked = product(rule["verbs"], rule.get("apiGroups") or [], rule.get("resources") or [], names)
-            for verb, group, resource, name in asked:
+            requested = product(rule["verbs"], rule.get("apiGroups") or [], rule.get("resources") or [], names)
+            for verb, group, resource, name in requested:
                 yield Right(verb, group, resource, role["metadata"].get("namespace", ""), name)
 
 

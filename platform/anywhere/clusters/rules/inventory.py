@@ -33,8 +33,10 @@ def parse_amounts(resources: Mapping[str, Any] | None) -> dict[str, Any]:
 
 def pod_request(pod: Object) -> dict[str, Any]:
     """Return what the scheduler counts for a pod."""
-    asked = pod_resources.requests(pod.get("spec") or {}, pod.get("status"))
-    return make_amounts(float(asked.get("cpu", 0)), int(asked.get("memory", 0)), 1, int(pod_resources.gpus(asked)))
+    requested = pod_resources.requests(pod.get("spec") or {}, pod.get("status"))
+    return make_amounts(
+        float(requested.get("cpu", 0)), int(requested.get("memory", 0)), 1, int(pod_resources.gpus(requested))
+    )
 
 
 def is_counted(pod: Object) -> bool:
@@ -45,11 +47,11 @@ def is_counted(pod: Object) -> bool:
 
 def nodes(raw_nodes: Sequence[Object], raw_pods: Iterable[Object] | None) -> list[dict[str, Any]]:
     """Return the nodes with what they offer and what their pods ask for; `requested` is None when pods are not seen."""
-    asked: dict[str, dict[str, Any]] = {}
+    requested: dict[str, dict[str, Any]] = {}
     for pod in raw_pods or ():
         if is_counted(pod):
             name = pod["spec"]["nodeName"]
-            asked[name] = add(asked.get(name, make_amounts()), pod_request(pod))
+            requested[name] = add(requested.get(name, make_amounts()), pod_request(pod))
     return [
         {
             "name": name_of(node),
@@ -59,7 +61,7 @@ def nodes(raw_nodes: Sequence[Object], raw_pods: Iterable[Object] | None) -> lis
             "unschedulable": repels_pods(node),
             "taints": [_taint(taint) for taint in (node.get("spec") or {}).get("taints") or []][:20],
             "allocatable": parse_amounts((node.get("status") or {}).get("allocatable")),
-            "requested": None if raw_pods is None else asked.get(name_of(node), make_amounts()),
+            "requested": None if raw_pods is None else requested.get(name_of(node), make_amounts()),
         }
         for node in raw_nodes
     ]
@@ -89,12 +91,12 @@ def totals(shown: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
 
 def free(node: Mapping[str, Any]) -> dict[str, Any]:
     """Return what is left on a node, never less than nothing."""
-    offered, asked = node["allocatable"], node["requested"] or make_amounts()
+    offered, requested = node["allocatable"], node["requested"] or make_amounts()
     return make_amounts(
-        max(0.0, offered["cpu"] - asked["cpu"]),
-        max(0, offered["memory"] - asked["memory"]),
-        max(0, offered["pods"] - asked["pods"]),
-        max(0, offered["gpu"] - asked["gpu"]),
+        max(0.0, offered["cpu"] - requested["cpu"]),
+        max(0, offered["memory"] - requested["memory"]),
+        max(0, offered["pods"] - requested["pods"]),
+        max(0, offered["gpu"] - requested["gpu"]),
     )
 
 

@@ -9,7 +9,7 @@ from anywhere.kubernetes.health.verdicts import DEGRADED, HEALTHY, PROGRESSING, 
 from anywhere.kubernetes.objects import Raw, elapsed, mappings_at, text_at
 from anywhere.lib.times import parse_time
 
-ADDRESS_PATIENCE = 180.0
+ADDRESS_GRACE_SECONDS = 180.0
 REASONS = {  # of the Gateway API, for controllers that say no more than these
     "NotAllowedByListeners": "The Gateway takes no routes from this namespace.",
     "NoMatchingListenerHostname": "The Gateway does not answer to this domain.",
@@ -32,15 +32,17 @@ def ingress(obj: Raw, now: datetime | None = None) -> Health:
 
 def http_route(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of an HTTPRoute: what the Gateways it asks for say of it."""
-    said = [entry for parent in mappings_at(obj, "status", "parents") for entry in mappings_at(parent, "conditions")]
-    refused = next((one for one in said if one.get("status") == "False"), None)
+    conditions = [
+        entry for parent in mappings_at(obj, "status", "parents") for entry in mappings_at(parent, "conditions")
+    ]
+    refused = next((one for one in conditions if one.get("status") == "False"), None)
     if refused is not None:
         code = "network.route_refused" if refused.get("type") == "Accepted" else "network.route_leads_nowhere"
         reason = text_at(refused, "reason")
         return Health(DEGRADED, code, sentence(text_at(refused, "message") or REASONS.get(reason, reason)))
-    if any(one.get("type") == "Accepted" for one in said):
+    if any(one.get("type") == "Accepted" for one in conditions):
         return Health(HEALTHY)
-    if elapsed(now, parse_time(text_at(obj, "metadata", "creationTimestamp"))) < ADDRESS_PATIENCE:
+    if elapsed(now, parse_time(text_at(obj, "metadata", "creationTimestamp"))) < ADDRESS_GRACE_SECONDS:
         return Health(PROGRESSING, "network.route_not_taken_yet", "Waiting for the Gateway to take the route.")
     return Health(DEGRADED, "network.route_not_taken", "No Gateway has taken the route.")
 
@@ -48,6 +50,6 @@ def http_route(obj: Raw, now: datetime | None = None) -> Health:
 def _addressed(obj: Raw, now: datetime | None, none: str) -> Health:
     if mappings_at(obj, "status", "loadBalancer", "ingress"):
         return Health(HEALTHY)
-    if elapsed(now, parse_time(text_at(obj, "metadata", "creationTimestamp"))) < ADDRESS_PATIENCE:
+    if elapsed(now, parse_time(text_at(obj, "metadata", "creationTimestamp"))) < ADDRESS_GRACE_SECONDS:
         return Health(PROGRESSING, "network.no_address_yet", "Waiting for an address from outside.")
     return Health(HEALTHY, "network.no_address", none)

@@ -35,7 +35,7 @@ CONNECT = {
     "detail": "Nothing answers where it connects to: check the address, and whether that service runs.",
 }
 RECENT = 600.0
-PATIENT_RESTARTS = 2
+TOLERATED_RESTARTS = 2
 
 _IMAGE_REASONS = frozenset(
     {
@@ -184,7 +184,7 @@ def _crashed(obj: Raw, status: Raw, ended: object, now: datetime | None, *, back
     exit_code = number_at(ended, "exitCode")
     reason = text_at(ended, "reason")
     text = text_at(ended, "message") or text_at(status, "state", "waiting", "message")
-    certain = backing_off and restarts >= PATIENT_RESTARTS
+    certain = backing_off and restarts >= TOLERATED_RESTARTS
     if reason == "OOMKilled":
         limit = _memory_limit(obj, name)
         title = f"Container {name} ran out of memory" + (f" (its limit is {limit})" if limit else "")

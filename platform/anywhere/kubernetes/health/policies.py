@@ -11,7 +11,7 @@ from anywhere.kubernetes.health.verdicts import DEGRADED, HEALTHY, PROGRESSING, 
 from anywhere.kubernetes.objects import Raw, elapsed, mappings_at, text_at
 from anywhere.lib.times import parse_time
 
-PATIENCE = 180.0  # pods have numbers a minute after they started, and the autoscaler looks every 15 seconds
+GRACE_SECONDS = 180.0  # pods have numbers a minute after they started, and the autoscaler looks every 15 seconds
 _BAD_SCALE = {"FailedGetScale", "FailedUpdateScale"}
 _BAD_METRIC = {
     "FailedGetResourceMetric",
@@ -43,7 +43,7 @@ def autoscaler(obj: Raw, now: datetime | None = None) -> Health:
 
 
 def _is_new(entry: Raw, now: datetime | None) -> bool:
-    return now is not None and elapsed(now, parse_time(entry.get("lastTransitionTime"))) < PATIENCE
+    return now is not None and elapsed(now, parse_time(entry.get("lastTransitionTime"))) < GRACE_SECONDS
 
 
 def _from_annotation(text: str) -> dict[str, Raw]:

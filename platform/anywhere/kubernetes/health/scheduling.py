@@ -10,7 +10,7 @@ from anywhere.kubernetes.health.verdicts import Cause
 from anywhere.kubernetes.objects import Raw, elapsed, mapping_at, name_of, namespace_of, text_at
 from anywhere.lib import pod_resources
 
-PATIENCE = 8.0
+GRACE_SECONDS = 8.0
 CHANGE = {"action": "change", "title": "Ask for less", "detail": "Choose a smaller plan or lower requests."}
 RETRY = {"action": "retry", "title": "Retry", "detail": "After the cluster has free capacity."}
 
@@ -41,7 +41,7 @@ def cause(pod: Raw, message: str, since: datetime | None, now: datetime | None) 
     """Return the cause of a pod without a node; certain when the scheduler's reason does not pass by itself."""
     nodes = _NODES.search(message)
     total = nodes[2] if nodes else ""
-    waited = elapsed(now, since) >= PATIENCE
+    waited = elapsed(now, since) >= GRACE_SECONDS
     lacks = sorted(((int(count), what.rstrip(".")) for count, what in _SHORT.findall(message)), reverse=True)
     code, title, rank = _reading(pod, message, lacks, total)
     passing = bool(_CLAIM.search(message)) or bool(_PASSING.search(message)) and not lacks

@@ -34,12 +34,12 @@ def is_growing(obj: Raw) -> bool:
     """Return whether a claim asks for more than its volume has: nothing else says so before a controller has looked."""
     if is_condition_true(obj, "FileSystemResizePending") or is_condition_true(obj, "Resizing"):
         return True
-    asked, given = (
+    requested, given = (
         value_at(obj, "spec", "resources", "requests", "storage"),
         value_at(obj, "status", "capacity", "storage"),
     )
     try:
-        return given is not None and quantities.number(asked) > quantities.number(given)
+        return given is not None and quantities.number(requested) > quantities.number(given)
     except ValueError:
         return False
 

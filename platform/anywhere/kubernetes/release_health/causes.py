@@ -35,7 +35,7 @@ from anywhere.kubernetes.release_health.workload_pods import (
 )
 from anywhere.lib.times import parse_time
 
-PATIENT_WITH_OTHERS = 5  # restarts granted while another part of the release is still coming up
+TOLERATED_RESTARTS_WITH_OTHERS = 5  # restarts granted while another part of the release is still coming up
 ROLLBACK = {"action": "rollback", "title": "Roll back", "detail": "To the revision that worked."}
 _NAMED_SET = re.compile(r'replica ?set "([^"]+)"', re.IGNORECASE)
 _CRASHES = frozenset({"container.exited", "container.out_of_memory"})
@@ -228,7 +228,7 @@ def _of_pod(pod: Raw, events: Sequence[Raw], now: datetime | None, others: bool)
             if recent is not None:
                 yield recent
         return
-    if found.certain and found.code in _CRASHES and others and _restarts(pod) < PATIENT_WITH_OTHERS:
+    if found.certain and found.code in _CRASHES and others and _restarts(pod) < TOLERATED_RESTARTS_WITH_OTHERS:
         found = replace(found, certain=False)
     if found.certain and found.reason == "Unschedulable" and _is_node_coming(events, pod, now):
         found = replace(found, certain=False, detail=f"{found.detail} The cluster is adding a node.")
