@@ -78,17 +78,18 @@ export async function toProblem(response: Response): Promise<Problem> {
       )
     }
   }
-  const ours = response.status >= 500
+  const isServerFault = response.status >= 500
   return new Problem({
     status: response.status,
-    code: ours ? 'portal.unavailable' : 'portal.unexpected_answer',
-    title: ours ? 'Unexpected response from Anywhere' : 'The request was refused',
-    detail: `The server answered with status ${response.status}. ${ours ? 'Your services keep running.' : ''}`.trim(),
+    code: isServerFault ? 'portal.unavailable' : 'portal.unexpected_answer',
+    title: isServerFault ? 'Unexpected response from Anywhere' : 'The request was refused',
+    detail:
+      `The server answered with status ${response.status}. ${isServerFault ? 'Your services keep running.' : ''}`.trim(),
   })
 }
 
 /** How often an answer that is still being worked out is asked for again, and how long is waited between. */
-const patience = { times: 20, ms: 500 }
+const retries = { times: 20, ms: 500 }
 
 /** One request. The same request sent twice, as by an impatient click, waits for the answer of the first. */
 async function call<T>(method: string, path: string, options: CallOptions = {}): Promise<T> {
@@ -96,12 +97,13 @@ async function call<T>(method: string, path: string, options: CallOptions = {}):
     method === 'POST' || method === 'PATCH'
       ? { ...options, idempotencyKey: options.idempotencyKey ?? newIdempotencyKey() }
       : options
-  for (let asked = 1; ; asked += 1) {
+  for (let attempt = 1; ; attempt += 1) {
     try {
       return await callOnce<T>(method, path, sent)
     } catch (error) {
-      if (!(error instanceof Problem) || error.code !== 'idempotency.in_flight' || asked === patience.times) throw error
-      await new Promise((resolve) => setTimeout(resolve, patience.ms))
+      if (!(error instanceof Problem) || error.code !== 'idempotency.in_flight' || attempt === retries.times)
+        throw error
+      await new Promise((resolve) => setTimeout(resolve, retries.ms))
       sent.signal?.throwIfAborted()
     }
   }

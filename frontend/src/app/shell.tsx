@@ -99,7 +99,7 @@ export function Shell(): ReactElement {
     icon: 'user',
     onSelect: () => void navigate({ to: '/organizations' }),
   }
-  const mine: MenuItem[] = [
+  const accountItems: MenuItem[] = [
     ...(me.is_staff
       ? ([
           { label: 'Approvals', icon: 'check', onSelect: () => void navigate({ to: '/approvals' }) },
@@ -153,7 +153,7 @@ export function Shell(): ReactElement {
       : []),
     ...(orgItems.length > 1 ? orgItems : []),
     toOrganizations,
-    ...mine.filter((item) => item.label !== 'Keyboard'),
+    ...accountItems.filter((item) => item.label !== 'Keyboard'),
   ]
 
   return (
@@ -236,7 +236,7 @@ export function Shell(): ReactElement {
               <span className="lbl clip">{providers.length > 1 ? `Packages of ${each.name}` : 'Packages'}</span>
             </Link>
           ))}
-          <Menu label="You" items={mine}>
+          <Menu label="You" items={accountItems}>
             <button type="button" className="me" aria-label={`You: ${me.name || me.email}${role ? `, ${role}` : ''}`}>
               <span className="ava" aria-hidden="true">
                 {initials(me.name || me.email)}

@@ -2,11 +2,15 @@
 import type { ReactElement } from 'react'
 import type { PackageCard } from '../api/types'
 
-const badges: Record<PackageCard['badges'][number], { label: string; look: string; title: string }> = {
-  curated: { label: 'Curated', look: 'brand', title: 'It comes with this portal, which tests it.' },
-  verified: { label: 'Verified publisher', look: '', title: 'An administrator of the portal knows who publishes it.' },
-  signed: { label: 'Signed', look: '', title: 'Its newest version was verified with its repository’s key.' },
-  deprecated: { label: 'Deprecated', look: 'warn', title: 'Its publisher advises against new installs.' },
+const badges: Record<PackageCard['badges'][number], { label: string; variant: string; title: string }> = {
+  curated: { label: 'Curated', variant: 'brand', title: 'It comes with this portal, which tests it.' },
+  verified: {
+    label: 'Verified publisher',
+    variant: '',
+    title: 'An administrator of the portal knows who publishes it.',
+  },
+  signed: { label: 'Signed', variant: '', title: 'Its newest version was verified with its repository’s key.' },
+  deprecated: { label: 'Deprecated', variant: 'warn', title: 'Its publisher advises against new installs.' },
 }
 
 export function Badges({ of }: { of: readonly PackageCard['badges'][number][] }): ReactElement | null {
@@ -14,7 +18,7 @@ export function Badges({ of }: { of: readonly PackageCard['badges'][number][] })
   return (
     <span className="badges">
       {of.map((name) => (
-        <span key={name} className={`tag ${badges[name].look}`} title={badges[name].title}>
+        <span key={name} className={`tag ${badges[name].variant}`} title={badges[name].title}>
           {badges[name].label}
         </span>
       ))}

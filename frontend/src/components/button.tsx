@@ -2,19 +2,19 @@
 import { Link, type LinkProps } from '@tanstack/react-router'
 import type { ButtonHTMLAttributes, MouseEvent, ReactElement, ReactNode } from 'react'
 
-export type Look = 'plain' | 'main' | 'quiet' | 'danger'
+export type Variant = 'plain' | 'main' | 'quiet' | 'danger'
 interface Shape {
-  look?: Look
+  variant?: Variant
   small?: boolean
   wide?: boolean
 }
-const looks: Record<Look, string> = { plain: '', main: ' main-act', quiet: ' quiet', danger: ' danger' }
-const classes = ({ look = 'plain', small, wide }: Shape) =>
-  `btn${looks[look]}${small ? ' sm' : ''}${wide ? ' wide' : ''}`
+const variants: Record<Variant, string> = { plain: '', main: ' main-act', quiet: ' quiet', danger: ' danger' }
+const classes = ({ variant = 'plain', small, wide }: Shape) =>
+  `btn${variants[variant]}${small ? ' sm' : ''}${wide ? ' wide' : ''}`
 
 /** A button; `busy` disables it and says so at once. The second click of a double click is the same click. */
 export function Button({
-  look,
+  variant,
   small,
   wide,
   busy,
@@ -32,7 +32,7 @@ export function Button({
       type="button"
       {...rest}
       onClick={once}
-      className={`${classes({ look, small, wide })} ${rest.className ?? ''}`}
+      className={`${classes({ variant, small, wide })} ${rest.className ?? ''}`}
       disabled={disabled || busy}
       aria-busy={busy || undefined}
     >
@@ -44,14 +44,14 @@ export function Button({
 
 /** A link that looks like a button. */
 export function ButtonLink({
-  look,
+  variant,
   small,
   wide,
   children,
   ...link
 }: Shape & { children: ReactNode } & LinkProps): ReactElement {
   return (
-    <Link {...link} className={classes({ look, small, wide })}>
+    <Link {...link} className={classes({ variant, small, wide })}>
       {children}
     </Link>
   )

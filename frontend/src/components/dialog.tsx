@@ -85,7 +85,7 @@ export function FormFooter({
   return (
     <footer className="aw-modal-foot">
       <Button onClick={onCancel}>Cancel</Button>
-      <Button type="submit" look="main" busy={busy}>
+      <Button type="submit" variant="main" busy={busy}>
         {children}
       </Button>
     </footer>
@@ -143,7 +143,7 @@ export function ConfirmDialog({
       footer={
         <>
           <Button onClick={close}>{keep}</Button>
-          <Button look={danger ? 'danger' : 'main'} busy={busy} disabled={!ready} onClick={onConfirm}>
+          <Button variant={danger ? 'danger' : 'main'} busy={busy} disabled={!ready} onClick={onConfirm}>
             {verb}
           </Button>
         </>

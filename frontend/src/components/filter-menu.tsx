@@ -15,7 +15,7 @@ export interface FilterOption {
 }
 
 /** "Cluster", "Cluster: prod-eu", "Cluster: prod-eu and 2 more". */
-export function filterWords(label: string, options: Pick<FilterOption, 'value' | 'label'>[], chosen: string[]): string {
+export function filterText(label: string, options: Pick<FilterOption, 'value' | 'label'>[], chosen: string[]): string {
   const [first, ...others] = chosen
   if (first === undefined) return label
   const name = options.find((option) => option.value === first)?.label ?? first
@@ -46,7 +46,7 @@ export function FilterMenu({
     <MantineMenu position="bottom-start" withinPortal shadow="md">
       <MantineMenu.Target>
         <button type="button" className="btn filter" data-on={chosen.length > 0 || undefined}>
-          <span className="clip">{filterWords(label, options, chosen)}</span>
+          <span className="clip">{filterText(label, options, chosen)}</span>
           <Icon name="down" />
         </button>
       </MantineMenu.Target>

@@ -4,7 +4,7 @@ import type { Finding, VerdictName } from '../api/types'
 import { CodeBlock } from './code-block'
 import { VerdictIcon } from './icon'
 
-const looks: Record<Finding['level'], { verdict: VerdictName; word: string }> = {
+const styles: Record<Finding['level'], { verdict: VerdictName; word: string }> = {
   error: { verdict: 'failed', word: 'Error' },
   warning: { verdict: 'degraded', word: 'Warning' },
   note: { verdict: 'healthy', word: 'Note' },
@@ -12,10 +12,10 @@ const looks: Record<Finding['level'], { verdict: VerdictName; word: string }> = 
 
 /** A list item; put it in a `<ul className="ticks">`. */
 export function FindingItem({ finding }: { finding: Finding }): ReactElement {
-  const look = looks[finding.level]
+  const style = styles[finding.level]
   return (
     <li>
-      <VerdictIcon verdict={look.verdict} label={look.word} />
+      <VerdictIcon verdict={style.verdict} label={style.word} />
       <div className="grow break">
         {finding.title}
         {finding.detail && finding.detail !== finding.title && (

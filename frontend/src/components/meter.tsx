@@ -4,19 +4,19 @@ import type { ReactElement } from 'react'
 export function Bar({
   part,
   of,
-  words,
+  text,
   stale = false,
   warnAt = 0.85,
 }: {
   part: number
   of: number
-  words: string
+  text: string
   stale?: boolean
   warnAt?: number
 }): ReactElement {
   const share = of > 0 ? Math.min(1, part / of) : 0
   return (
-    <div className={`bar${stale ? ' stale' : ''}`} role="img" aria-label={words}>
+    <div className={`bar${stale ? ' stale' : ''}`} role="img" aria-label={text}>
       <i className={share >= warnAt ? 'warn' : ''} style={{ '--p': `${Math.floor(share * 1000) / 10}%` }} />
     </div>
   )
@@ -25,14 +25,14 @@ export function Bar({
 /** A named bar with its words at the right. */
 export function Meter({
   label,
-  words,
+  text,
   part,
   of,
   stale,
   warnAt,
 }: {
   label: string
-  words: string
+  text: string
   part: number
   of: number
   stale?: boolean
@@ -41,8 +41,8 @@ export function Meter({
   return (
     <div className="meter">
       <span>{label}</span>
-      <span className="num dim">{words}</span>
-      <Bar part={part} of={of} words={`${label}: ${words}`} stale={stale} warnAt={warnAt} />
+      <span className="num dim">{text}</span>
+      <Bar part={part} of={of} text={`${label}: ${text}`} stale={stale} warnAt={warnAt} />
     </div>
   )
 }

@@ -26,7 +26,7 @@ export function OpenButton({ pages }: { pages: ServicePages }): ReactElement | n
     )
   return (
     <Menu label="Open a page" items={pageItems(pages)}>
-      <Button look={pages.refusal ? 'plain' : 'main'}>
+      <Button variant={pages.refusal ? 'plain' : 'main'}>
         <Icon name="external" />
         Open <Icon name="down" />
       </Button>

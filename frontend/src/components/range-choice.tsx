@@ -1,13 +1,13 @@
 /** How much time a page shows. */
 import type { ReactElement } from 'react'
 import { dayAndTime } from '../lib/format'
-import { type Range, ranges, rangeWords, type TimeSpan } from '../lib/time-span'
+import { type Range, rangeLabels, ranges, type TimeSpan } from '../lib/time-span'
 import { Icon } from './icon'
 
 export function RangeChoice({ view, choose }: { view: TimeSpan; choose: (view: TimeSpan) => void }): ReactElement {
   const { range = '1h', from, to } = view
   const now = Date.now()
-  const words = (at: string) => dayAndTime(new Date(at), now)
+  const timeText = (at: string) => dayAndTime(new Date(at), now)
   return (
     <div className="chips line" role="group" aria-label="Time range">
       {(Object.keys(ranges) as Range[]).map((each) => (
@@ -18,7 +18,7 @@ export function RangeChoice({ view, choose }: { view: TimeSpan; choose: (view: T
           aria-pressed={!from && each === range}
           onClick={() => choose({ range: each })}
         >
-          {rangeWords[each]}
+          {rangeLabels[each]}
         </button>
       ))}
       {from && to && (
@@ -26,10 +26,10 @@ export function RangeChoice({ view, choose }: { view: TimeSpan; choose: (view: T
           type="button"
           className="chip num"
           aria-pressed="true"
-          aria-label={`${words(from)} to ${words(to)}, back to the last ${rangeWords[range]}`}
+          aria-label={`${timeText(from)} to ${timeText(to)}, back to the last ${rangeLabels[range]}`}
           onClick={() => choose({ range })}
         >
-          {words(from)} – {words(to)}
+          {timeText(from)} – {timeText(to)}
           <Icon name="x" />
         </button>
       )}

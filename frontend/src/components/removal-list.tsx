@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { Removal } from '../api/types'
-import { count, sizeInWords } from '../lib/format'
+import { count, sizeText } from '../lib/format'
 import { fates, removalQuery } from '../lib/removal'
 import { ProblemPanel } from './problem-panel'
 import { Skeleton } from './states'
@@ -13,7 +13,7 @@ function Items({ items }: { items: Removal['deleted'] }): ReactElement {
       {items.map((item) => (
         <li key={`${item.kind} ${item.name}`} className="break">
           {item.kind} <code>{item.name}</code>
-          {item.size && <> · {sizeInWords(item.size)}</>}
+          {item.size && <> · {sizeText(item.size)}</>}
           {item.note && <span className="dim"> {item.note}</span>}
         </li>
       ))}

@@ -27,7 +27,7 @@ export function useNow(): number {
 }
 
 /** A sentence of the portal, with the times in it as the person's clock has them. */
-export function Told({ text }: { text: string }): ReactElement {
+export function TextWithTimes({ text }: { text: string }): ReactElement {
   return <>{inLocalTime(text, Date.now())}</>
 }
 

@@ -41,7 +41,7 @@ function ToastItem({ item }: { item: Toast }): ReactElement {
       {item.action && (
         <Button
           small
-          look="quiet"
+          variant="quiet"
           onClick={() => {
             item.action?.onClick()
             dismiss(item.id)

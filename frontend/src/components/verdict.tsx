@@ -3,7 +3,7 @@ import type { ReactElement, ReactNode } from 'react'
 import type { OperationState, StepState, VerdictName } from '../api/types'
 import { Icon, VerdictIcon } from './icon'
 
-export const verdictWords: Record<VerdictName, string> = {
+export const verdictLabels: Record<VerdictName, string> = {
   healthy: 'Healthy',
   progressing: 'Progressing',
   degraded: 'Degraded',
@@ -18,7 +18,7 @@ export function Verdict({ verdict, children }: { verdict: VerdictName; children?
   return (
     <span className={`v v-${verdict}`}>
       <VerdictIcon verdict={verdict} />
-      {children ?? verdictWords[verdict]}
+      {children ?? verdictLabels[verdict]}
     </span>
   )
 }
@@ -34,7 +34,7 @@ export function Fit({ verdict }: { verdict: keyof typeof fits }): ReactElement {
   return <Verdict verdict={fits[verdict].verdict}>{fits[verdict].word}</Verdict>
 }
 
-const operationLooks: Record<OperationState, { verdict: VerdictName; word: string }> = {
+const operationStyles: Record<OperationState, { verdict: VerdictName; word: string }> = {
   queued: { verdict: 'progressing', word: 'Waiting to start' },
   running: { verdict: 'progressing', word: 'Running' },
   verifying: { verdict: 'progressing', word: 'Verifying' },
@@ -47,12 +47,12 @@ const operationLooks: Record<OperationState, { verdict: VerdictName; word: strin
 
 /** The state of an operation as shape and word. */
 export function OperationBadge({ state }: { state: OperationState }): ReactElement {
-  return <Verdict verdict={operationLooks[state].verdict}>{operationLooks[state].word}</Verdict>
+  return <Verdict verdict={operationStyles[state].verdict}>{operationStyles[state].word}</Verdict>
 }
 
 /** The verdict shape an operation's state borrows. */
 export function operationVerdict(state: OperationState): VerdictName {
-  return operationLooks[state].verdict
+  return operationStyles[state].verdict
 }
 
 const stepVerdicts: Partial<Record<StepState, VerdictName>> = {

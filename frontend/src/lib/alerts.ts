@@ -11,13 +11,13 @@ export interface AlertQuery {
 }
 
 /** The alerts of an organization, newest first, page after page. */
-export const alertsQuery = (org: string, asked: AlertQuery) =>
+export const alertsQuery = (org: string, query: AlertQuery) =>
   infiniteQueryOptions({
-    queryKey: ['org', org, 'alerts', asked],
+    queryKey: ['org', org, 'alerts', query],
     queryFn: ({ pageParam, signal }) =>
       pageParam
         ? api.get<Page<Alert>>(pageParam, { signal })
-        : api.get<Page<Alert>>(`organizations/${org}/alerts/`, { query: { ...asked }, signal }),
+        : api.get<Page<Alert>>(`organizations/${org}/alerts/`, { query: { ...query }, signal }),
     initialPageParam: '',
     getNextPageParam: (last) => nextPath(last.next) ?? undefined,
   })

@@ -3,7 +3,6 @@ import {
   age,
   ago,
   amounts,
-  asked,
   bytes,
   cores,
   count,
@@ -11,7 +10,8 @@ import {
   inLocalTime,
   instant,
   moment,
-  sizeInWords,
+  requestsText,
+  sizeText,
 } from './format'
 
 const now = Date.parse('2026-11-21T14:30:00')
@@ -88,8 +88,8 @@ test.each([
   [null, { cpu: '–', memory: '–', disk: '–' }],
 ])('a plan that asks for %o', (requests, said) => expect(amounts(requests)).toEqual(said))
 test('what a chart does not ask for is left out', () => {
-  expect(asked({ cpu: 0.5, memory: 2 ** 30, storage: 0 })).toBe('0.5 cores, 1 GiB memory')
-  expect(asked({ cpu: 0, memory: 0, storage: 2 ** 33 })).toBe('8 GiB disk')
+  expect(requestsText({ cpu: 0.5, memory: 2 ** 30, storage: 0 })).toBe('0.5 cores, 1 GiB memory')
+  expect(requestsText({ cpu: 0, memory: 0, storage: 2 ** 33 })).toBe('8 GiB disk')
 })
 
 test('counts have their noun', () => {
@@ -101,4 +101,4 @@ test.each([
   ['5Gi', '5 GiB'],
   ['53687091200', '50 GiB'],
   ['5G', '5G'],
-])('a volume of %s is said to have %s', (size, words) => expect(sizeInWords(size)).toBe(words))
+])('a volume of %s is said to have %s', (size, words) => expect(sizeText(size)).toBe(words))

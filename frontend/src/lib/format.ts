@@ -77,7 +77,7 @@ export function inLocalTime(text: string, now: number): string {
   return text.replace(
     utc,
     (
-      said: string,
+      match: string,
       time?: string,
       day?: string,
       month?: string,
@@ -96,7 +96,7 @@ export function inLocalTime(text: string, now: number): string {
         : instantOf(thisYear).getTime() > now + 86_400_000
           ? instantOf(thisYear - 1)
           : instantOf(thisYear)
-      return Number.isNaN(date.getTime()) || (hours ?? 24) > 23 || (minutes ?? 60) > 59 ? said : dayAndTime(date, now)
+      return Number.isNaN(date.getTime()) || (hours ?? 24) > 23 || (minutes ?? 60) > 59 ? match : dayAndTime(date, now)
     },
   )
 }
@@ -143,7 +143,7 @@ export function amounts(requests: { cpu: number; memory: number; storage: number
 }
 
 /** "0.5 cores, 1 GiB memory, 8 GiB disk"; what a chart does not ask for is left out. */
-export function asked({ cpu, memory, storage }: { cpu: number; memory: number; storage: number }): string {
+export function requestsText({ cpu, memory, storage }: { cpu: number; memory: number; storage: number }): string {
   const parts = [
     cpu > 0 && cores(cpu),
     memory > 0 && `${bytes(memory)} memory`,
@@ -166,5 +166,5 @@ export function listed(names: string[], last: 'and' | 'or' = 'and'): string {
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** "5 GiB" of the cluster's "5Gi" or "5368709120"; what is written otherwise is left as it is. */
-export const sizeInWords = (size: string): string =>
+export const sizeText = (size: string): string =>
   /^\d+$/.test(size) ? bytes(Number(size)) : size.replace(/^([\d.]+)([KMGTPE]i)$/, '$1 $2B')

@@ -1,4 +1,4 @@
-import { labelsOf, labelWords, readLabel } from './labels'
+import { labelsOf, labelText, readLabel } from './labels'
 
 test('a label is read as it is written', () => {
   expect(readLabel(' team = payments ')).toEqual(['team', 'payments'])
@@ -6,5 +6,5 @@ test('a label is read as it is written', () => {
   expect(readLabel('  ')).toBeNull()
   expect(readLabel('=payments')).toBeNull()
   expect(labelsOf(['team=a', 'env=prod', 'team=b'])).toEqual({ team: 'b', env: 'prod' })
-  expect([labelWords('team', 'payments'), labelWords('plain', '')]).toEqual(['team=payments', 'plain'])
+  expect([labelText('team', 'payments'), labelText('plain', '')]).toEqual(['team=payments', 'plain'])
 })

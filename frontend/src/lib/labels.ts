@@ -1,7 +1,7 @@
 /** Labels of services, such as team=payments. */
 
 /** A label as it is typed; one without a value is its name alone. */
-export const labelWords = (name: string, value: string): string => (value ? `${name}=${value}` : name)
+export const labelText = (name: string, value: string): string => (value ? `${name}=${value}` : name)
 
 /** A label with its value, as a filter names it. */
 export const labelFilter = (name: string, value: string): string => `${name}=${value}`

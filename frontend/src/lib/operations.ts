@@ -61,7 +61,7 @@ export function kindWord(kind: string): string {
 
 /** "Scale", or the name of the procedure: what an operation is called on a line of its own. */
 export function operationWord(operation: Named): string {
-  return words(operation).noun
+  return verbOf(operation).noun
 }
 
 /** What a procedure is called by its package: it is named, not told by its kind. */
@@ -70,7 +70,7 @@ function procedure(title: string): Verb {
   return { doing: `Running ${named} of`, done: `has run ${named}`, undone: `did not finish ${named}`, noun: title }
 }
 
-function words(operation: Named): Verb {
+function verbOf(operation: Named): Verb {
   return operation.kind === 'procedure' && operation.summary ? procedure(operation.summary) : verb(operation.kind)
 }
 
@@ -81,22 +81,22 @@ function words(operation: Named): Verb {
 export function operationTitle(
   operation: Named & Pick<Operation, 'state' | 'subject'> & Partial<Pick<Operation, 'applied'>>,
 ): string {
-  const said = words(operation)
+  const texts = verbOf(operation)
   const name = operation.subject.name || 'the request'
   const after = (tail: string) => (tail.startsWith(':') ? `${name}${tail}` : `${name} ${tail}`)
   switch (operation.state) {
     case 'succeeded':
-      return after(said.done)
+      return after(texts.done)
     case 'failed':
-      return operation.applied ? `${after(said.done)}, but does not work` : after(said.undone)
+      return operation.applied ? `${after(texts.done)}, but does not work` : after(texts.undone)
     case 'cancelled':
-      return operation.applied ? `${after(said.done)}, but the check that it works was cancelled` : after(said.undone)
+      return operation.applied ? `${after(texts.done)}, but the check that it works was cancelled` : after(texts.undone)
     case 'superseded':
-      return `${said.noun} of ${name} was replaced by a newer request`
+      return `${texts.noun} of ${name} was replaced by a newer request`
     case 'cancelling':
-      return `Cancelling: ${said.doing.charAt(0).toLowerCase()}${said.doing.slice(1)} ${name}`
+      return `Cancelling: ${texts.doing.charAt(0).toLowerCase()}${texts.doing.slice(1)} ${name}`
     default:
-      return `${said.doing} ${name}`
+      return `${texts.doing} ${name}`
   }
 }
 

@@ -36,8 +36,8 @@ const pause = (ms: number, signal: AbortSignal) =>
   })
 
 /** The result of a question once its operation ended; a failed one is thrown as a problem. */
-export async function waitForResult<T>(asked: Operation<T>, signal: AbortSignal): Promise<T> {
-  let operation = asked
+export async function waitForResult<T>(requested: Operation<T>, signal: AbortSignal): Promise<T> {
+  let operation = requested
   for (let waited = 150; isActive(operation); waited = Math.min(waited * 1.5, 1500)) {
     await pause(waited, signal)
     operation = await api.get<Operation<T>>(`operations/${operation.id}/`, { signal })

@@ -4,7 +4,7 @@ import type { Severity, VerdictName } from '../api/types'
 /** Worst first. */
 export const severities: Severity[] = ['critical', 'warning', 'info']
 
-export const severityWords: Record<Severity, string> = {
+export const severityLabels: Record<Severity, string> = {
   critical: 'Critical',
   warning: 'Warning',
   info: 'Information',

@@ -3,7 +3,7 @@
 /** The lengths of time that can be chosen, in seconds. */
 export const ranges = { '1h': 3600, '6h': 21_600, '24h': 86_400, '7d': 604_800, '30d': 2_592_000 } as const
 export type Range = keyof typeof ranges
-export const rangeWords: Record<Range, string> = {
+export const rangeLabels: Record<Range, string> = {
   '1h': '1 h',
   '6h': '6 h',
   '24h': '24 h',

@@ -14,14 +14,14 @@ const verb =
   /^(install|connect(?: to)?|open|events of|values of|history of|change|upgrade|scale|roll ?back|retry|restart|export|uninstall|delete|remove)\s+/i
 
 /** The text without the verb before it, and whether there was one that means an action of a service. */
-export function asked(text: string): { name: string; acts: boolean } {
+export function parseQuery(text: string): { name: string; acts: boolean } {
   const found = verb.exec(text.trim())
   return { name: text.trim().replace(verb, ''), acts: found !== null && !/^(install|open)/i.test(found[0]) }
 }
 
 /** Commands for what has the text in its name; empty while it is shorter than two letters. */
 export function useFound(org: string, text: string): Command[] {
-  const [{ name: q, acts }] = useDebouncedValue(asked(text), 150)
+  const [{ name: q, acts }] = useDebouncedValue(parseQuery(text), 150)
   const mayChange = useMayChange()
   const enabled = q.length > 1 && org !== ''
   const services = useQuery({

@@ -15,7 +15,7 @@ export function generalCommands(
     to: NonNullable<Command['link']>['to'],
     names: string[] = [],
   ): Command => ({ id: label, label, hint: 'Go to', icon, names, link: { to, params: { org } } as Command['link'] })
-  const look = (label: string, name: 'light' | 'dark' | 'auto', names: string[]): Command => ({
+  const themeCommand = (label: string, name: 'light' | 'dark' | 'auto', names: string[]): Command => ({
     id: `theme-${name}`,
     label,
     hint: name === scheme ? 'Theme, in use' : 'Theme',
@@ -51,8 +51,8 @@ export function generalCommands(
     place('Organizations', 'user', '/organizations', ['new organization', 'invitations']),
     place('Account and tokens', 'key', '/o/$org/account', ['password', 'api token']),
     ...(scheme === 'dark'
-      ? [look('Light theme', 'light', ['light mode']), look('Dark theme', 'dark', ['dark mode'])]
-      : [look('Dark theme', 'dark', ['dark mode']), look('Light theme', 'light', ['light mode'])]),
-    look('Theme of this device', 'auto', ['system theme']),
+      ? [themeCommand('Light theme', 'light', ['light mode']), themeCommand('Dark theme', 'dark', ['dark mode'])]
+      : [themeCommand('Dark theme', 'dark', ['dark mode']), themeCommand('Light theme', 'light', ['light mode'])]),
+    themeCommand('Theme of this device', 'auto', ['system theme']),
   ]
 }

@@ -37,7 +37,7 @@ export function serviceCommands(
     link: Command['link'],
     hint = at,
   ): Command => ({ id: `${id}-${key}`, label, hint, icon, names, link })
-  const looks = [
+  const views = [
     one(
       'connect',
       `Connect to ${name}`,
@@ -64,7 +64,7 @@ export function serviceCommands(
   ]
   const isInstalled = service.state === 'present' && service.installed !== false
   if (isInstalled)
-    looks.push(
+    views.push(
       one(
         'export',
         `Export ${name}`,
@@ -81,10 +81,10 @@ export function serviceCommands(
       run: () => void window.open(page.open_path, '_blank', 'noopener'),
     }),
   )
-  looks.unshift(...opens)
+  views.unshift(...opens)
   const { operation } = service
   if (isActive(operation) && operation)
-    looks.unshift(
+    views.unshift(
       one(
         'watch',
         operationTitle({ ...operation, subject: { type: 'service', id, name } }),
@@ -94,7 +94,7 @@ export function serviceCommands(
         'Watch or cancel it',
       ),
     )
-  if (!mayChange || service.state !== 'present') return looks
+  if (!mayChange || service.state !== 'present') return views
   const acts = [
     one(
       'change',
@@ -191,5 +191,5 @@ export function serviceCommands(
       search: { do: 'uninstall' },
     }),
   ]
-  return [...acts, ...looks]
+  return [...acts, ...views]
 }

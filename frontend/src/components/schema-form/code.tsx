@@ -29,8 +29,8 @@ export function SettingsControl(props: ControlProps): ReactElement {
   const [draft, setDraft] = useState<string | null>(null)
   const parsed = draft === null ? null : parseYaml(draft)
   const error = parsed && !parsed.ok ? parsed.errors[0] : undefined
-  const words = error ? `Line ${error.line}: ${error.message}` : null
-  useReport(report, path, words && `${title}, ${words.charAt(0).toLowerCase()}${words.slice(1)}`)
+  const message = error ? `Line ${error.line}: ${error.message}` : null
+  useReport(report, path, message && `${title}, ${message.charAt(0).toLowerCase()}${message.slice(1)}`)
   const set = (text: string) => {
     setDraft(text)
     const next = parseYaml(text)
@@ -51,9 +51,9 @@ export function SettingsControl(props: ControlProps): ReactElement {
         }}
         {...aria({ ...props, invalid: props.invalid || Boolean(error) })}
       />
-      {words && (
+      {message && (
         <span className="help danger-text" role="status">
-          {words}
+          {message}
         </span>
       )}
     </>

@@ -2,7 +2,7 @@
 import type { FieldProps } from '@rjsf/utils'
 import type { ReactElement } from 'react'
 import type { Json } from '../../api/types'
-import { type FormField, inWords, isWide, typeOf } from '../../lib/form/fields'
+import { type FormField, isWide, typeOf, valueText } from '../../lib/form/fields'
 import { pathOf } from '../../lib/form/flat'
 import { errorsAt } from '../../lib/form/validate'
 import { useSchemaForm } from './context'
@@ -11,7 +11,7 @@ import { Control } from './control'
 function before(value: Json | undefined, field: FormField): string {
   if (value === undefined || value === null || value === '') return 'empty'
   if (typeof value === 'boolean') return value ? 'on' : 'off'
-  return inWords(value, field) || 'the package default'
+  return valueText(value, field) || 'the package default'
 }
 
 export function SchemaField({ name, formData }: Pick<FieldProps, 'name' | 'formData'>): ReactElement | null {

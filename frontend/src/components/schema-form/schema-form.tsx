@@ -52,7 +52,7 @@ export function changeValue(base: Values, values: Values, path: string, value: J
 }
 
 /** What a fold with nothing but untouched secrets says. */
-function secretWords(group: FormGroup, mode: 'install' | 'change'): string {
+function secretText(group: FormGroup, mode: 'install' | 'change'): string {
   const secret = group.fields.filter((field) => field.secret)
   if (secret.length === 0) return ''
   if (mode === 'change') return 'unchanged'
@@ -93,7 +93,7 @@ function Group({
           {bad ? (
             <b className="danger-text">has errors</b>
           ) : (
-            groupSummary(group, merged, changed) || secretWords(group, mode)
+            groupSummary(group, merged, changed) || secretText(group, mode)
           )}
         </span>
       </summary>
@@ -202,8 +202,8 @@ export function SchemaForm(props: SchemaFormProps): ReactElement {
   const foundPaths = JSON.stringify(found.map((field) => field.path))
   const all = useMemo(() => {
     const paths = new Set<string>(JSON.parse(foundPaths))
-    const asked = fieldsOf(schema, secretPaths).filter((field) => !hiddenPaths?.includes(field.path))
-    return [...asked, ...others.filter((field) => paths.has(field.path))]
+    const visibleFields = fieldsOf(schema, secretPaths).filter((field) => !hiddenPaths?.includes(field.path))
+    return [...visibleFields, ...others.filter((field) => paths.has(field.path))]
   }, [schema, secretPaths, hiddenPaths, others, foundPaths])
   const merged = useMemo(() => mergeValues(base, values), [base, values])
   const shownPaths = JSON.stringify(all.flatMap((field) => (isShown(field, merged, all) ? [field.path] : [])))

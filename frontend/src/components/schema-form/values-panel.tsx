@@ -100,7 +100,7 @@ export function ValuesPanel({
       {label}
     </button>
   )
-  const said = Object.entries(errors)
+  const messages = Object.entries(errors)
 
   return (
     <section className="card" aria-labelledby="values-head">
@@ -162,7 +162,7 @@ export function ValuesPanel({
               </li>
             ))}
             {problems.length === 0 &&
-              said.map(([path, messages]) => (
+              messages.map(([path, messages]) => (
                 <li key={path}>
                   <VerdictIcon verdict="failed" label="Error" />
                   <span className="break">

@@ -138,7 +138,7 @@ export function OrganizationsPage(): ReactElement {
         title="Organizations"
         lead="Clusters and services belong to an organization. Only its people can see them."
         acts={
-          <Button look="main" onClick={() => setCreating(true)}>
+          <Button variant="main" onClick={() => setCreating(true)}>
             New organization
           </Button>
         }

@@ -18,7 +18,7 @@ import { membersQuery } from '../../lib/members'
 import { joinValues, valuesOf } from '../../lib/service-filters'
 import { auditQuery } from './api/list-audit'
 import { type ActivityFilters, subjects } from './rules/filters'
-import { actionIcon, actionWords, byDay, dayTitle, detailWords, type Line, operationOf } from './rules/sentence'
+import { actionIcon, actionText, byDay, dayTitle, detailText, type Line, operationOf } from './rules/sentence'
 
 function Subject({ entry, org }: { entry: AuditEntry; org: string }): ReactElement {
   const { type, id, name } = entry.subject
@@ -52,7 +52,7 @@ function Subject({ entry, org }: { entry: AuditEntry; org: string }): ReactEleme
 
 function Entry({ line, org }: { line: Line; org: string }): ReactElement {
   const { entry, times, since, actor } = line
-  const detail = detailWords(entry.detail)
+  const detail = detailText(entry.detail)
   const operation = operationOf(entry.detail)
   return (
     <li>
@@ -60,14 +60,14 @@ function Entry({ line, org }: { line: Line; org: string }): ReactElement {
         {clock(entry.at).slice(0, 5)}
       </time>
       <Icon name={actionIcon(entry.action)} />
-      <div className="said-by">
+      <div className="entry-sentence">
         <span className="break grow">
           {operation ? (
             <Link to="/o/$org/operations/$id" params={{ org, id: operation }} title="Open the operation">
-              {actionWords(entry.action)}
+              {actionText(entry.action)}
             </Link>
           ) : (
-            actionWords(entry.action)
+            actionText(entry.action)
           )}{' '}
           <Subject entry={entry} org={org} />
           {detail && <span className="dim"> {detail}</span>}

@@ -48,7 +48,7 @@ function AllWell({ org, channels }: { org: string; channels: string[] | null }):
         title="Everything is running"
         action={
           nobody && (
-            <ButtonLink look="main" to="/o/$org/alerts/channels" params={{ org }} search={{ add: true }}>
+            <ButtonLink variant="main" to="/o/$org/alerts/channels" params={{ org }} search={{ add: true }}>
               Add a channel
             </ButtonLink>
           )

@@ -48,7 +48,7 @@ export function ChannelsPage(): ReactElement {
       replace: true,
     })
   const addButton = (
-    <Button look="main" onClick={() => ask(true)}>
+    <Button variant="main" onClick={() => ask(true)}>
       <Icon name="plus" />
       Add a channel
     </Button>

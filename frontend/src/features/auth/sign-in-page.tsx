@@ -101,7 +101,7 @@ export function SignInPage(): ReactElement {
               {missing.password}
             </span>
           </div>
-          <Button type="submit" look="main" wide busy={signIn.isPending}>
+          <Button type="submit" variant="main" wide busy={signIn.isPending}>
             Sign in
           </Button>
           <p className="small faint">

@@ -10,7 +10,7 @@ import { Menu } from '../../components/menu'
 import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { QueryView, SkeletonCard } from '../../components/states'
-import { Ago, Told, useNow } from '../../components/time'
+import { Ago, TextWithTimes, useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { isActive, operationTitle } from '../../lib/operations'
 import { useMayChange, useSession } from '../../lib/session'
@@ -48,7 +48,7 @@ function Head({ cluster, org }: { cluster: Cluster; org: string }): ReactElement
       acts={
         <>
           {cluster.state === 'registered' && (
-            <ButtonLink look="main" to="/o/$org/catalogue" params={{ org }} search={{ cluster: cluster.name }}>
+            <ButtonLink variant="main" to="/o/$org/catalogue" params={{ org }} search={{ cluster: cluster.name }}>
               Install here
             </ButtonLink>
           )}
@@ -139,8 +139,8 @@ function Notes({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
               <b>{cluster.name} does not answer</b>
             </p>
             <p className="dim">
-              <Told text={cluster.reachability.reason || 'No response from its address.'} /> Services on it keep
-              running; this page shows its last known state.
+              <TextWithTimes text={cluster.reachability.reason || 'No response from its address.'} /> Services on it
+              keep running; this page shows its last known state.
             </p>
           </div>
         </section>

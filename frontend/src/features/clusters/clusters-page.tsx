@@ -8,7 +8,7 @@ import { ButtonLink } from '../../components/button'
 import { Icon, VerdictIcon } from '../../components/icon'
 import { PageHead } from '../../components/page'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
-import { Moment, Told, useNow } from '../../components/time'
+import { Moment, TextWithTimes, useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { useMayChange, useOrg, useSession } from '../../lib/session'
 import { clustersQuery } from '../../lib/subjects'
@@ -77,7 +77,7 @@ function Row({ cluster, org }: { cluster: Cluster; org: string }): ReactElement 
       <td>
         <Verdict verdict={state.verdict}>{state.word}</Verdict>
         <div className="small dim">
-          {state.since || (state.verdict === 'failed' ? <Told text={cluster.reachability.reason} /> : '')}
+          {state.since || (state.verdict === 'failed' ? <TextWithTimes text={cluster.reachability.reason} /> : '')}
         </div>
       </td>
       <RoomCell cluster={cluster} kind="cpu" title="CPU requested" />
@@ -108,7 +108,7 @@ function Silent({ clusters, org }: { clusters: Cluster[]; org: string }): ReactE
           {silent.length > 1 && ` and ${silent.length - 1} more`}
         </p>
         <p className="dim">
-          <Told text={first.reachability.reason || 'No response from its address.'} />
+          <TextWithTimes text={first.reachability.reason || 'No response from its address.'} />
         </p>
       </div>
       <ButtonLink small to="/o/$org/clusters/$id" params={{ org, id: first.id }}>
@@ -126,7 +126,7 @@ export function ClustersPage({ registering = false }: { registering?: boolean })
   const query = useQuery(clustersQuery(org))
   const clusters = query.data?.results ?? []
   const connect = (
-    <ButtonLink look="main" to="/o/$org/clusters/new" params={{ org }}>
+    <ButtonLink variant="main" to="/o/$org/clusters/new" params={{ org }}>
       <Icon name="plus" />
       Connect a cluster
     </ButtonLink>

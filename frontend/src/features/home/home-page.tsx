@@ -9,7 +9,7 @@ import { OperationLine } from '../../components/operation-line'
 import { PageHead } from '../../components/page'
 import { QueryView, Skeleton, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
-import { Verdict, verdictOrder, verdictWords } from '../../components/verdict'
+import { Verdict, verdictLabels, verdictOrder } from '../../components/verdict'
 import { count } from '../../lib/format'
 import { troubledFirst } from '../../lib/service-totals'
 import { totalsQuery } from '../../lib/services'
@@ -87,7 +87,7 @@ function Ready({ org, overview, totals }: { org: string; overview: Overview; tot
         lead={title.lead}
         acts={
           mayChange && (
-            <ButtonLink look="main" to="/o/$org/catalogue" params={{ org }}>
+            <ButtonLink variant="main" to="/o/$org/catalogue" params={{ org }}>
               <Icon name="plus" />
               Install a service
             </ButtonLink>
@@ -101,7 +101,7 @@ function Ready({ org, overview, totals }: { org: string; overview: Overview; tot
               <Link key={verdict} to="/o/$org/services" params={{ org }} search={{ verdict }} className="plain-link">
                 <Verdict verdict={verdict}>
                   {overview.counts[verdict]}{' '}
-                  {verdict === 'progressing' ? 'in progress' : verdictWords[verdict].toLowerCase()}
+                  {verdict === 'progressing' ? 'in progress' : verdictLabels[verdict].toLowerCase()}
                 </Verdict>
               </Link>
             ))}

@@ -10,7 +10,7 @@ import { ProblemPanel } from '../../components/problem-panel'
 import { Loading, Skeleton, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
 import { withoutMasks } from '../../lib/form/masks'
-import { asked, count } from '../../lib/format'
+import { count, requestsText } from '../../lib/format'
 import { packageFormQuery, packageQuery, referenceOf } from '../../lib/packages'
 import { pricesQuery } from '../../lib/prices'
 import { serviceValuesQuery } from '../../lib/service-values'
@@ -227,7 +227,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
           <span className="dim">
             {plan ? `· ${plan.title}` : ''}
             {checked ? ` on ${checked.cluster.name}` : ''}
-            {takes && asked(takes) && <span className="extra"> · takes {asked(takes)}</span>}
+            {takes && requestsText(takes) && <span className="extra"> · takes {requestsText(takes)}</span>}
           </span>
           {state.blocked && (
             <div className="small dim why-not break" id="why-not">
@@ -235,13 +235,13 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
             </div>
           )}
         </div>
-        <ButtonLink look="quiet" to="/o/$org/catalogue/$package" params={{ org, package: referenceOf(item) }}>
+        <ButtonLink variant="quiet" to="/o/$org/catalogue/$package" params={{ org, package: referenceOf(item) }}>
           Cancel
         </ButtonLink>
         <Button
           type="submit"
           form="install"
-          look="main"
+          variant="main"
           busy={state.installing}
           disabled={!mayChange || state.blocked !== null}
           aria-describedby={state.blocked ? 'why-not' : undefined}

@@ -143,17 +143,17 @@ export function useInstallForm({
     namespace: draft.namespace || undefined,
     ...(without.length ? { without } : {}),
   }
-  const [asked] = useDebouncedValue(question, 400)
+  const [debounced] = useDebouncedValue(question, 400)
   const errors = useMemo(
     () => validateValues(form.schema, mergeValues(base, withSecrets(values, secrets))),
     [form, base, values, secrets],
   )
   const valid = Object.keys(errors).length === 0
-  const [lastValid, setLastValid] = useState(asked)
-  if (valid && asked.name !== '' && JSON.stringify(asked) !== JSON.stringify(lastValid)) setLastValid(asked)
+  const [lastValid, setLastValid] = useState(debounced)
+  if (valid && debounced.name !== '' && JSON.stringify(debounced) !== JSON.stringify(lastValid)) setLastValid(debounced)
   const preflight = preflightQuery(org, lastValid.name ? lastValid : null)
   const check = useQuery(preflight)
-  const checking = check.isFetching || JSON.stringify(question) !== JSON.stringify(asked)
+  const checking = check.isFetching || JSON.stringify(question) !== JSON.stringify(debounced)
   const clusters = check.data?.clusters
   const taken = clusters ? chooseCluster(draft.cluster, clusters) : null
   const fitting = taken && canInstallOn(taken) ? taken : null

@@ -21,7 +21,7 @@ import { useMayChange } from '../../lib/session'
 import type { LineState } from '../../lib/sse'
 import { useCancelOperation } from './api/cancel-operation'
 import { useLiveOperation } from './api/live-operation'
-import { Cause, ClusterWords } from './components/cause'
+import { Cause, ClusterOutput } from './components/cause'
 import { OperationFacts } from './components/facts'
 import { Log } from './components/log'
 import { Steps } from './components/steps'
@@ -100,7 +100,7 @@ function Installed({ service, org }: { service: string; org: string }): ReactEle
   return (
     <>
       {pages && <OpenButton pages={pages} />}
-      <ButtonLink look={opens ? 'plain' : 'main'} to="/o/$org/services/$id/connect" params={{ org, id: service }}>
+      <ButtonLink variant={opens ? 'plain' : 'main'} to="/o/$org/services/$id/connect" params={{ org, id: service }}>
         Connect
       </ButtonLink>
     </>
@@ -123,13 +123,13 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
         All services
       </ButtonLink>
     ) : (
-      <ButtonLink look="main" to="/o/$org/stacks/$id" params={{ org, id }}>
+      <ButtonLink variant="main" to="/o/$org/stacks/$id" params={{ org, id }}>
         Open the stack
       </ButtonLink>
     )
   if (type === 'service')
     return (
-      <ButtonLink look="main" to="/o/$org/services/$id" params={{ org, id }}>
+      <ButtonLink variant="main" to="/o/$org/services/$id" params={{ org, id }}>
         Open the service
       </ButtonLink>
     )
@@ -147,7 +147,7 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
     )
   if (type === 'cluster') {
     return (
-      <ButtonLink look="main" to="/o/$org/clusters/$id" params={{ org, id }}>
+      <ButtonLink variant="main" to="/o/$org/clusters/$id" params={{ org, id }}>
         Open the cluster
       </ButtonLink>
     )
@@ -191,7 +191,7 @@ function Cancelled({ operation, org }: { operation: Operation; org: string }): R
             </Button>
             <ButtonLink
               small
-              look="quiet"
+              variant="quiet"
               to={type === 'stack' ? '/o/$org/stacks/$id' : '/o/$org/services/$id'}
               params={{ org, id }}
               search={{ do: 'uninstall' }}
@@ -222,7 +222,7 @@ function Replaced({ operation, org }: { operation: Operation; org: string }): Re
         {operation.error?.detail && <p className="break">{operation.error.detail}</p>}
       </div>
       {operation.superseded_by && (
-        <ButtonLink small look="main" to="/o/$org/operations/$id" params={{ org, id: operation.superseded_by }}>
+        <ButtonLink small variant="main" to="/o/$org/operations/$id" params={{ org, id: operation.superseded_by }}>
           Follow the newer request
         </ButtonLink>
       )}
@@ -307,7 +307,7 @@ function Ready({
         )}
       </section>
       {operation.state === 'failed' && operation.error && (
-        <ClusterWords operation={operation} problem={operation.error} />
+        <ClusterOutput operation={operation} problem={operation.error} />
       )}
       <Log events={log} live={!over} fileName={`operation-${operation.id}.log`} />
     </>

@@ -109,7 +109,7 @@ export function OperationsPage(): ReactElement {
             <Empty
               title="No operations yet"
               action={
-                <ButtonLink look="main" to="/o/$org/catalogue" params={{ org }}>
+                <ButtonLink variant="main" to="/o/$org/catalogue" params={{ org }}>
                   Open the catalogue
                 </ButtonLink>
               }

@@ -137,7 +137,7 @@ function Versions({ item }: { item: Package }): ReactElement {
       </table>
       {!all && item.versions.length > newest && (
         <div className="pad">
-          <Button small look="quiet" onClick={() => setAll(true)}>
+          <Button small variant="quiet" onClick={() => setAll(true)}>
             Show {item.versions.length - newest} more
           </Button>
         </div>
@@ -180,7 +180,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
         acts={
           mayChange ? (
             <ButtonLink
-              look="main"
+              variant="main"
               to="/o/$org/catalogue/$package/install"
               params={{ org, package: referenceOf(item) }}
               search={{ cluster }}

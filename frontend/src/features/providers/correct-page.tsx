@@ -74,7 +74,7 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
   const state = useCorrections(place, start)
   const [unreadable, onUnreadable] = useUnreadable()
   const [publishing, setPublishing] = useState(false)
-  const { said, seen, change, guard } = state
+  const { corrections, seen, change, guard } = state
   const isOwner = useRole() === 'owner'
   const isDraft = start.state === 'checked' && !state.list.isSuccess
   const problem = state.problem ? asProblem(state.problem) : null
@@ -139,9 +139,9 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
       )}
       {upload && <UploadFindings provider={place.provider} id={upload} />}
       <fieldset disabled={!isOwner} className="stack" style={{ '--gap': 'var(--aw-5)' }}>
-        <CardCorrections name={place.package} said={said} seen={seen} onChange={change} />
-        <FormCorrections said={said} seen={seen} onChange={change} onUnreadable={onUnreadable} />
-        <ConnectCorrections said={said} seen={seen} onChange={change} />
+        <CardCorrections name={place.package} corrections={corrections} seen={seen} onChange={change} />
+        <FormCorrections corrections={corrections} seen={seen} onChange={change} onUnreadable={onUnreadable} />
+        <ConnectCorrections corrections={corrections} seen={seen} onChange={change} />
       </fieldset>
       {!isOwner && <p className="dim">Only owners of the organization can correct this and publish it.</p>}
       {isOwner && (
@@ -154,11 +154,11 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
               </div>
             )}
           </div>
-          <Button look="quiet" disabled={!state.canUndo} onClick={state.undo}>
+          <Button variant="quiet" disabled={!state.canUndo} onClick={state.undo}>
             Undo
           </Button>
           <Button
-            look={isDraft ? 'plain' : 'main'}
+            variant={isDraft ? 'plain' : 'main'}
             busy={state.isSaving && !publishing}
             disabled={!state.isChanged || Boolean(blocked)}
             aria-describedby={blocked ? 'why-not' : undefined}
@@ -167,7 +167,7 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
             Save
           </Button>
           {isDraft && (
-            <Button look="main" disabled={Boolean(blocked)} onClick={() => setPublishing(true)}>
+            <Button variant="main" disabled={Boolean(blocked)} onClick={() => setPublishing(true)}>
               Publish
             </Button>
           )}

@@ -3,7 +3,7 @@ import type { Corrections } from '../../api/types'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, type Call, problem, session } from '../../test/server'
-import { moved, shownFields, withAsked, withWords } from './rules/corrections'
+import { moved, shownFields, withAsked, withTexts } from './rules/corrections'
 
 const field = (title: string, order: number, group = 'Basics') => ({
   title,
@@ -33,9 +33,9 @@ test('a field moves among its group, and at its end into the next one', () => {
 })
 
 test('words are said without moving a field, and an empty text gives back that of the chart', () => {
-  const said = withWords({}, shown, 'tag', { label: 'Edition' })
+  const said = withTexts({}, shown, 'tag', { label: 'Edition' })
   expect(said.fields).toEqual([{ path: 'user' }, { path: 'tag', label: 'Edition' }, { path: 'size' }])
-  expect(withWords(said, shown, 'tag', { label: '' }).fields).toEqual([
+  expect(withTexts(said, shown, 'tag', { label: '' }).fields).toEqual([
     { path: 'user' },
     { path: 'tag' },
     { path: 'size' },
@@ -43,7 +43,7 @@ test('words are said without moving a field, and an empty text gives back that o
 })
 
 test('a field is taken off the form and comes back with its words', () => {
-  const off = withAsked(withWords({}, shown, 'tag', { label: 'Edition' }), shown, 'tag', false)
+  const off = withAsked(withTexts({}, shown, 'tag', { label: 'Edition' }), shown, 'tag', false)
   expect(off.fields?.at(-1)).toEqual({ path: 'tag', label: 'Edition', ask: false })
   expect(withAsked(off, shown, 'tag', true).fields?.at(-1)).toEqual({ path: 'tag', label: 'Edition' })
 })

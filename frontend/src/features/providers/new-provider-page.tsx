@@ -65,7 +65,7 @@ export function NewProviderPage(): ReactElement {
           />
           {problem && !problem.fields.name && !problem.fields.slug && <ProblemPanel problem={problem} alert />}
           <div className="row">
-            <Button look="main" type="submit" busy={create.isPending} disabled={!isOwner}>
+            <Button variant="main" type="submit" busy={create.isPending} disabled={!isOwner}>
               Create the provider
             </Button>
             {!isOwner && <span className="small dim">Only owners of the organization can do this.</span>}

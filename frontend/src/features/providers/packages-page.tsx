@@ -12,7 +12,7 @@ import { PageHead } from '../../components/page'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
 import { Ago } from '../../components/time'
-import { Verdict, verdictWords } from '../../components/verdict'
+import { Verdict, verdictLabels } from '../../components/verdict'
 import { count } from '../../lib/format'
 import { packageAddress } from '../../lib/packages'
 import { providerPackagesQuery, providersQuery } from '../../lib/providers'
@@ -23,7 +23,7 @@ import { JobsCard } from './components/jobs-card'
 import { ProviderTabs } from './components/provider-tabs'
 import { UploadCard } from './components/upload-card'
 import { VersionWeeks } from './components/version-weeks'
-import { adoptionWords, healthCounts, healthyShare, versionBars } from './rules/adoption'
+import { adoptionText, healthCounts, healthyShare, versionBars } from './rules/adoption'
 
 function Versions({ entry }: { entry: ProviderPackage }): ReactElement {
   return (
@@ -157,14 +157,14 @@ function PackageSection({
             <div className="tally small">
               {healthCounts(entry).map(({ verdict, count: n }) => (
                 <Verdict key={verdict} verdict={verdict}>
-                  {n} {verdictWords[verdict].toLowerCase()}
+                  {n} {verdictLabels[verdict].toLowerCase()}
                 </Verdict>
               ))}
             </div>
             {entry.versions.length > 0 && (
               <>
                 <h3>Installs by version</h3>
-                {adoption && adoption.installs > 0 && <p className="small dim">{adoptionWords(adoption)}</p>}
+                {adoption && adoption.installs > 0 && <p className="small dim">{adoptionText(adoption)}</p>}
                 <Versions entry={entry} />
                 {adoption && <VersionWeeks adoption={adoption} versions={entry.versions.map((each) => each.version)} />}
               </>

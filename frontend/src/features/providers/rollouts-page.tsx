@@ -23,7 +23,7 @@ export function RolloutsPage(): ReactElement {
         lead="Offer a version to a growing share of the services. It stops by itself when upgrades fail."
         acts={
           <OwnersOnly>
-            <Button look="main" onClick={() => setStarting(true)}>
+            <Button variant="main" onClick={() => setStarting(true)}>
               Roll out a version
             </Button>
           </OwnersOnly>

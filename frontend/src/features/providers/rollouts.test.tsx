@@ -3,7 +3,7 @@ import type { Rollout } from '../../api/types'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
-import { progressWords, readStages, stagesOf, stateOf } from './rules/rollouts'
+import { progressText, readStages, stagesOf, stateOf } from './rules/rollouts'
 
 const rollout: Rollout = {
   id: 'r1',
@@ -31,8 +31,8 @@ test('stages are shares of the services, and the state is in words', () => {
     [5, 'now'],
     [20, 'todo'],
   ])
-  expect(progressWords(rollout)).toBe('1 upgraded and healthy, 1 watched after the upgrade, 1 failed, 2 not upgraded')
-  expect(stateOf({ ...rollout, state: 'stopped', stop_reason: 'failures' }).words).toBe('Stopped by failures')
+  expect(progressText(rollout)).toBe('1 upgraded and healthy, 1 watched after the upgrade, 1 failed, 2 not upgraded')
+  expect(stateOf({ ...rollout, state: 'stopped', stop_reason: 'failures' }).text).toBe('Stopped by failures')
   expect([readStages('5, 25,100'), readStages('5; 25'), readStages('')]).toEqual([[5, 25, 100], null, null])
 })
 

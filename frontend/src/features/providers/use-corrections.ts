@@ -8,16 +8,16 @@ import { sameJson } from '../../lib/form/values'
 import { type Place, previewQuery, useCorrect } from './api/corrections'
 import { trimmed } from './rules/corrections'
 
-const asJson = (said: Corrections) => JSON.parse(JSON.stringify(trimmed(said)))
+const asJson = (corrections: Corrections) => JSON.parse(JSON.stringify(trimmed(corrections)))
 
 export function useCorrections(place: Place, start: Corrected) {
   const [saved, setSaved] = useState<Corrections>(start.corrections)
   const [steps, setSteps] = useState<Corrections[]>([start.corrections])
-  const said = steps.at(-1) ?? {}
-  const isChanged = !sameJson(asJson(said), asJson(saved))
-  const [asked] = useDebouncedValue(said, 300)
-  const isStart = sameJson(asJson(asked), asJson(start.corrections))
-  const preview = useQuery({ ...previewQuery(place, trimmed(asked)), enabled: !isStart })
+  const corrections = steps.at(-1) ?? {}
+  const isChanged = !sameJson(asJson(corrections), asJson(saved))
+  const [debounced] = useDebouncedValue(corrections, 300)
+  const isStart = sameJson(asJson(debounced), asJson(start.corrections))
+  const preview = useQuery({ ...previewQuery(place, trimmed(debounced)), enabled: !isStart })
   const { save, list } = useCorrect(place)
   const guard = useBlocker({
     shouldBlockFn: () => isChanged && !save.isPending,
@@ -29,7 +29,7 @@ export function useCorrections(place: Place, start: Corrected) {
     setSteps((before) => [...before.slice(-50), next])
   }
   return {
-    said,
+    corrections,
     seen: isStart ? start : (preview.data ?? start),
     problem: save.error ?? (isStart ? null : preview.error),
     isChanged,
@@ -40,8 +40,8 @@ export function useCorrections(place: Place, start: Corrected) {
       setSteps((before) => before.slice(0, -1))
     },
     save: async () => {
-      if (isChanged) await save.mutateAsync(trimmed(said))
-      setSaved(said)
+      if (isChanged) await save.mutateAsync(trimmed(corrections))
+      setSaved(corrections)
     },
     isSaving: save.isPending,
     list,

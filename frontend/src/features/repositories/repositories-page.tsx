@@ -19,7 +19,7 @@ export function RepositoriesPage(): ReactElement {
   const query = useQuery(repositoriesQuery(org))
   const [edited, setEdited] = useState<Repository | 'new' | null>(null)
   const addButton = (
-    <Button look="main" onClick={() => setEdited('new')}>
+    <Button variant="main" onClick={() => setEdited('new')}>
       <Icon name="plus" />
       Add a repository
     </Button>

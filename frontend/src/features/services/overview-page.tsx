@@ -21,13 +21,13 @@ import { TopologyCard } from './components/topology-card'
 import { UpdatesCard } from './components/updates-card'
 import { UsageCard, VolumeNote } from './components/usage-card'
 import { endpointLines } from './rules/connect'
-import { askedFor, hasCrashed, seen } from './rules/facts'
+import { desiredText, hasCrashed, seen } from './rules/facts'
 import { costSentence } from './rules/nodes'
 import { doingNow, recentLine } from './rules/recent'
 
 function Facts({ service, org }: { service: Service; org: string }): ReactElement {
   const now = useNow()
-  const asked = askedFor(service)
+  const desired = desiredText(service)
   const costs = costSentence(service.costs)
   const doing = doingNow(service.operation)
   const view = seen(service, now)
@@ -35,8 +35,8 @@ function Facts({ service, org }: { service: Service; org: string }): ReactElemen
     <section className="facts" aria-label="Requested, in progress and current state">
       <div>
         <h2>Requested</h2>
-        <p className="big">{asked.big}</p>
-        <p className="small dim">{asked.small}</p>
+        <p className="big">{desired.big}</p>
+        <p className="small dim">{desired.small}</p>
         {costs && <p className="small dim">{costs}</p>}
       </div>
       <div>

@@ -15,14 +15,14 @@ export const servicesRoute = createRoute({
 })
 
 /** What a link to a service can open at once. */
-const asked = ['uninstall', 'change', 'retry', 'restart', 'mute', 'label', 'export', 'share'] as const
-type Asked = (typeof asked)[number]
+const dialogs = ['uninstall', 'change', 'retry', 'restart', 'mute', 'label', 'export', 'share'] as const
+type DialogName = (typeof dialogs)[number]
 
 export const serviceRoute = createRoute({
   getParentRoute: () => orgRoute,
   path: '/services/$id',
-  validateSearch: (search: Record<string, unknown>): { do?: Asked; run?: string } => ({
-    ...(asked.some((each) => each === search.do) ? { do: search.do as Asked } : {}),
+  validateSearch: (search: Record<string, unknown>): { do?: DialogName; run?: string } => ({
+    ...(dialogs.some((each) => each === search.do) ? { do: search.do as DialogName } : {}),
     ...(typeof search.run === 'string' && search.run !== '' ? { run: search.run } : {}),
   }),
   component: lazyRouteComponent(() => import('./service-layout'), 'ServiceLayout'),

@@ -118,7 +118,7 @@ function Acts({ service, org }: { service: Service; org: string }): ReactElement
   if (service.state === 'uninstalled') {
     return mayChange ? (
       <ButtonLink
-        look="main"
+        variant="main"
         to="/o/$org/catalogue/$package/install"
         params={{ org, package: referenceOf(service.package) }}
         search={{
@@ -140,7 +140,7 @@ function Acts({ service, org }: { service: Service; org: string }): ReactElement
       {pages && <OpenButton pages={pages} />}
       {!tab.startsWith('/connect') && (
         <ButtonLink
-          look={opens || tab.startsWith('/values') ? 'plain' : 'main'}
+          variant={opens || tab.startsWith('/values') ? 'plain' : 'main'}
           to="/o/$org/services/$id/connect"
           params={params}
         >

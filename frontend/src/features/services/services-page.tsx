@@ -33,7 +33,7 @@ export function ServicesPage(): ReactElement {
   const go = (search: ServiceFilters) =>
     void navigate({ to: '/o/$org/services', params: { org }, search, replace: true })
   const install = (
-    <ButtonLink look="main" to="/o/$org/catalogue" params={{ org }}>
+    <ButtonLink variant="main" to="/o/$org/catalogue" params={{ org }}>
       <Icon name="plus" />
       Install a service
     </ButtonLink>
@@ -129,7 +129,7 @@ function Listing({
       <section className="card" aria-label="Services" {...order.watch}>
         {order.waiting > 0 && (
           <div className="pad">
-            <Button small look="quiet" onClick={order.show}>
+            <Button small variant="quiet" onClick={order.show}>
               {count(order.waiting, 'change')}, show
             </Button>
           </div>
@@ -148,11 +148,11 @@ function Listing({
           <b className="grow" role="status">
             {count(chosen.length, 'service')} selected
           </b>
-          <Button look="quiet" onClick={() => setIds(new Set())}>
+          <Button variant="quiet" onClick={() => setIds(new Set())}>
             Clear
           </Button>
           <Button onClick={() => ask('retry')}>Retry</Button>
-          <Button look="danger" onClick={() => ask('uninstall')}>
+          <Button variant="danger" onClick={() => ask('uninstall')}>
             Uninstall
           </Button>
         </div>

@@ -9,7 +9,7 @@ import { Icon } from '../../components/icon'
 import { PageHead } from '../../components/page'
 import { QueryView, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
-import { Moment, Told } from '../../components/time'
+import { Moment, TextWithTimes } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { doingSentence, isActive, operationTitle } from '../../lib/operations'
 import { referenceOf } from '../../lib/packages'
@@ -17,7 +17,7 @@ import { useMayChange } from '../../lib/session'
 import { stackQuery } from '../../lib/subjects'
 import { ChangeDialog } from './components/change-dialog'
 import { UninstallDialog } from './components/uninstall-dialog'
-import { absence, askedFor, boundTo, seen } from './rules/stack'
+import { absence, boundTo, desiredText, seen } from './rules/stack'
 
 function Notes({ stack, org }: { stack: Stack; org: string }): ReactElement | null {
   const { operation } = stack
@@ -67,7 +67,7 @@ function Facts({ stack }: { stack: Stack }): ReactElement {
     <section className="facts" aria-label="Requested, in progress and current state">
       <div>
         <h2>Requested</h2>
-        <p className="big">{askedFor(stack)}</p>
+        <p className="big">{desiredText(stack)}</p>
         <p className="small dim">
           {stack.package.title} {stack.version}
         </p>
@@ -84,7 +84,7 @@ function Facts({ stack }: { stack: Stack }): ReactElement {
           <Verdict verdict={view.verdict} />
         </p>
         <p className="small break">
-          <Told text={view.text} />
+          <TextWithTimes text={view.text} />
         </p>
       </div>
     </section>
@@ -120,7 +120,7 @@ function Row({ stack, member, org }: { stack: Stack; member: StackMember; org: s
         )}
         {member.state === 'present' && member.reason && member.verdict !== 'healthy' && (
           <div className="small dim break">
-            <Told text={member.reason} />
+            <TextWithTimes text={member.reason} />
           </div>
         )}
       </td>
@@ -157,7 +157,7 @@ function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
     })
   const again = (
     <ButtonLink
-      look="main"
+      variant="main"
       to="/o/$org/catalogue/$package/install"
       params={{ org, package: referenceOf(stack.package) }}
       search={{
@@ -188,7 +188,7 @@ function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
                 <Icon name="edit" />
                 Change or scale
               </Button>
-              <Button look="danger" onClick={() => go('uninstall')}>
+              <Button variant="danger" onClick={() => go('uninstall')}>
                 <Icon name="trash" />
                 Uninstall the stack
               </Button>

@@ -6,7 +6,7 @@ import { VerdictIcon } from '../../components/icon'
 import { Meter } from '../../components/meter'
 import { PageHead } from '../../components/page'
 import { QueryView, SkeletonCard } from '../../components/states'
-import { Ago, Since, Told } from '../../components/time'
+import { Ago, Since, TextWithTimes } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { bytes, count } from '../../lib/format'
 import { useLastError } from '../../lib/last-error'
@@ -146,7 +146,7 @@ function Clusters({ clusters, clusters_count }: Pick<PortalStatus, 'clusters' | 
                   {cluster.name ? <b>{cluster.name}</b> : <span className="dim">of another organization</span>}
                   {cluster.reason && (
                     <div className="small dim break">
-                      <Told text={cluster.reason} />
+                      <TextWithTimes text={cluster.reason} />
                     </div>
                   )}
                 </td>
@@ -171,14 +171,14 @@ function Storage({ database, disk }: Pick<PortalStatus, 'database' | 'disk'>): R
       <div className="pad stack">
         <Meter
           label="Connections"
-          words={`${database.connections} of ${database.max_connections}`}
+          text={`${database.connections} of ${database.max_connections}`}
           part={database.connections}
           of={database.max_connections}
           warnAt={0.8}
         />
         <Meter
           label="Disk of the data folder"
-          words={`${bytes(disk.free)} of ${bytes(disk.size)} free`}
+          text={`${bytes(disk.free)} of ${bytes(disk.size)} free`}
           part={disk.size - disk.free}
           of={disk.size}
           warnAt={0.9}

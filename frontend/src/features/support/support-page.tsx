@@ -10,7 +10,7 @@ import { CodeBlock } from '../../components/code-block'
 import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
-import { Ago, Moment, Told } from '../../components/time'
+import { Ago, Moment, TextWithTimes } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { providerSupportQuery, shownLogsQuery, shownServiceQuery, useMessage } from './api/support'
 import { Conversation } from './components/conversation'
@@ -20,7 +20,7 @@ function Status({ shown }: { shown: ShownService }): ReactElement {
   return (
     <div className="stack">
       <p>
-        <Verdict verdict={shown.verdict} /> <Told text={shown.reason} />{' '}
+        <Verdict verdict={shown.verdict} /> <TextWithTimes text={shown.reason} />{' '}
         <span className="small dim">
           {shown.version}
           {shown.plan && `, plan ${shown.plan}`}

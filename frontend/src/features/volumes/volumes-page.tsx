@@ -12,7 +12,7 @@ import { Empty, Loading, SkeletonCard } from '../../components/states'
 import { TableHead } from '../../components/table-head'
 import { Ago, Moment } from '../../components/time'
 import { useFollow } from '../../lib/follow'
-import { sizeInWords } from '../../lib/format'
+import { sizeText } from '../../lib/format'
 import { useLastError } from '../../lib/last-error'
 import { isActive } from '../../lib/operations'
 import { useMayChange } from '../../lib/session'
@@ -60,7 +60,7 @@ function Row({
         <small className="dim">{volume.service.title}</small>
       </td>
       <td data-l="Size" className="num">
-        {sizeInWords(volume.size) || 'unknown'}
+        {sizeText(volume.size) || 'unknown'}
       </td>
       <td data-l="Made">{volume.made_at ? <Moment at={volume.made_at} /> : 'unknown'}</td>
       <td data-l="Kept since">

@@ -85,8 +85,8 @@ function toXForm(raw: Schema): XForm {
 
 /** The type a value has: the schema's first, else that of its default, which is a hint and no rule. */
 export function typeOf(schema: Schema): string | undefined {
-  const said: unknown = [schema.type].flat()[0]
-  if (typeof said === 'string') return said
+  const declared: unknown = [schema.type].flat()[0]
+  if (typeof declared === 'string') return declared
   const value = schema.default
   if (value === undefined || value === null) return undefined
   return Array.isArray(value) ? 'array' : typeof value
@@ -182,23 +182,23 @@ export function groupsOf(fields: FormField[]): FormGroup[] {
 /** What a fold says about what is in it: the first values in words. */
 export function groupSummary(group: FormGroup, values: Values, changed: (path: string) => boolean): string {
   const changes = group.fields.filter((field) => changed(field.path)).length
-  const words = group.fields
+  const parts = group.fields
     .filter((field) => !field.secret && isShown(field, values, group.fields))
     .map((field) => {
       const value = getPath(values, field.path)
-      const words = inWords(value, field)
-      const short = words.length > 24 ? `${words.slice(0, 23)}…` : words
+      const text = valueText(value, field)
+      const short = text.length > 24 ? `${text.slice(0, 23)}…` : text
       return typeof value === 'number' && !field.form.unit ? `${field.title} ${short}` : short
     })
     .filter((text) => text !== '')
     .slice(0, 2)
     .join(', ')
   const count = changes === 0 ? '' : `${changes} changed`
-  return [words, count].filter(Boolean).join(' · ')
+  return [parts, count].filter(Boolean).join(' · ')
 }
 
 /** A value as people say it: "5 GiB", "0.1 cores"; empty text for what has no short form. */
-export function inWords(value: Json | undefined, field: FormField): string {
+export function valueText(value: Json | undefined, field: FormField): string {
   if (value === undefined || value === null || value === '') return ''
   if (typeof value === 'boolean') return value ? field.title : ''
   if (Array.isArray(value) || isTree(value)) return ''

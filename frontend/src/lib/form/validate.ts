@@ -40,7 +40,7 @@ function schemaAt(root: Schema, path: string[]): Schema {
   return resolveRef(at, root)
 }
 
-const typeWords: Record<string, string> = {
+const typeLabels: Record<string, string> = {
   string: 'text',
   integer: 'a whole number',
   number: 'a number',
@@ -60,18 +60,18 @@ function message(unit: OutputUnit, schema: Schema): string {
   const own = schema['x-message']
   switch (unit.keyword) {
     case 'type': {
-      const wanted = [schema.type].flat().map((each) => typeWords[String(each)] ?? String(each))
+      const wanted = [schema.type].flat().map((each) => typeLabels[String(each)] ?? String(each))
       return `This must be ${wanted.join(' or ')}.`
     }
     case 'enum':
       return `Choose one of ${(schema.enum as unknown[] | undefined)?.map(String).join(', ') ?? 'the allowed values'}.`
     case 'const': {
       // What stands in `else` says in words what a value has to be, where a pattern would say nothing to a person.
-      const words = unit.keywordLocation.endsWith('/else/const')
+      const wording = unit.keywordLocation.endsWith('/else/const')
         ? (schema.else as Schema | undefined)?.const
         : undefined
-      if (words !== undefined && isQuantity(schema)) return `This must be ${String(words)}; 0 is not enough.`
-      return `This must be ${String(words ?? schema.const)}.`
+      if (wording !== undefined && isQuantity(schema)) return `This must be ${String(wording)}; 0 is not enough.`
+      return `This must be ${String(wording ?? schema.const)}.`
     }
     case 'minimum':
       return `The smallest possible value is ${String(schema.minimum)}.`
@@ -103,9 +103,9 @@ function message(unit: OutputUnit, schema: Schema): string {
     case 'not':
       return 'This value cannot be used here.'
     case 'propertyNames': {
-      const words = ((schema.propertyNames as Schema | undefined)?.else as Schema | undefined)?.const
-      return typeof words === 'string'
-        ? `Each name has to be ${words}.`
+      const wording = ((schema.propertyNames as Schema | undefined)?.else as Schema | undefined)?.const
+      return typeof wording === 'string'
+        ? `Each name has to be ${wording}.`
         : 'One of the names does not have the format that the package expects.'
     }
     case 'false':
@@ -139,11 +139,11 @@ export function validateValues(schema: Schema, values: Values): FieldErrors {
 
 /** "Entry 1, weight": where in a field something is. */
 function within(rest: string): string {
-  const words = rest
+  const wording = rest
     .split('.')
     .map((key) => (/^\d+$/.test(key) ? `entry ${Number(key) + 1}` : key))
     .join(', ')
-  return words.charAt(0).toUpperCase() + words.slice(1)
+  return wording.charAt(0).toUpperCase() + wording.slice(1)
 }
 
 /** What is wrong at the path and with what lies below it, such as an entry of a list. */

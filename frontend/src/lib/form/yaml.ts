@@ -100,11 +100,11 @@ class Reader {
   }
 }
 
-function lay(below: Values, above: Values): Values {
+function overlay(below: Values, above: Values): Values {
   const result = { ...below }
   for (const [key, value] of Object.entries(above)) {
     const before = result[key]
-    result[key] = isTree(value) && isTree(before) ? lay(before, value) : value
+    result[key] = isTree(value) && isTree(before) ? overlay(before, value) : value
   }
   return result
 }
@@ -131,7 +131,7 @@ export function parseYaml(text: string, texts: string[] = []): Parsed {
       const found = new Reader(document, text, texts).value(document.contents)
       if (found !== null && !isTree(found))
         throw new Unreadable('Write names with values, such as "replicas: 3".', document.contents)
-      values = lay(values, found ?? {})
+      values = overlay(values, found ?? {})
     } catch (error) {
       if (error instanceof RangeError)
         return {

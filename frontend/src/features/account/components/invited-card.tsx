@@ -46,7 +46,7 @@ export function InvitedCard({ org }: { org: string }): ReactElement | null {
                   {isOwner && (
                     <Button
                       small
-                      look="danger"
+                      variant="danger"
                       aria-label={`Withdraw the invitation of ${invitation.email}`}
                       onClick={() => setEnding(invitation)}
                     >

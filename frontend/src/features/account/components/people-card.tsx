@@ -14,10 +14,10 @@ import { Moment } from '../../../components/time'
 import { useMe, useRole } from '../../../lib/session'
 import { membersQuery, useMembers } from '../api/members'
 
-const roles: { role: Role; words: string }[] = [
-  { role: 'owner', words: 'Owner: full access, manages people' },
-  { role: 'member', words: 'Member: manages clusters and services' },
-  { role: 'viewer', words: 'Viewer: read only' },
+const roles: { role: Role; description: string }[] = [
+  { role: 'owner', description: 'Owner: full access, manages people' },
+  { role: 'member', description: 'Member: manages clusters and services' },
+  { role: 'viewer', description: 'Viewer: read only' },
 ]
 
 function AddPerson({ org, onClose }: { org: string; onClose: () => void }): ReactElement {
@@ -34,7 +34,7 @@ function AddPerson({ org, onClose }: { org: string; onClose: () => void }): Reac
         onClose={onClose}
         size="32rem"
         footer={
-          <Button look="main" onClick={onClose}>
+          <Button variant="main" onClick={onClose}>
             Close
           </Button>
         }
@@ -84,9 +84,9 @@ function AddPerson({ org, onClose }: { org: string; onClose: () => void }): Reac
         <div className="field">
           <label htmlFor="person-role">Role</label>
           <select className="in" id="person-role" name="role" defaultValue="member">
-            {roles.map(({ role, words }) => (
+            {roles.map(({ role, description }) => (
               <option key={role} value={role}>
-                {words}
+                {description}
               </option>
             ))}
           </select>
@@ -197,7 +197,7 @@ export function PeopleCard({ org, onLeft }: { org: string; onLeft: () => void })
                     {member.email === me.email ? (
                       <Button
                         small
-                        look="danger"
+                        variant="danger"
                         aria-label="Leave the organization"
                         onClick={() => setLeaving(member)}
                       >
@@ -207,7 +207,7 @@ export function PeopleCard({ org, onLeft }: { org: string; onLeft: () => void })
                       isOwner && (
                         <Button
                           small
-                          look="danger"
+                          variant="danger"
                           aria-label={`Remove ${member.email}`}
                           onClick={() => setLeaving(member)}
                         >

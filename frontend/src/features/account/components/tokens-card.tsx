@@ -37,7 +37,7 @@ function NewToken({ onClose }: { onClose: () => void }): ReactElement {
         onClose={onClose}
         size="36rem"
         footer={
-          <Button look="main" onClick={onClose}>
+          <Button variant="main" onClick={onClose}>
             Close
           </Button>
         }
@@ -135,7 +135,7 @@ export function TokensCard(): ReactElement {
                   <td className="right">
                     <Button
                       small
-                      look="danger"
+                      variant="danger"
                       aria-label={`Revoke token ${token.name}`}
                       onClick={() => setEnding(token)}
                     >

@@ -1,5 +1,5 @@
 import type { AuditEntry } from '../../../api/types'
-import { actionIcon, actionWords, actorName, byDay, dayTitle, detailWords, operationOf } from './sentence'
+import { actionIcon, actionText, actorName, byDay, dayTitle, detailText, operationOf } from './sentence'
 
 test.each([
   ['service.install', 'Install'],
@@ -7,7 +7,7 @@ test.each([
   ['member.add', 'Add'],
   ['backup.make_now', 'Make now'],
 ])('%s is said as %s', (action, words) => {
-  expect(actionWords(action)).toBe(words)
+  expect(actionText(action)).toBe(words)
 })
 test('who did it: a person, else Anywhere', () => {
   expect([actorName({ actor: { email: 'a@b.example' } }), actorName({ actor: null })]).toEqual([
@@ -53,16 +53,16 @@ test('a person is named once for what they did in a row, and the same in a row i
 })
 test('the detail says what the action does not: no ids, and no verb a second time', () => {
   const operation = '72b7e1c2-3854-4d70-b268-e57eccfe29e9'
-  expect(detailWords({ cluster: 'prod-eu', operation, summary: 'Install Valkey 1.0.0', digest: 'a77c' })).toBe(
+  expect(detailText({ cluster: 'prod-eu', operation, summary: 'Install Valkey 1.0.0', digest: 'a77c' })).toBe(
     'Valkey 1.0.0 on prod-eu',
   )
-  expect(detailWords({ cluster: 'prod-eu', summary: 'Scale brokers from 3 to 5' })).toBe(
+  expect(detailText({ cluster: 'prod-eu', summary: 'Scale brokers from 3 to 5' })).toBe(
     'brokers from 3 to 5 on prod-eu',
   )
   expect([
-    detailWords({ summary: 'Uninstall' }),
-    detailWords({ summary: 'Apply again' }),
-    detailWords({ summary: 'Uninstall and delete the data' }),
+    detailText({ summary: 'Uninstall' }),
+    detailText({ summary: 'Apply again' }),
+    detailText({ summary: 'Uninstall and delete the data' }),
   ]).toEqual(['', '', 'and delete the data'])
   expect([operationOf({ operation }), operationOf({ operation: 'x' }), operationOf(null)]).toEqual([
     operation,
@@ -70,7 +70,7 @@ test('the detail says what the action does not: no ids, and no verb a second tim
     null,
   ])
   expect(
-    detailWords({
+    detailText({
       version: '18.6',
       plan: 'small',
       operation_id: 'x',
@@ -80,7 +80,7 @@ test('the detail says what the action does not: no ids, and no verb a second tim
       note: '',
     }),
   ).toBe('version 18.6, plan small, delete data')
-  expect([detailWords('renamed from a'), detailWords(null), detailWords([1])]).toEqual(['renamed from a', '', ''])
+  expect([detailText('renamed from a'), detailText(null), detailText([1])]).toEqual(['renamed from a', '', ''])
 })
 test.each([
   ['service.install', 'plus'],

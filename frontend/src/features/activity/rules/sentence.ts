@@ -56,7 +56,7 @@ const verbs: Record<string, string> = {
 }
 
 /** "Install", "Reveal the credentials of": what was done, as its button says it; unknown ones are spelled out from their code. */
-export function actionWords(action: string): string {
+export function actionText(action: string): string {
   return verbs[action] ?? capital((action.split('.').at(-1) ?? action).replaceAll('_', ' '))
 }
 
@@ -80,7 +80,7 @@ export interface Day {
 }
 
 const what = (entry: AuditEntry) =>
-  JSON.stringify([actorName(entry), entry.action, entry.subject, detailWords(entry.detail)])
+  JSON.stringify([actorName(entry), entry.action, entry.subject, detailText(entry.detail)])
 
 /** Entries, newest first, as lines by local day. */
 export function byDay(entries: AuditEntry[]): Day[] {
@@ -144,7 +144,7 @@ export function operationOf(detail: unknown): string | null {
 }
 
 /** The plain parts of an entry's detail: "Valkey 1.0.0 on prod-eu". Ids and digests say nothing to people, and the action is said already. */
-export function detailWords(detail: unknown): string {
+export function detailText(detail: unknown): string {
   if (typeof detail === 'string') return detail
   if (typeof detail !== 'object' || detail === null || Array.isArray(detail)) return ''
   const { summary, cluster, ...others } = detail as Record<string, unknown>
@@ -158,6 +158,6 @@ export function detailWords(detail: unknown): string {
     )
     .map(([key, value]) => (value === true ? key.replaceAll('_', ' ') : `${key.replaceAll('_', ' ')} ${String(value)}`))
   const first = typeof summary === 'string' ? summaryDetail(summary) : ''
-  const words = [first, ...plain].filter(Boolean).join(', ')
-  return [words, typeof cluster === 'string' && cluster !== '' ? `on ${cluster}` : ''].filter(Boolean).join(' ')
+  const text = [first, ...plain].filter(Boolean).join(', ')
+  return [text, typeof cluster === 'string' && cluster !== '' ? `on ${cluster}` : ''].filter(Boolean).join(' ')
 }

@@ -3,7 +3,7 @@ import type { ReactElement } from 'react'
 import { FilterMenu } from '../../../components/filter-menu'
 import { Icon } from '../../../components/icon'
 import { joinValues, valuesOf } from '../../../lib/service-filters'
-import { severities, severityWords } from '../../../lib/severities'
+import { severities, severityLabels } from '../../../lib/severities'
 import type { AlertFilters } from '../rules/filters'
 
 export function AlertFiltersRow({
@@ -21,7 +21,7 @@ export function AlertFiltersRow({
     <div className="row list-filters">
       <FilterMenu
         label="Severity"
-        options={severities.map((value) => ({ value, label: severityWords[value] }))}
+        options={severities.map((value) => ({ value, label: severityLabels[value] }))}
         chosen={valuesOf(filters.severity)}
         onChange={(values) => go({ ...filters, severity: joinValues(values) })}
       />

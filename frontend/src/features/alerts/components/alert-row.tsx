@@ -5,14 +5,14 @@ import { asProblem } from '../../../api/client'
 import type { Alert } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Icon, VerdictIcon } from '../../../components/icon'
-import { Since, Told, Until } from '../../../components/time'
+import { Since, TextWithTimes, Until } from '../../../components/time'
 import { toast } from '../../../components/toasts'
 import { useAlertActions } from '../../../lib/alerts'
-import { severityVerdict, severityWords } from '../../../lib/severities'
+import { severityLabels, severityVerdict } from '../../../lib/severities'
 import { mutableOf } from '../rules/alert'
 import { MuteMenu } from './mute-menu'
+import { NoticesLine } from './notices-line'
 import { Subject } from './subject'
-import { ToldLine } from './told-line'
 
 /** The services that an alert of a whole cluster covers. */
 function Affected({ alert, org }: { alert: Alert; org: string }): ReactElement | null {
@@ -74,9 +74,9 @@ export function AlertRow({ alert, org, mayAct }: { alert: Alert; org: string; ma
   return (
     <li className="act">
       {verdict ? (
-        <VerdictIcon verdict={verdict} label={severityWords[alert.severity]} />
+        <VerdictIcon verdict={verdict} label={severityLabels[alert.severity]} />
       ) : (
-        <Icon name="bell" label={severityWords[alert.severity]} />
+        <Icon name="bell" label={severityLabels[alert.severity]} />
       )}
       <div className="break">
         <b>{alert.title}</b>{' '}
@@ -86,12 +86,12 @@ export function AlertRow({ alert, org, mayAct }: { alert: Alert; org: string; ma
         </span>
         {alert.detail && alert.detail !== alert.title && (
           <p>
-            <Told text={alert.detail} />
+            <TextWithTimes text={alert.detail} />
           </p>
         )}
         {alert.next && <p className="next">{alert.next}</p>}
         <Affected alert={alert} org={org} />
-        <ToldLine id={alert.id} />
+        <NoticesLine id={alert.id} />
         {(alert.acknowledged_at || alert.muted_until || alert.unsteady) && (
           <p className="row small">
             {alert.acknowledged_at && (

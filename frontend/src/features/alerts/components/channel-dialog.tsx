@@ -59,7 +59,7 @@ function NewSecret({ secret, onClose }: { secret: string; onClose: () => void })
       onClose={onClose}
       size="36rem"
       footer={
-        <Button look="main" onClick={onClose}>
+        <Button variant="main" onClick={onClose}>
           Close
         </Button>
       }

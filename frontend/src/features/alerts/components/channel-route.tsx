@@ -3,9 +3,9 @@ import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useId } from 'react'
 import { Field } from '../../../components/field'
 import { FilterMenu } from '../../../components/filter-menu'
-import { labelFilter, labelsOf, labelWords } from '../../../lib/labels'
+import { labelFilter, labelsOf, labelText } from '../../../lib/labels'
 import { totalsQuery } from '../../../lib/services'
-import { severities, severityWords } from '../../../lib/severities'
+import { severities, severityLabels } from '../../../lib/severities'
 import type { ChannelForm } from '../rules/channel'
 import { ownTimeZone, timeZones } from '../rules/time-zones'
 
@@ -32,7 +32,7 @@ function Severities({ form, errors, change }: { form: ChannelForm; errors?: stri
                 })
               }
             />
-            {severityWords[severity]}
+            {severityLabels[severity]}
           </label>
         ))}
       </div>
@@ -131,7 +131,7 @@ export function ChannelRoute({
             label="Labels"
             options={(totals?.labels ?? []).map(({ name, value }) => ({
               value: labelFilter(name, value),
-              label: labelWords(name, value),
+              label: labelText(name, value),
             }))}
             none="No service has a label yet."
             chosen={wanted}

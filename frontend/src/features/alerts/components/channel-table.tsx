@@ -10,7 +10,7 @@ import { Ago, Since } from '../../../components/time'
 import { toast } from '../../../components/toasts'
 import { Verdict } from '../../../components/verdict'
 import { useChannels } from '../api/channels'
-import { addressWords, routeWords } from '../rules/channel'
+import { addressText, routeText } from '../rules/channel'
 import { kinds } from '../rules/kinds'
 
 function State({ channel }: { channel: Channel }): ReactElement {
@@ -51,7 +51,7 @@ function ChannelRow({
   const result = test.error
     ? { delivered: false, detail: asProblem(test.error).detail || asProblem(test.error).title }
     : test.data
-  const address = addressWords(channel)
+  const address = addressText(channel)
   const enable = (enabled: boolean) =>
     change.mutate(
       { id: channel.id, enabled },
@@ -67,7 +67,7 @@ function ChannelRow({
         </div>
       </td>
       <td data-l="Gets" className="break">
-        {routeWords(channel)}
+        {routeText(channel)}
       </td>
       <td data-l="State">
         <div>

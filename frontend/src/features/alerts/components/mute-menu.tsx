@@ -14,7 +14,7 @@ import type { Mutable } from '../rules/alert'
 export function MuteMenu({ org, about }: { org: string; about: Mutable }): ReactElement {
   const { mute, unmute } = useAlertActions(org)
   const [choosing, setChoosing] = useState(false)
-  const words = about.isCluster ? 'Mute cluster' : 'Mute'
+  const label = about.isCluster ? 'Mute cluster' : 'Mute'
   const begin = (ms: number) =>
     mute.mutate(
       { ...about.target, until: new Date(Date.now() + ms).toISOString() },
@@ -38,8 +38,8 @@ export function MuteMenu({ org, about }: { org: string; about: Mutable }): React
           { label: 'Until a date…', onSelect: () => setChoosing(true) },
         ]}
       >
-        <Button small busy={mute.isPending} aria-label={`${words} ${about.name}`}>
-          {words} <Icon name="down" />
+        <Button small busy={mute.isPending} aria-label={`${label} ${about.name}`}>
+          {label} <Icon name="down" />
         </Button>
       </Menu>
       {choosing && <MuteDialog org={org} name={about.name} target={about.target} onClose={() => setChoosing(false)} />}

@@ -4,7 +4,7 @@ import type { Alert } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { useStableOrder } from '../../../components/stable-order'
 import { count } from '../../../lib/format'
-import { severityWords } from '../../../lib/severities'
+import { severityLabels } from '../../../lib/severities'
 import { bySeverity } from '../rules/alert'
 import { AlertRow } from './alert-row'
 
@@ -23,14 +23,14 @@ export function OpenAlerts({
   return (
     <div className="stack" {...order.watch}>
       {order.waiting > 0 && (
-        <Button small look="quiet" onClick={order.show}>
+        <Button small variant="quiet" onClick={order.show}>
           {count(order.waiting, 'change')}, show
         </Button>
       )}
       {bySeverity(order.items).map((group) => (
         <section className="card" key={group.severity} aria-labelledby={`alerts-${group.severity}`}>
           <header>
-            <h2 id={`alerts-${group.severity}`}>{severityWords[group.severity]}</h2>
+            <h2 id={`alerts-${group.severity}`}>{severityLabels[group.severity]}</h2>
             <span className="faint small num">{count(group.alerts.length, 'alert')}</span>
           </header>
           <ul>

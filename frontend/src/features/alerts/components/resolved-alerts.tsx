@@ -1,8 +1,8 @@
 /** The alerts that are over, newest first. */
 import type { ReactElement, ReactNode } from 'react'
 import type { Alert } from '../../../api/types'
-import { Duration, Moment, Told } from '../../../components/time'
-import { severityWords } from '../../../lib/severities'
+import { Duration, Moment, TextWithTimes } from '../../../components/time'
+import { severityLabels } from '../../../lib/severities'
 import { Subject } from './subject'
 
 export function ResolvedAlerts({ org, alerts, more }: { org: string; alerts: Alert[]; more: ReactNode }): ReactElement {
@@ -30,11 +30,11 @@ export function ResolvedAlerts({ org, alerts, more }: { org: string; alerts: Ale
                 </span>
                 {alert.detail && alert.detail !== alert.title && (
                   <div className="small dim">
-                    <Told text={alert.detail} />
+                    <TextWithTimes text={alert.detail} />
                   </div>
                 )}
               </td>
-              <td data-l="Severity">{severityWords[alert.severity]}</td>
+              <td data-l="Severity">{severityLabels[alert.severity]}</td>
               <td data-l="Started">
                 <Moment at={alert.started_at} />
               </td>

@@ -1,8 +1,8 @@
 /** A channel as its form has it, and what the list says of it. */
 import type { Channel, ChannelKindName, QuietHours, Severity } from '../../../api/types'
 import { capital, listed } from '../../../lib/format'
-import { labelWords } from '../../../lib/labels'
-import { severities, severityWords } from '../../../lib/severities'
+import { labelText } from '../../../lib/labels'
+import { severities, severityLabels } from '../../../lib/severities'
 import type { ChannelDraft } from '../api/channels'
 import { addressesOf, kinds } from './kinds'
 
@@ -76,23 +76,23 @@ export function draftOf(form: ChannelForm): Omit<ChannelDraft, 'kind'> {
 }
 
 /** "Critical and warning, 2 clusters, quiet from 22:00 to 07:00": what reaches a channel. */
-export function routeWords(channel: Channel): string {
+export function routeText(channel: Channel): string {
   const { clusters, packages, labels, quiet_hours: quiet } = channel
   const counted = (n: number, one: string) => (n > 0 ? `${n} ${one}${n > 1 ? 's' : ''}` : '')
-  const chosen = channel.severities.map((severity) => severityWords[severity].toLowerCase())
+  const chosen = channel.severities.map((severity) => severityLabels[severity].toLowerCase())
   const what = chosen.length > 0 ? listed(chosen) : 'all alerts'
   const parts = [
     capital(what),
     counted(clusters.length, 'cluster'),
     counted(packages.length, 'package'),
-    ...Object.entries(labels).map(([name, value]) => labelWords(name, value)),
+    ...Object.entries(labels).map(([name, value]) => labelText(name, value)),
     quiet && `quiet from ${quiet.from} to ${quiet.to} (${quiet.time_zone})`,
   ]
   return parts.filter(Boolean).join(', ')
 }
 
 /** Where a channel leads, as far as it is no secret. */
-export function addressWords({ kind, settings }: Channel): string {
+export function addressText({ kind, settings }: Channel): string {
   const shown = kinds[kind].fields
     .filter((field) => !field.secret && field.name !== 'user')
     .map(({ name }) => settings[name])

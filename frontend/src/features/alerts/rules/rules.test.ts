@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { AlertDetail, Channel, Notice } from '../../../api/types'
-import { draftOf, formErrors, formOf, routeWords } from './channel'
+import { draftOf, formErrors, formOf, routeText } from './channel'
 import { readAlertFilters } from './filters'
-import { isBeingSent, lastNotices } from './told'
+import { isBeingSent, lastNotices } from './notices'
 
 const channel: Channel = {
   id: 'k1',
@@ -48,9 +48,9 @@ test('what is missing or wrong is said by field; a stored secret is not missing'
 })
 
 test('the list says what reaches a channel', () => {
-  expect(routeWords(channel)).toBe('All alerts, 2 clusters, quiet from 22:00 to 07:00 (Europe/Berlin)')
+  expect(routeText(channel)).toBe('All alerts, 2 clusters, quiet from 22:00 to 07:00 (Europe/Berlin)')
   expect(
-    routeWords({ ...channel, severities: ['critical'], clusters: [], packages: ['kafka'], quiet_hours: null }),
+    routeText({ ...channel, severities: ['critical'], clusters: [], packages: ['kafka'], quiet_hours: null }),
   ).toBe('Critical, 1 package')
 })
 

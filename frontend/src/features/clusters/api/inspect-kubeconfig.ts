@@ -11,7 +11,7 @@ export type Inspection =
   | { kind: 'too-large'; detail: string }
   | { kind: 'read'; answer: KubeconfigInspection }
 
-export interface Asked {
+export interface InspectRequest {
   kubeconfig: string
   context: string | null
   namespace?: string
@@ -20,7 +20,7 @@ export interface Asked {
 
 export function useInspection(
   org: string,
-  { kubeconfig, context, namespace = '', insecure = false }: Asked,
+  { kubeconfig, context, namespace = '', insecure = false }: InspectRequest,
 ): Inspection {
   const [state, setState] = useState<Inspection>({ kind: 'empty' })
   useEffect(() => {

@@ -4,7 +4,7 @@ import { api } from '../../../api/client'
 import type { Join, NewJoin } from '../../../api/types'
 import { isRefused } from '../../../lib/query-client'
 
-export interface AskedJoin {
+export interface JoinRequest {
   name?: string
   namespace?: string
   /** The id of a cluster that gets another credential. */
@@ -15,7 +15,7 @@ export interface AskedJoin {
 
 export function useAskJoin(org: string) {
   return useMutation({
-    mutationFn: ({ body, key }: { body: AskedJoin; key: string }) =>
+    mutationFn: ({ body, key }: { body: JoinRequest; key: string }) =>
       api.post<NewJoin>(`organizations/${org}/clusters/join/`, body, { idempotencyKey: key }),
     gcTime: 0, // the command is shown once
   })

@@ -54,9 +54,9 @@ export function CredentialDialog({ cluster, org, onClose }: Props): ReactElement
         title={title}
         opened
         onClose={onClose}
-        footer={<JoinActions asked={join.data} org={org} onClose={onClose} onAgain={join.reset} />}
+        footer={<JoinActions created={join.data} org={org} onClose={onClose} onAgain={join.reset} />}
       >
-        <JoinWaiting asked={join.data} org={org} />
+        <JoinWaiting created={join.data} org={org} />
       </Dialog>
     )
   return (
@@ -69,7 +69,7 @@ export function CredentialDialog({ cluster, org, onClose }: Props): ReactElement
           <Button onClick={onClose}>Cancel</Button>
           {way === 'command' ? (
             <Button
-              look="main"
+              variant="main"
               busy={join.isPending}
               onClick={() => join.mutate({ body: { cluster: cluster.id }, key: newIdempotencyKey() })}
             >
@@ -77,7 +77,7 @@ export function CredentialDialog({ cluster, org, onClose }: Props): ReactElement
             </Button>
           ) : (
             <Button
-              look="main"
+              variant="main"
               busy={replace.isPending}
               disabled={!ready}
               onClick={() => follow(replace.mutateAsync(context ? { kubeconfig, context } : { kubeconfig }))}

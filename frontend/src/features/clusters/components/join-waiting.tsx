@@ -34,8 +34,8 @@ function State({ join, org }: { join: Join; org: string }): ReactElement {
   )
 }
 
-export function JoinWaiting({ asked, org }: { asked: NewJoin; org: string }): ReactElement {
-  const query = useQuery(joinQuery(org, asked))
+export function JoinWaiting({ created, org }: { created: NewJoin; org: string }): ReactElement {
+  const query = useQuery(joinQuery(org, created))
   const join = query.data
   const navigate = useNavigate()
   const top = useRef<HTMLParagraphElement>(null)
@@ -52,9 +52,9 @@ export function JoinWaiting({ asked, org }: { asked: NewJoin; org: string }): Re
           <p ref={top} tabIndex={-1}>
             Run this where kubectl works. It connects the cluster of kubectl's current context.
           </p>
-          <CodeBlock text={asked.command} label="the command" />
+          <CodeBlock text={created.command} label="the command" />
           <p className="small dim">
-            It works once, until <Instant at={asked.expires_at} />. How you sign in yourself is not sent.
+            It works once, until <Instant at={created.expires_at} />. How you sign in yourself is not sent.
           </p>
         </>
       )}
@@ -62,7 +62,7 @@ export function JoinWaiting({ asked, org }: { asked: NewJoin; org: string }): Re
       {query.error ? <ProblemPanel problem={query.error} /> : null}
       {isOpen && (
         <WillCreate
-          will={asked.will_create}
+          will={created.will_create}
           when="nothing happens before you run the command"
           none="No administrator right. An agent only if you asked for one, or Anywhere cannot reach the cluster"
         />
@@ -72,17 +72,17 @@ export function JoinWaiting({ asked, org }: { asked: NewJoin; org: string }): Re
 }
 
 export function JoinActions({
-  asked,
+  created,
   org,
   onClose,
   onAgain,
 }: {
-  asked: NewJoin
+  created: NewJoin
   org: string
   onClose: () => void
   onAgain: () => void
 }): ReactElement {
-  const { data: join } = useQuery(joinQuery(org, asked))
+  const { data: join } = useQuery(joinQuery(org, created))
   const cancel = useCancelJoin(org)
   const isOpen = joinState(join, useNow()).isOpen
   return (
@@ -93,7 +93,7 @@ export function JoinActions({
           Cancel the command
         </Button>
       ) : (
-        <Button look="main" onClick={onAgain}>
+        <Button variant="main" onClick={onAgain}>
           Get a new command
         </Button>
       )}

@@ -62,7 +62,7 @@ export function KubeconfigField({
       <div className={`field${trouble ? ' err' : ''}`}>
         <div className="row apart lab-row">
           <label htmlFor={id}>Kubeconfig</label>
-          <Button small look="quiet" onClick={() => file.current?.click()}>
+          <Button small variant="quiet" onClick={() => file.current?.click()}>
             Choose a file
           </Button>
           <input

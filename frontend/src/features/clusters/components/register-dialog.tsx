@@ -101,9 +101,9 @@ export function RegisterDialog({ org, onClose }: { org: string; onClose: () => v
         title="Connect a cluster"
         opened
         onClose={onClose}
-        footer={<JoinActions asked={join.data} org={org} onClose={onClose} onAgain={changed} />}
+        footer={<JoinActions created={join.data} org={org} onClose={onClose} onAgain={changed} />}
       >
-        <JoinWaiting asked={join.data} org={org} />
+        <JoinWaiting created={join.data} org={org} />
       </Dialog>
     )
   return (
@@ -120,7 +120,7 @@ export function RegisterDialog({ org, onClose }: { org: string; onClose: () => v
           </span>
           <Button onClick={onClose}>Cancel</Button>
           <Button
-            look="main"
+            variant="main"
             type="submit"
             form="register"
             disabled={!ready}

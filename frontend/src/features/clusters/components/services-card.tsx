@@ -6,7 +6,7 @@ import type { Cluster } from '../../../api/types'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { Empty, Loading, Skeleton } from '../../../components/states'
 import { Tile } from '../../../components/tile'
-import { Told } from '../../../components/time'
+import { TextWithTimes } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
 import { useLastError } from '../../../lib/last-error'
 import { servicesQuery } from '../../../lib/services'
@@ -79,7 +79,7 @@ export function ServicesCard({
                   <Verdict verdict={service.health.verdict} />
                   {service.health.verdict !== 'healthy' && (
                     <div className="small dim">
-                      <Told text={service.health.reason} />
+                      <TextWithTimes text={service.health.reason} />
                     </div>
                   )}
                 </td>

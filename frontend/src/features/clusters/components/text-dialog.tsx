@@ -34,7 +34,7 @@ export function TextDialog(props: Props): ReactElement {
         <>
           <Button onClick={onClose}>Cancel</Button>
           <Button
-            look="main"
+            variant="main"
             busy={save.isPending}
             disabled={text.trim() === before || (props.required && text.trim() === '')}
             onClick={() => save.mutate(text.trim(), { onSuccess: onClose })}

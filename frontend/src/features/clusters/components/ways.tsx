@@ -3,7 +3,7 @@ import type { ReactElement, ReactNode } from 'react'
 
 export type Way = 'command' | 'kubeconfig' | 'practice'
 
-const told: Record<Way, { title: string; what: ReactNode }> = {
+const descriptions: Record<Way, { title: string; what: ReactNode }> = {
   command: {
     title: 'Run one command where kubectl works',
     what: 'For every cluster that your kubectl signs in to: EKS, GKE, AKS, OKE and others.',
@@ -30,8 +30,8 @@ export function Ways({
         <label className="opt" key={way}>
           <input type="radio" name="way" checked={way === chosen} onChange={() => onChoose(way)} />
           <span>
-            <b>{told[way].title}</b>
-            <p>{told[way].what}</p>
+            <b>{descriptions[way].title}</b>
+            <p>{descriptions[way].what}</p>
           </span>
         </label>
       ))}

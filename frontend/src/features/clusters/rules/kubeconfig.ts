@@ -20,9 +20,9 @@ export interface KubeconfigPreview {
 export const largest = 1024 * 1024
 
 /** Contexts to choose from, the sentence below the field, and whether connecting is possible. */
-export function previewKubeconfig(answer: KubeconfigInspection, asked: string | null): KubeconfigPreview {
+export function previewKubeconfig(answer: KubeconfigInspection, requested: string | null): KubeconfigPreview {
   const selected =
-    asked ?? answer.current_context ?? (answer.contexts.length === 1 ? answer.contexts[0]?.name : null) ?? null
+    requested ?? answer.current_context ?? (answer.contexts.length === 1 ? answer.contexts[0]?.name : null) ?? null
   const contexts = choicesOf(answer.contexts, selected)
   const refused = answer.findings.filter((finding) => finding.level === 'error')
   const user = answer.contexts.find((context) => context.name === selected)?.user
@@ -84,8 +84,8 @@ export function refuseText(text: string): string | null {
 }
 
 /** A name for the cluster from its context or host: "admin@prod-eu" → "prod-eu". */
-export function suggestName(answer: KubeconfigInspection, asked: string | null): string {
-  const selected = asked ?? answer.current_context
+export function suggestName(answer: KubeconfigInspection, requested: string | null): string {
+  const selected = requested ?? answer.current_context
   const context = answer.contexts.find((item) => item.name === selected)
   const from = context?.cluster || context?.name || answer.chosen?.host || ''
   return from

@@ -4,8 +4,8 @@ import { type MouseEvent, type ReactElement, useState } from 'react'
 import type { Attention } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { VerdictIcon } from '../../../components/icon'
-import { Since, Told } from '../../../components/time'
-import { verdictWords } from '../../../components/verdict'
+import { Since, TextWithTimes } from '../../../components/time'
+import { verdictLabels } from '../../../components/verdict'
 import { attentionVerdict } from '../rules/attention'
 
 function Line({ item }: { item: Attention }): ReactElement {
@@ -21,7 +21,7 @@ function Line({ item }: { item: Attention }): ReactElement {
     .join(' ')
   return (
     <div className="act">
-      <VerdictIcon verdict={verdict} label={verdictWords[verdict]} />
+      <VerdictIcon verdict={verdict} label={verdictLabels[verdict]} />
       <div>
         <b>
           <a href={item.action.href} onClick={go}>
@@ -38,7 +38,7 @@ function Line({ item }: { item: Attention }): ReactElement {
         </span>
         {item.detail && (
           <p className="break">
-            <Told text={item.detail} />
+            <TextWithTimes text={item.detail} />
           </p>
         )}
       </div>
@@ -66,7 +66,7 @@ export function AttentionCard({ items }: { items: Attention[] }): ReactElement {
       {items.length > shown.length && (
         <div className="act">
           <span />
-          <Button look="quiet" small onClick={() => setAll(true)}>
+          <Button variant="quiet" small onClick={() => setAll(true)}>
             Show {items.length - shown.length} more
           </Button>
         </div>

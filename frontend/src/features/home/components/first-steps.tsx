@@ -51,7 +51,7 @@ export function FirstSteps({ org, problems }: { org: string; problems: Attention
           </ol>
           <div className="row">
             {mayChange ? (
-              <ButtonLink look="main" to="/o/$org/clusters/new" params={{ org }}>
+              <ButtonLink variant="main" to="/o/$org/clusters/new" params={{ org }}>
                 Connect a cluster
               </ButtonLink>
             ) : (

@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement, ReactNode } from 'react'
 import type { ServiceTotals } from '../../../api/types'
 import { VerdictIcon } from '../../../components/icon'
-import { verdictOrder, verdictWords } from '../../../components/verdict'
+import { verdictLabels, verdictOrder } from '../../../components/verdict'
 import { count } from '../../../lib/format'
 import type { ServiceFilters } from '../../../lib/service-filters'
 import { servicesCount } from '../../../lib/service-totals'
@@ -40,9 +40,9 @@ function Line({ org, line }: { org: string; line: TotalsLine }): ReactElement {
           to="/o/$org/services"
           params={{ org }}
           search={{ ...line.search, verdict }}
-          title={`${line.counts[verdict]} ${verdictWords[verdict].toLowerCase()}`}
+          title={`${line.counts[verdict]} ${verdictLabels[verdict].toLowerCase()}`}
         >
-          <VerdictIcon verdict={verdict} label={verdictWords[verdict]} /> {line.counts[verdict]}
+          <VerdictIcon verdict={verdict} label={verdictLabels[verdict]} /> {line.counts[verdict]}
         </Link>
       ))}
       <span className="num dim total">

@@ -4,7 +4,7 @@ import type { PreflightResult } from '../../../api/types'
 import { FindingItem } from '../../../components/finding'
 import { VerdictIcon } from '../../../components/icon'
 import { Skeleton } from '../../../components/states'
-import { asked, count } from '../../../lib/format'
+import { count, requestsText } from '../../../lib/format'
 import { valuesRefusal } from '../../../lib/preflight'
 
 type Checked = PreflightResult['clusters'][number]
@@ -81,7 +81,7 @@ export function CheckCard(props: CheckCardProps): ReactElement {
         {checked && <Findings {...props} checked={checked} />}
         {takes && (
           <p className="small dim check-sum">
-            Takes {[asked(takes), count(takes.pods, 'pod')].filter(Boolean).join(', ')}.
+            Takes {[requestsText(takes), count(takes.pods, 'pod')].filter(Boolean).join(', ')}.
           </p>
         )}
       </div>

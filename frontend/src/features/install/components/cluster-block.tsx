@@ -25,7 +25,7 @@ export interface ClusterBlockProps {
 const worst = (findings: Finding[]): Finding | undefined =>
   findings.find((each) => each.level === 'error') ?? findings.find((each) => each.level === 'warning') ?? findings[0]
 
-function Says({ findings }: { findings: Finding[] }): ReactElement | null {
+function FindingsSummary({ findings }: { findings: Finding[] }): ReactElement | null {
   const finding = worst(findings)
   if (!finding) return null
   if (valuesRefusal(findings)) return <p>Checked when the values are valid.</p>
@@ -52,10 +52,10 @@ function Option({
 }): ReactElement {
   const { cluster, verdict, findings } = checked
   const fits = canInstallOn(checked)
-  const words = (
+  const summary = (
     <span>
       <b>{cluster.name}</b> {cluster.is_practice && <span className="tag">practice</span>}
-      <Says findings={findings} />
+      <FindingsSummary findings={findings} />
     </span>
   )
   const manifest = findings.find((each) => each.manifest)?.manifest
@@ -64,7 +64,7 @@ function Option({
       <div className="opt no">
         <span className="radio-gap" />
         <div>
-          {words}
+          {summary}
           {manifest && <CopyButton text={manifest} label="Copy manifest" />}
         </div>
         <span className="side-txt">
@@ -77,7 +77,7 @@ function Option({
     <>
       <label className="opt">
         <input type="radio" name="cluster" value={cluster.id} checked={picked} onChange={() => onCluster(cluster.id)} />
-        {words}
+        {summary}
         <span className="side-txt">
           {valuesRefusal(findings) ? <Verdict verdict="unknown">Not checked yet</Verdict> : <Fit verdict={verdict} />}
         </span>

@@ -41,7 +41,7 @@ export function MembersBlock({
                 <span className="dim">
                   {member.package_title} {member.app_version}
                 </span>
-                <span className="small dim said">
+                <span className="small dim member-note">
                   {left
                     ? 'Left out.'
                     : [

@@ -6,17 +6,17 @@ import type { FieldErrors } from '../../../lib/form/validate'
 const escaped = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
 /** Where the path stands in the words; one without a dot is also a plain word, so it counts only where they begin. */
-function place(path: string, words: string): number {
-  return words.search(new RegExp(`${path.includes('.') ? '(?<![\\w.-])' : '^'}${escaped(path)}(?![\\w-])`))
+function place(path: string, message: string): number {
+  return message.search(new RegExp(`${path.includes('.') ? '(?<![\\w.-])' : '^'}${escaped(path)}(?![\\w-])`))
 }
 
 /** The refusal at the shown field that it names first; empty when it names none. */
-export function refusalAtField(words: string, schema: Schema, merged: Values): FieldErrors {
+export function refusalAtField(message: string, schema: Schema, merged: Values): FieldErrors {
   const fields = fieldsOf(schema)
   const [first] = fields
     .filter((field) => isShown(field, merged, fields))
-    .map((field) => ({ path: field.path, at: place(field.path, words) }))
+    .map((field) => ({ path: field.path, at: place(field.path, message) }))
     .filter(({ at }) => at >= 0)
     .sort((a, b) => a.at - b.at)
-  return first ? { [first.path]: [words] } : {}
+  return first ? { [first.path]: [message] } : {}
 }

@@ -39,24 +39,24 @@ function Way({
     enabled: operation.subject.type === 'stack' && way.action === 'change',
   }).data
   const member = stack?.members.find((each) => each.member === failed)
-  const look = first ? ('main' as const) : ('plain' as const)
+  const variant = first ? ('main' as const) : ('plain' as const)
   const button = () => {
     if (way.action === 'wait') return null
     if (operation.subject.type === 'cluster') {
       if (way.action === 'replace_credential')
         return (
-          <ButtonLink look={look} to="/o/$org/clusters/$id" params={{ org, id }} search={{ do: 'credential' }}>
+          <ButtonLink variant={variant} to="/o/$org/clusters/$id" params={{ org, id }} search={{ do: 'credential' }}>
             Replace credential
           </ButtonLink>
         )
       if (way.action === 'retry' && operation.kind === 'register')
         return (
-          <ButtonLink look={look} to="/o/$org/clusters/new" params={{ org }}>
+          <ButtonLink variant={variant} to="/o/$org/clusters/new" params={{ org }}>
             Connect again
           </ButtonLink>
         )
       return (
-        <ButtonLink look={look} to="/o/$org/clusters/$id" params={{ org, id }}>
+        <ButtonLink variant={variant} to="/o/$org/clusters/$id" params={{ org, id }}>
           Open the cluster
         </ButtonLink>
       )
@@ -64,21 +64,21 @@ function Way({
     if (operation.subject.type !== 'service' && operation.subject.type !== 'stack') return null
     if (way.action === 'retry') {
       return (
-        <Button look={look} busy={retry.isPending} onClick={() => follow(retry.mutateAsync({}))}>
+        <Button variant={variant} busy={retry.isPending} onClick={() => follow(retry.mutateAsync({}))}>
           Retry
         </Button>
       )
     }
     if (way.action === 'hook_timeout')
       return operation.subject.type === 'service' ? (
-        <ButtonLink look={look} to="/o/$org/services/$id" params={{ org, id }} search={{ do: 'retry' }}>
+        <ButtonLink variant={variant} to="/o/$org/services/$id" params={{ org, id }} search={{ do: 'retry' }}>
           Set the timeout
         </ButtonLink>
       ) : null
     const { action } = way
     if (isRetryWay(action)) {
       return operation.subject.type === 'service' ? (
-        <Button look={look} busy={retry.isPending} onClick={() => follow(retry.mutateAsync({ way: action }))}>
+        <Button variant={variant} busy={retry.isPending} onClick={() => follow(retry.mutateAsync({ way: action }))}>
           {way.title}
         </Button>
       ) : null
@@ -86,7 +86,7 @@ function Way({
     if (operation.subject.type === 'stack' && way.action === 'change')
       return member ? (
         <ButtonLink
-          look={look}
+          variant={variant}
           to="/o/$org/services/$id/values"
           params={{ org, id: member.id }}
           search={{ do: 'change' }}
@@ -96,44 +96,44 @@ function Way({
       ) : null
     if (operation.subject.type === 'stack')
       return way.action === 'uninstall' ? (
-        <ButtonLink look={look} to="/o/$org/stacks/$id" params={{ org, id }} search={{ do: 'uninstall' }}>
+        <ButtonLink variant={variant} to="/o/$org/stacks/$id" params={{ org, id }} search={{ do: 'uninstall' }}>
           Uninstall
         </ButtonLink>
       ) : null
     if (way.action === 'change')
       return (
-        <ButtonLink look={look} to="/o/$org/services/$id/values" params={{ org, id }} search={{ do: 'change' }}>
+        <ButtonLink variant={variant} to="/o/$org/services/$id/values" params={{ org, id }} search={{ do: 'change' }}>
           Change values
         </ButtonLink>
       )
     if (way.action === 'restart')
       return (
-        <ButtonLink look={look} to="/o/$org/services/$id" params={{ org, id }} search={{ do: 'restart' }}>
+        <ButtonLink variant={variant} to="/o/$org/services/$id" params={{ org, id }} search={{ do: 'restart' }}>
           Restart
         </ButtonLink>
       )
     if (way.action === 'procedure')
       return (
-        <ButtonLink look={look} to="/o/$org/services/$id" params={{ org, id }}>
+        <ButtonLink variant={variant} to="/o/$org/services/$id" params={{ org, id }}>
           Open the service
         </ButtonLink>
       )
     const { revision } = way
     if (way.action === 'rollback' && revision !== undefined)
       return (
-        <Button look={look} busy={rollback.isPending} onClick={() => follow(rollback.mutateAsync({ revision }))}>
+        <Button variant={variant} busy={rollback.isPending} onClick={() => follow(rollback.mutateAsync({ revision }))}>
           Roll back
         </Button>
       )
     if (way.action === 'rollback')
       return (
-        <ButtonLink look={look} to="/o/$org/services/$id/history" params={{ org, id }}>
+        <ButtonLink variant={variant} to="/o/$org/services/$id/history" params={{ org, id }}>
           Choose a revision
         </ButtonLink>
       )
     if (way.action === 'uninstall')
       return (
-        <ButtonLink look={look} to="/o/$org/services/$id" params={{ org, id }} search={{ do: 'uninstall' }}>
+        <ButtonLink variant={variant} to="/o/$org/services/$id" params={{ org, id }} search={{ do: 'uninstall' }}>
           Uninstall
         </ButtonLink>
       )
@@ -151,7 +151,7 @@ function Way({
   )
 }
 
-function ClusterWords({ operation, problem }: { operation: Operation; problem: OperationProblem }): ReactElement {
+function ClusterOutput({ operation, problem }: { operation: Operation; problem: OperationProblem }): ReactElement {
   const cause = problem.cause
   return (
     <details className="card" open={cause !== null}>
@@ -168,7 +168,7 @@ function ClusterWords({ operation, problem }: { operation: Operation; problem: O
       </div>
       {cause ? (
         <div className="log" role="region" aria-label="Message from the cluster" tabIndex={0}>
-          <div className="bad said">
+          <div className="bad event">
             <span>
               {cause.kind} {cause.name}
             </span>
@@ -178,7 +178,7 @@ function ClusterWords({ operation, problem }: { operation: Operation; problem: O
             </span>
           </div>
           {cause.log_tail.map((line, index) => (
-            <div className="said" key={index}>
+            <div className="event" key={index}>
               <span>{index === 0 ? 'last log lines' : ''}</span>
               <span>{line}</span>
             </div>
@@ -262,4 +262,4 @@ export function Cause({ operation, org }: { operation: Operation; org: string })
   )
 }
 
-export { ClusterWords }
+export { ClusterOutput }

@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { Operation } from '../../../api/types'
-import { Told, useNow } from '../../../components/time'
+import { TextWithTimes, useNow } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
 import { doingSentence, isActive, isFinal, operationWord } from '../../../lib/operations'
 import { clusterQuery, serviceQuery, stackQuery } from '../../../lib/subjects'
@@ -35,7 +35,7 @@ function ClusterSeen({ id, removing, over }: { id: string; removing: boolean; ov
       </p>
       <p className="small break">
         {reachable === false ? (
-          <Told text={cluster?.reachability.reason ?? ''} />
+          <TextWithTimes text={cluster?.reachability.reason ?? ''} />
         ) : nodes ? (
           `Kubernetes ${cluster?.inventory?.version}, ${nodes === 1 ? '1 node' : `${nodes} nodes`}`
         ) : (
@@ -54,7 +54,7 @@ function StackSeen({ id }: { id: string }): ReactElement {
   const seen = stack?.health.verdict ?? 'unknown'
   // A service whose turn has not come is not seen yet; nothing is wrong with it.
   const verdict = gone ? 'suspended' : seen === 'unknown' && isActive(stack?.operation) ? 'progressing' : seen
-  const says = gone
+  const text = gone
     ? 'Uninstalled: nothing of it runs.'
     : present.length === 0
       ? 'Nothing of it runs yet.'
@@ -66,7 +66,7 @@ function StackSeen({ id }: { id: string }): ReactElement {
         <Verdict verdict={verdict} />
       </p>
       <p className="small break">
-        <Told text={stack ? says : ''} />
+        <TextWithTimes text={stack ? text : ''} />
       </p>
     </div>
   )
@@ -111,7 +111,7 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
             <Verdict verdict={seen.verdict} />
           </p>
           <p className="small break">
-            <Told text={seen.text} />
+            <TextWithTimes text={seen.text} />
           </p>
         </div>
       ) : operation.subject.type === 'stack' ? (

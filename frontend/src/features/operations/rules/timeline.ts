@@ -28,7 +28,7 @@ function stepTime(step: Step, ended: boolean, now: number): string {
   return seconds < 1 && step.finished_at ? 'under 1 s' : duration(seconds)
 }
 
-const looks: Record<Step['state'], Pick<TimelineRow, 'tone' | 'verdict' | 'label'>> = {
+const styles: Record<Step['state'], Pick<TimelineRow, 'tone' | 'verdict' | 'label'>> = {
   done: { tone: 'done', verdict: 'healthy', label: 'Done' },
   running: { tone: 'now', verdict: 'progressing', label: 'In progress' },
   failed: { tone: 'bad', verdict: 'failed', label: 'Failed' },
@@ -44,7 +44,7 @@ export function timeline(operation: Pick<Operation, 'steps' | 'state'>, now: num
     name: step.name,
     title: step.title,
     detail: inLocalTime(step.detail, now),
-    ...looks[step.state],
+    ...styles[step.state],
     time: stepTime(step, ended, now),
     operation: step.operation ?? null,
     manifest: step.manifest ?? '',

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { kubernetesWords, needsOf } from './needs'
+import { kubernetesText, needsOf } from './needs'
 
 test.each([
   ['>=1.29.0-0', '1.29 or newer'],
   ['>=1.30', '1.30 or newer'],
   ['>=1.29.0-0 <1.33.0-0', '>=1.29.0 <1.33.0'],
 ])('%s reads %s', (range, words) => {
-  expect(kubernetesWords(range)).toBe(words)
+  expect(kubernetesText(range)).toBe(words)
 })
 
 test('needs are said in words', () => {

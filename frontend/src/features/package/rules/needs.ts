@@ -2,7 +2,7 @@
 import type { Values } from '../../../api/types'
 
 /** ">=1.29.0-0" → "1.29 or newer"; other ranges are shown as they are. */
-export function kubernetesWords(range: string): string {
+export function kubernetesText(range: string): string {
   const match = /^>=\s*v?(\d+)\.(\d+)(?:\.0)?(?:-0)?$/.exec(range.trim())
   return match ? `${match[1]}.${match[2]} or newer` : range.replace(/-0\b/g, '')
 }
@@ -11,7 +11,7 @@ export function kubernetesWords(range: string): string {
 export function needsOf(requires: Values): { name: string; value: string }[] {
   const needs: { name: string; value: string }[] = []
   if (typeof requires.kubernetes === 'string')
-    needs.push({ name: 'Kubernetes', value: kubernetesWords(requires.kubernetes) })
+    needs.push({ name: 'Kubernetes', value: kubernetesText(requires.kubernetes) })
   if (requires.storage === true) needs.push({ name: 'Storage', value: 'a storage class' })
   for (const [key, value] of Object.entries(requires)) {
     if (key === 'kubernetes' || key === 'storage' || value === false || value === null) continue

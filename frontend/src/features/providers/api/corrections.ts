@@ -21,10 +21,10 @@ export const correctedQuery = (place: Place) =>
   })
 
 /** How it would look with these corrections; the last answer stays until the next one is there. */
-export const previewQuery = (place: Place, said: Corrections) =>
+export const previewQuery = (place: Place, corrections: Corrections) =>
   queryOptions({
-    queryKey: [...keyOf(place), 'preview', said],
-    queryFn: ({ signal }) => api.post<Corrected>(`${addressOf(place)}corrections/`, said, { signal }),
+    queryKey: [...keyOf(place), 'preview', corrections],
+    queryFn: ({ signal }) => api.post<Corrected>(`${addressOf(place)}corrections/`, corrections, { signal }),
     placeholderData: keepPreviousData,
     gcTime: 60_000,
   })
@@ -36,7 +36,7 @@ export function useCorrect(place: Place) {
     await queryClient.invalidateQueries({ queryKey: ['packages'] })
   }
   const save = useMutation({
-    mutationFn: (said: Corrections) => api.put<Corrected>(`${addressOf(place)}corrections/`, said),
+    mutationFn: (corrections: Corrections) => api.put<Corrected>(`${addressOf(place)}corrections/`, corrections),
     onSuccess: async (corrected) => {
       queryClient.setQueryData(keyOf(place), corrected)
       await refresh()

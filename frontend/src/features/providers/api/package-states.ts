@@ -5,7 +5,7 @@ import type { Listing, PackageShare, PackageVersion, Page, ReleaseChannel, Relea
 import { packageAddress } from '../../../lib/packages'
 
 /** What a publisher says of a version; what is left out stays. */
-export interface Said {
+export interface VersionDescription {
   state?: PackageVersion['state']
   reason?: string
   successor?: string
@@ -46,8 +46,8 @@ export function usePackageStates(reference: string) {
   }
   return {
     describe: useMutation({
-      mutationFn: ({ version, said }: { version: string; said: Said }) =>
-        api.patch<PackageVersion>(`${address}versions/${encodeURIComponent(version)}/`, said),
+      mutationFn: ({ version, description }: { version: string; description: VersionDescription }) =>
+        api.patch<PackageVersion>(`${address}versions/${encodeURIComponent(version)}/`, description),
       onSuccess,
     }),
     move: useMutation({

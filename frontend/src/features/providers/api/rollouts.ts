@@ -16,7 +16,7 @@ export function useRollouts(provider: string) {
   const queryClient = useQueryClient()
   const onSuccess = () => queryClient.invalidateQueries({ queryKey: ['provider', provider] })
   const start = useMutation({
-    mutationFn: (asked: StartRollout) => api.post<Rollout>(`providers/${provider}/rollouts/`, asked),
+    mutationFn: (request: StartRollout) => api.post<Rollout>(`providers/${provider}/rollouts/`, request),
     onSuccess,
   })
   const steer = useMutation({

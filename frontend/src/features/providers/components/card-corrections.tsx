@@ -20,20 +20,20 @@ const categories: NonNullable<Corrections['category']>[] = [
 
 export function CardCorrections({
   name,
-  said,
+  corrections,
   seen,
   onChange,
 }: {
   name: string
-  said: Corrections
+  corrections: Corrections
   seen: Corrected
-  onChange: (said: Corrections) => void
+  onChange: (corrections: Corrections) => void
 }): ReactElement {
   const id = useId()
   const file = useRef<HTMLInputElement>(null)
   const unfit = seen.unfit.find(({ place }) => place === 'icon')
-  const title = said.title ?? seen.title
-  const summary = said.summary ?? seen.summary
+  const title = corrections.title ?? seen.title
+  const summary = corrections.summary ?? seen.summary
   return (
     <section className="card" aria-labelledby="card">
       <header>
@@ -45,7 +45,7 @@ export function CardCorrections({
             key={seen.icon}
             name={name}
             title={title || name}
-            category={said.category ?? seen.category}
+            category={corrections.category ?? seen.category}
             iconUrl={seen.icon ? `data:image/svg+xml,${encodeURIComponent(seen.icon)}` : undefined}
           />
           <div className="grow break">
@@ -58,15 +58,17 @@ export function CardCorrections({
             label="Name"
             value={title}
             maxLength={80}
-            onChange={(event) => onChange({ ...said, title: event.target.value })}
+            onChange={(event) => onChange({ ...corrections, title: event.target.value })}
           />
           <div className="field">
             <label htmlFor={`${id}-category`}>Category</label>
             <select
               className="in"
               id={`${id}-category`}
-              value={said.category ?? seen.category}
-              onChange={(event) => onChange({ ...said, category: event.target.value as Corrections['category'] })}
+              value={corrections.category ?? seen.category}
+              onChange={(event) =>
+                onChange({ ...corrections, category: event.target.value as Corrections['category'] })
+              }
             >
               {categories.map((each) => (
                 <option key={each} value={each}>
@@ -83,18 +85,19 @@ export function CardCorrections({
               rows={2}
               maxLength={300}
               value={summary}
-              onChange={(event) => onChange({ ...said, summary: event.target.value })}
+              onChange={(event) => onChange({ ...corrections, summary: event.target.value })}
             />
           </div>
           <Field
             label="Keywords"
             help="People find it by them, too. Separate them with commas."
-            defaultValue={(said.keywords ?? seen.keywords).join(', ')}
+            defaultValue={(corrections.keywords ?? seen.keywords).join(', ')}
             key={JSON.stringify(seen.corrections.keywords)}
             onBlur={(event) => {
               const keywords = event.target.value.split(',').map((word) => word.trim().slice(0, 40))
               const next = keywords.filter(Boolean).slice(0, 20)
-              if (next.join() !== (said.keywords ?? seen.keywords).join()) onChange({ ...said, keywords: next })
+              if (next.join() !== (corrections.keywords ?? seen.keywords).join())
+                onChange({ ...corrections, keywords: next })
             }}
           />
           <div className={`field${unfit ? ' err' : ''}`}>
@@ -105,8 +108,8 @@ export function CardCorrections({
               <Button small onClick={() => file.current?.click()} aria-describedby={`${id}-icon-help`}>
                 Choose an SVG
               </Button>
-              {said.icon && (
-                <Button small look="quiet" onClick={() => onChange({ ...said, icon: undefined })}>
+              {corrections.icon && (
+                <Button small variant="quiet" onClick={() => onChange({ ...corrections, icon: undefined })}>
                   Take the chart's
                 </Button>
               )}
@@ -120,7 +123,7 @@ export function CardCorrections({
               onChange={(event) => {
                 const chosen = event.target.files?.[0]
                 event.target.value = ''
-                if (chosen) void chosen.text().then((icon) => onChange({ ...said, icon }))
+                if (chosen) void chosen.text().then((icon) => onChange({ ...corrections, icon }))
               }}
             />
             <span className="help" id={`${id}-icon-help`}>

@@ -60,7 +60,7 @@ export function ChannelsCard({ item, reference }: { item: Package; reference: st
             <OwnersOnly>
               <Button
                 small
-                look="quiet"
+                variant="quiet"
                 aria-label={`Remove ${channel.name}`}
                 onClick={() => setRemoving(channel.name)}
               >

@@ -8,7 +8,7 @@ type Address = NonNullable<Corrections['address']>
 type Login = NonNullable<Corrections['login']>
 type Shown = Corrected['connect']
 
-const words = { publisher: 'corrected by you', package: 'from package.yaml', rules: 'found automatically' }
+const originLabels = { publisher: 'corrected by you', package: 'from package.yaml', rules: 'found automatically' }
 const protocols: NonNullable<Address['protocol']>[] = [
   'http',
   'https',
@@ -159,13 +159,13 @@ function loginOf(shown: Shown['login']): Login {
 }
 
 export function ConnectCorrections({
-  said,
+  corrections,
   seen,
   onChange,
 }: {
-  said: Corrections
+  corrections: Corrections
   seen: Corrected
-  onChange: (said: Corrections) => void
+  onChange: (corrections: Corrections) => void
 }): ReactElement {
   const [editing, setEditing] = useState<'address' | 'login' | null>(null)
   const { connect } = seen
@@ -174,14 +174,14 @@ export function ConnectCorrections({
   const titles: Record<string, string> = Object.fromEntries(entries)
   const change = (part: 'address' | 'login') => (
     <span className="end row">
-      {said[part] && (
+      {corrections[part] && (
         <Button
           small
-          look="quiet"
+          variant="quiet"
           aria-label={`Take the chart's ${part}`}
           onClick={() => {
             setEditing(null)
-            onChange({ ...said, [part]: undefined })
+            onChange({ ...corrections, [part]: undefined })
           }}
         >
           Take the chart's
@@ -210,7 +210,7 @@ export function ConnectCorrections({
       <div className="pad stack">
         <div className="row">
           <h3>Address</h3>
-          {address && <span className="tag">{words[address.by]}</span>}
+          {address && <span className="tag">{originLabels[address.by]}</span>}
           {change('address')}
         </div>
         {address ? (
@@ -225,10 +225,10 @@ export function ConnectCorrections({
         )}
         {editing === 'address' && (
           <AddressFields
-            address={said.address ?? { service: '', port: 0, ...(address ? pick(address) : {}) }}
+            address={corrections.address ?? { service: '', port: 0, ...(address ? pick(address) : {}) }}
             connect={connect}
             error={errorOf('address')}
-            onChange={(next) => onChange({ ...said, address: next })}
+            onChange={(next) => onChange({ ...corrections, address: next })}
           />
         )}
         {editing !== 'address' && errorOf('address') && (
@@ -238,7 +238,7 @@ export function ConnectCorrections({
         )}
         <div className="row">
           <h3>Login</h3>
-          {login && <span className="tag">{words[login.by]}</span>}
+          {login && <span className="tag">{originLabels[login.by]}</span>}
           {change('login')}
         </div>
         {login && login.entries.length > 0 ? (
@@ -263,17 +263,17 @@ export function ConnectCorrections({
             ])}
           </dl>
         ) : (
-          <p className="dim">{said.login ? 'There is no login.' : 'No login was found.'}</p>
+          <p className="dim">{corrections.login ? 'There is no login.' : 'No login was found.'}</p>
         )}
         {editing === 'login' && (
           <>
             <LoginFields
-              login={said.login ?? loginOf(login)}
+              login={corrections.login ?? loginOf(login)}
               connect={connect}
               error={errorOf('login')}
-              onChange={(next) => onChange({ ...said, login: next })}
+              onChange={(next) => onChange({ ...corrections, login: next })}
             />
-            <Button small look="quiet" onClick={() => onChange({ ...said, login: {} })}>
+            <Button small variant="quiet" onClick={() => onChange({ ...corrections, login: {} })}>
               There is no login
             </Button>
           </>

@@ -10,24 +10,24 @@ import type { FormField } from '../../../lib/form/fields'
 import type { SecretValues } from '../../../lib/form/secrets'
 import type { ReportUnreadable } from '../../../lib/form/unreadable'
 import { mergeValues } from '../../../lib/form/values'
-import { fieldErrors, moved, shownFields, withAsked, withWords } from '../rules/corrections'
+import { fieldErrors, moved, shownFields, withAsked, withTexts } from '../rules/corrections'
 
 const SchemaForm = lazy(() =>
   import('../../../components/schema-form/schema-form').then((module) => ({ default: module.SchemaForm })),
 )
 
-function Words({
+function FieldTexts({
   field,
-  said,
+  corrections,
   onChange,
   onClose,
 }: {
   field: FormField
-  said: Corrections
-  onChange: (words: { label?: string; help?: string }) => void
+  corrections: Corrections
+  onChange: (texts: { label?: string; help?: string }) => void
   onClose: () => void
 }): ReactElement {
-  const own = said.fields?.find((each) => each.path === field.path)
+  const own = corrections.fields?.find((each) => each.path === field.path)
   return (
     <fieldset className="entry">
       <legend>{field.path}</legend>
@@ -55,14 +55,14 @@ function Words({
 }
 
 export function FormCorrections({
-  said,
+  corrections,
   seen,
   onChange,
   onUnreadable,
 }: {
-  said: Corrections
+  corrections: Corrections
   seen: Corrected
-  onChange: (said: Corrections) => void
+  onChange: (corrections: Corrections) => void
   onUnreadable: ReportUnreadable
 }): ReactElement {
   const [editing, setEditing] = useState('')
@@ -73,16 +73,16 @@ export function FormCorrections({
   const tools = (field: FormField): ReactElement => {
     if (field.form.group === allValues)
       return (
-        <Button small look="quiet" onClick={() => onChange(withAsked(said, shown, field.path, true))}>
+        <Button small variant="quiet" onClick={() => onChange(withAsked(corrections, shown, field.path, true))}>
           Ask for it in the form
         </Button>
       )
     if (editing === field.path)
       return (
-        <Words
+        <FieldTexts
           field={field}
-          said={said}
-          onChange={(words) => onChange(withWords(said, shown, field.path, words))}
+          corrections={corrections}
+          onChange={(texts) => onChange(withTexts(corrections, shown, field.path, texts))}
           onClose={() => setEditing('')}
         />
       )
@@ -95,14 +95,14 @@ export function FormCorrections({
           {
             label: 'Move up',
             disabled: at === 0 ? 'It is the first one.' : undefined,
-            onSelect: () => onChange(moved(said, shown, field.path, -1)),
+            onSelect: () => onChange(moved(corrections, shown, field.path, -1)),
           },
           {
             label: 'Move down',
             disabled: at === shown.length - 1 ? 'It is the last one.' : undefined,
-            onSelect: () => onChange(moved(said, shown, field.path, 1)),
+            onSelect: () => onChange(moved(corrections, shown, field.path, 1)),
           },
-          { label: 'Take it off the form', onSelect: () => onChange(withAsked(said, shown, field.path, false)) },
+          { label: 'Take it off the form', onSelect: () => onChange(withAsked(corrections, shown, field.path, false)) },
         ]}
       >
         <button type="button" className="link-btn small" aria-label={`Change the field ${field.title}`}>
@@ -111,7 +111,7 @@ export function FormCorrections({
       </Menu>
     )
   }
-  const hidden = (said.fields ?? []).filter((each) => each.ask === false && form.schema['x-all-values'] !== true)
+  const hidden = (corrections.fields ?? []).filter((each) => each.ask === false && form.schema['x-all-values'] !== true)
   return (
     <section className="card" aria-labelledby="form">
       <header>
@@ -124,11 +124,11 @@ export function FormCorrections({
             schema={form.schema}
             secretPaths={form.secrets}
             base={base}
-            values={(said.defaults ?? {}) as Values}
+            values={(corrections.defaults ?? {}) as Values}
             secrets={secrets}
             errors={fieldErrors(seen.unfit)}
             tools={tools}
-            onChange={(defaults) => onChange({ ...said, defaults })}
+            onChange={(defaults) => onChange({ ...corrections, defaults })}
             onSecrets={setSecrets}
             onUnreadable={onUnreadable}
           />
@@ -148,7 +148,7 @@ export function FormCorrections({
                 <Button
                   small
                   aria-label={`Ask for it: ${path}`}
-                  onClick={() => onChange(withAsked(said, shown, path, true))}
+                  onClick={() => onChange(withAsked(corrections, shown, path, true))}
                 >
                   Ask for it
                 </Button>

@@ -5,7 +5,7 @@ import { api, apiUrl } from '../../../api/client'
 import type { Page, ProviderInstall } from '../../../api/types'
 import { Empty, QueryView, Skeleton } from '../../../components/states'
 import { Ago } from '../../../components/time'
-import { Verdict, verdictWords } from '../../../components/verdict'
+import { Verdict, verdictLabels } from '../../../components/verdict'
 
 const installsQuery = (provider: string, affected: boolean) =>
   queryOptions({
@@ -67,7 +67,7 @@ export function InstallsCard({ provider }: { provider: string }): ReactElement {
                       {row.version_state === 'withdrawn' && <span className="tag"> withdrawn</span>}
                     </td>
                     <td data-l="Health">
-                      <Verdict verdict={row.verdict}>{verdictWords[row.verdict]}</Verdict>
+                      <Verdict verdict={row.verdict}>{verdictLabels[row.verdict]}</Verdict>
                       {row.cause && <div className="small dim">{row.cause}</div>}
                     </td>
                     <td data-l="Cloud">{row.cloud || 'not known'}</td>

@@ -29,7 +29,7 @@ function AddJob({ provider, onClose }: { provider: string; onClose: () => void }
         onClose={onClose}
         size="44rem"
         footer={
-          <Button look="main" onClick={onClose}>
+          <Button variant="main" onClick={onClose}>
             Close
           </Button>
         }

@@ -11,7 +11,7 @@ import { Ago } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
 import { count } from '../../../lib/format'
 import { type Steer, useRollouts } from '../api/rollouts'
-import { careWords, isActive, progressWords, type Stage, stagesOf, stateOf } from '../rules/rollouts'
+import { isActive, progressText, type Stage, safeguardsText, stagesOf, stateOf } from '../rules/rollouts'
 
 const places = { done: 'Reached', now: 'Present stage', todo: 'Next' }
 
@@ -26,7 +26,7 @@ function StageBox({ stage, rollout }: { stage: Stage; rollout: Rollout }): React
         <b>{stage.percent === 100 ? 'Everybody' : `${stage.percent} %`}</b>
         <span className="faint small">{places[stage.place]}</span>
       </div>
-      <Bar part={part} of={stage.services} warnAt={2} words={`${part} of ${stage.services} upgraded and healthy`} />
+      <Bar part={part} of={stage.services} warnAt={2} text={`${part} of ${stage.services} upgraded and healthy`} />
       <p className="num small">{count(stage.services, 'service')}</p>
     </li>
   )
@@ -45,16 +45,16 @@ const questions = {
 
 export function RolloutCard({ rollout, provider }: { rollout: Rollout; provider: string }): ReactElement {
   const { steer } = useRollouts(provider)
-  const [asked, setAsked] = useState<keyof typeof questions | null>(null)
+  const [pending, setPending] = useState<keyof typeof questions | null>(null)
   const state = stateOf(rollout)
   const name = `${rollout.title} ${rollout.version}`
-  const act = (verb: Steer) => steer.mutate({ id: rollout.id, verb }, { onSuccess: () => setAsked(null) })
+  const act = (verb: Steer) => steer.mutate({ id: rollout.id, verb }, { onSuccess: () => setPending(null) })
   const isLast = rollout.stage === rollout.stages.length - 1
   return (
     <section className="card" aria-labelledby={`r-${rollout.id}`}>
       <header>
         <h2 id={`r-${rollout.id}`}>{name}</h2>
-        <Verdict verdict={state.verdict}>{state.words}</Verdict>
+        <Verdict verdict={state.verdict}>{state.text}</Verdict>
         <span className="faint small">
           started <Ago at={rollout.created_at} />
         </span>
@@ -63,33 +63,33 @@ export function RolloutCard({ rollout, provider }: { rollout: Rollout; provider:
             <span className="end row">
               <Button
                 small
-                busy={steer.isPending && !asked}
+                busy={steer.isPending && !pending}
                 aria-label={`${rollout.state === 'paused' ? 'Continue' : 'Pause'} the rollout of ${name}`}
                 onClick={() => act(rollout.state === 'paused' ? 'continue' : 'pause')}
               >
                 {rollout.state === 'paused' ? 'Continue' : 'Pause'}
               </Button>
               {!isLast && (
-                <Button small aria-label={`Offer ${name} to everybody now`} onClick={() => setAsked('everybody')}>
+                <Button small aria-label={`Offer ${name} to everybody now`} onClick={() => setPending('everybody')}>
                   Offer to everybody
                 </Button>
               )}
-              <Button small aria-label={`Stop the rollout of ${name}`} onClick={() => setAsked('stop')}>
+              <Button small aria-label={`Stop the rollout of ${name}`} onClick={() => setPending('stop')}>
                 Stop
               </Button>
             </span>
           </OwnersOnly>
         )}
       </header>
-      {steer.error && !asked ? <ProblemPanel problem={steer.error} alert /> : null}
+      {steer.error && !pending ? <ProblemPanel problem={steer.error} alert /> : null}
       <div className="pad stack" style={{ '--gap': 'var(--aw-3)' }}>
         <ol className="stages" aria-label="Stages" style={{ listStyle: 'none', margin: 0, padding: 0 }}>
           {stagesOf(rollout).map((stage) => (
             <StageBox key={stage.percent} stage={stage} rollout={rollout} />
           ))}
         </ol>
-        <p role="status">{progressWords(rollout)}.</p>
-        <p className="small dim">{careWords(rollout)}</p>
+        <p role="status">{progressText(rollout)}.</p>
+        <p className="small dim">{safeguardsText(rollout)}</p>
       </div>
       {rollout.causes.map((cause) => (
         <div className="act" key={`${cause.state} ${cause.cause_code}`}>
@@ -105,17 +105,17 @@ export function RolloutCard({ rollout, provider }: { rollout: Rollout; provider:
           </div>
         </div>
       ))}
-      {asked && (
+      {pending && (
         <ConfirmDialog
-          title={asked === 'stop' ? `Stop the rollout of ${name}` : `Offer ${name} to everybody`}
+          title={pending === 'stop' ? `Stop the rollout of ${name}` : `Offer ${name} to everybody`}
           opened
-          onClose={() => setAsked(null)}
-          verb={questions[asked].verb}
+          onClose={() => setPending(null)}
+          verb={questions[pending].verb}
           busy={steer.isPending}
           problem={steer.error}
-          onConfirm={() => act(asked)}
+          onConfirm={() => act(pending)}
         >
-          <p>{questions[asked].text}</p>
+          <p>{questions[pending].text}</p>
         </ConfirmDialog>
       )}
     </section>

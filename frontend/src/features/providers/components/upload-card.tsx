@@ -76,7 +76,7 @@ export function UploadCard({ provider }: { provider: string }): ReactElement {
               Check what people see
             </ButtonLink>
             {upload.version_state === 'checked' && !list.isSuccess && (
-              <Button small look="main" busy={list.isPending} onClick={() => list.mutate(upload)}>
+              <Button small variant="main" busy={list.isPending} onClick={() => list.mutate(upload)}>
                 List it
               </Button>
             )}

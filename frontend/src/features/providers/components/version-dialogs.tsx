@@ -10,7 +10,7 @@ import { ProblemPanel } from '../../../components/problem-panel'
 import { QueryView, Skeleton } from '../../../components/states'
 import { toast } from '../../../components/toasts'
 import { count } from '../../../lib/format'
-import { notesQuery, type Said, usePackageStates } from '../api/package-states'
+import { notesQuery, usePackageStates, type VersionDescription } from '../api/package-states'
 
 export type Step = 'listed' | 'deprecated' | 'withdrawn'
 
@@ -50,14 +50,20 @@ export function StateDialog({
   const [reason, setReason] = useState(version.reason)
   const [successor, setSuccessor] = useState(version.successor)
   const problem = describe.error ? asProblem(describe.error) : null
-  const before: Said = { state: version.state, reason: version.reason, successor: version.successor }
+  const before: VersionDescription = { state: version.state, reason: version.reason, successor: version.successor }
   const canGoBack = version.state !== 'draft' && version.state !== 'checked'
   const submit = () =>
     describe.mutate(
-      { version: version.version, said: step === 'listed' ? { state: step } : { state: step, reason, successor } },
+      {
+        version: version.version,
+        description: step === 'listed' ? { state: step } : { state: step, reason, successor },
+      },
       {
         onSuccess: () => {
-          const undo = { label: 'Undo', onClick: () => describe.mutate({ version: version.version, said: before }) }
+          const undo = {
+            label: 'Undo',
+            onClick: () => describe.mutate({ version: version.version, description: before }),
+          }
           toast(`${version.version} ${dones[step]}.`, canGoBack ? undo : undefined)
           onClose()
         },
@@ -72,7 +78,7 @@ export function StateDialog({
       footer={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          <Button look={step === 'withdrawn' ? 'danger' : 'main'} busy={describe.isPending} onClick={submit}>
+          <Button variant={step === 'withdrawn' ? 'danger' : 'main'} busy={describe.isPending} onClick={submit}>
             {verbs[step]}
           </Button>
         </>
@@ -121,7 +127,7 @@ export function NotesDialog({
   const id = useId()
   const save = () =>
     describe.mutate(
-      { version, said: { release_notes: text ?? '' } },
+      { version, description: { release_notes: text ?? '' } },
       {
         onSuccess: () => {
           toast(`The release notes of ${version} are saved.`)
@@ -137,7 +143,7 @@ export function NotesDialog({
       footer={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          <Button look="main" busy={describe.isPending} disabled={text === null} onClick={save}>
+          <Button variant="main" busy={describe.isPending} disabled={text === null} onClick={save}>
             Save
           </Button>
         </>

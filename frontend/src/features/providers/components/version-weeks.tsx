@@ -17,8 +17,8 @@ export function VersionWeeks({ adoption, versions }: { adoption: Adoption; versi
       <h3>Versions over {columns.length} weeks</h3>
       <ol>
         {columns.map(({ at, installs, percent, parts }) => {
-          const words = parts.map((part) => `${part.installs} on ${part.version}`).join(', ')
-          const title = `${moment(at, now)}: ${count(installs, 'install')}${words && `, ${words}`}`
+          const text = parts.map((part) => `${part.installs} on ${part.version}`).join(', ')
+          const title = `${moment(at, now)}: ${count(installs, 'install')}${text && `, ${text}`}`
           return (
             <li key={at} title={title} style={{ '--p': `${percent}%` }}>
               <span className="vh">{title}</span>

@@ -85,7 +85,7 @@ export function VisibilityCard({
                   <OwnersOnly>
                     <Button
                       small
-                      look="quiet"
+                      variant="quiet"
                       aria-label={`Remove ${organization}`}
                       busy={endShare.isPending}
                       onClick={() => end(organization)}

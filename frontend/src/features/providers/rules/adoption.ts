@@ -42,7 +42,7 @@ export function healthyShare(entry: ProviderPackage): { percent: number; text: s
 const weeksBack = 4
 
 /** "2.0.0, the newest, runs in 3 of 10; 4 weeks ago in 1 of 9". */
-export function adoptionWords({ newest, on_newest: now, installs, weeks }: Adoption): string {
+export function adoptionText({ newest, on_newest: now, installs, weeks }: Adoption): string {
   const before = weeks.at(-1 - weeksBack)?.versions ?? {}
   const all = Object.values(before).reduce((sum, each) => sum + each, 0)
   const then = all > 0 ? `; ${weeksBack} weeks ago in ${before[newest] ?? 0} of ${all}` : ''

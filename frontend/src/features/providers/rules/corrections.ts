@@ -8,46 +8,49 @@ export const shownFields = (schema: Schema, secrets: string[]): FormField[] =>
   groupsOf(fieldsOf(schema, secrets)).flatMap((group) => group.fields)
 
 /** All fields that are shown and those that were taken off, each with what was said of it: their order is said, too. */
-function whole(said: Corrections, shown: FormField[]): FieldCorrection[] {
-  const known = said.fields ?? []
+function whole(corrections: Corrections, shown: FormField[]): FieldCorrection[] {
+  const known = corrections.fields ?? []
   const here = shown.map(({ path }) => known.find((each) => each.path === path) ?? { path })
   return [...here, ...known.filter((each) => !shown.some(({ path }) => path === each.path))]
 }
 
 /** With another label or help for a field; an empty text gives back the chart's. */
-export function withWords(
-  said: Corrections,
+export function withTexts(
+  corrections: Corrections,
   shown: FormField[],
   path: string,
-  words: Pick<FieldCorrection, 'label' | 'help'>,
+  texts: Pick<FieldCorrection, 'label' | 'help'>,
 ): Corrections {
-  const fields = whole(said, shown).map((each) => {
+  const fields = whole(corrections, shown).map((each) => {
     if (each.path !== path) return each
-    const { label, help, ...others } = { ...each, ...words }
+    const { label, help, ...others } = { ...each, ...texts }
     return { ...others, ...(label ? { label } : {}), ...(help ? { help } : {}) }
   })
-  return { ...said, fields }
+  return { ...corrections, fields }
 }
 
 /** With a field that the form asks for, last of the basic ones, or no longer asks for. */
-export function withAsked(said: Corrections, shown: FormField[], path: string, isAsked: boolean): Corrections {
-  const others = whole(said, shown).filter((each) => each.path !== path)
-  const known = said.fields?.find((each) => each.path === path)
-  const { ask: _, ...words } = known ?? { path }
-  return { ...said, fields: [...others, isAsked ? words : { ...words, ask: false }] }
+export function withAsked(corrections: Corrections, shown: FormField[], path: string, isAsked: boolean): Corrections {
+  const others = whole(corrections, shown).filter((each) => each.path !== path)
+  const known = corrections.fields?.find((each) => each.path === path)
+  const { ask: _, ...texts } = known ?? { path }
+  return { ...corrections, fields: [...others, isAsked ? texts : { ...texts, ask: false }] }
 }
 
 /** With a field one place up (-1) or down (1); at the end of its group it goes into the next one. */
-export function moved(said: Corrections, shown: FormField[], path: string, by: -1 | 1): Corrections {
+export function moved(corrections: Corrections, shown: FormField[], path: string, by: -1 | 1): Corrections {
   const at = shown.findIndex((field) => field.path === path)
   const [field, other] = [shown[at], shown[at + by]]
-  if (!field || !other) return said
-  const fields = whole(said, shown)
+  if (!field || !other) return corrections
+  const fields = whole(corrections, shown)
   if (field.form.group !== other.form.group)
-    return { ...said, fields: fields.map((each) => (each.path === path ? { ...each, group: other.form.group } : each)) }
+    return {
+      ...corrections,
+      fields: fields.map((each) => (each.path === path ? { ...each, group: other.form.group } : each)),
+    }
   const [one, two] = [fields[at], fields[at + by]]
-  if (!one || !two) return said
-  return { ...said, fields: fields.with(at, two).with(at + by, one) }
+  if (!one || !two) return corrections
+  return { ...corrections, fields: fields.with(at, two).with(at + by, one) }
 }
 
 /** What is wrong, by the path of the value, for the form to show at its field. */
@@ -61,10 +64,10 @@ export function fieldErrors(unfit: { place: string; detail: string }[]): FieldEr
 }
 
 /** Without the parts that say nothing, so that what was undone by hand is no change. */
-export function trimmed(said: Corrections): Corrections {
+export function trimmed(corrections: Corrections): Corrections {
   const isEmpty = (value: unknown) =>
     value === undefined ||
     value === '' ||
     (typeof value === 'object' && value !== null && Object.keys(value).length === 0)
-  return Object.fromEntries(Object.entries(said).filter(([key, value]) => key === 'login' || !isEmpty(value)))
+  return Object.fromEntries(Object.entries(corrections).filter(([key, value]) => key === 'login' || !isEmpty(value)))
 }

@@ -12,11 +12,11 @@ const stopped: Record<Rollout['stop_reason'], string> = {
 }
 
 /** The state as a verdict's shape with its words. */
-export function stateOf(rollout: Rollout): { verdict: VerdictName; words: string } {
-  if (rollout.state === 'running') return { verdict: 'progressing', words: 'Running' }
-  if (rollout.state === 'paused') return { verdict: 'suspended', words: 'Paused' }
-  if (rollout.state === 'done') return { verdict: 'healthy', words: 'Offered to everybody' }
-  return { verdict: rollout.stop_reason === 'failures' ? 'failed' : 'suspended', words: stopped[rollout.stop_reason] }
+export function stateOf(rollout: Rollout): { verdict: VerdictName; text: string } {
+  if (rollout.state === 'running') return { verdict: 'progressing', text: 'Running' }
+  if (rollout.state === 'paused') return { verdict: 'suspended', text: 'Paused' }
+  if (rollout.state === 'done') return { verdict: 'healthy', text: 'Offered to everybody' }
+  return { verdict: rollout.stop_reason === 'failures' ? 'failed' : 'suspended', text: stopped[rollout.stop_reason] }
 }
 
 export interface Stage {
@@ -34,7 +34,7 @@ export function stagesOf(rollout: Rollout): Stage[] {
   }))
 }
 
-const words: [keyof Rollout['services'], string][] = [
+const labels: [keyof Rollout['services'], string][] = [
   ['works', 'upgraded and healthy'],
   ['upgrading', 'being upgraded'],
   ['watched', 'watched after the upgrade'],
@@ -45,13 +45,13 @@ const words: [keyof Rollout['services'], string][] = [
 ]
 
 /** "3 upgraded and healthy, 1 failed", without what is none. */
-export function progressWords({ services }: Rollout): string {
-  const parts = words.filter(([state]) => services[state] > 0).map(([state, text]) => `${services[state]} ${text}`)
+export function progressText({ services }: Rollout): string {
+  const parts = labels.filter(([state]) => services[state] > 0).map(([state, text]) => `${services[state]} ${text}`)
   return parts.join(', ') || 'No service reached yet'
 }
 
 /** What makes it careful, as one sentence. */
-export const careWords = (rollout: Rollout): string =>
+export const safeguardsText = (rollout: Rollout): string =>
   `Stops by itself after ${count(rollout.max_failures, 'failure')}; each service is watched for ${duration(rollout.watch_minutes * 60)}.`
 
 /** The numbers of "5, 25, 100"; null when it is something else. */

@@ -11,7 +11,7 @@ import { Verdict } from '../../../components/verdict'
 import { count } from '../../../lib/format'
 import { useMayChange, useRole } from '../../../lib/session'
 import { useRepositories } from '../api/repositories'
-import { reportWords } from '../rules/repository'
+import { reportLines } from '../rules/repository'
 import { Refusals } from './refusals'
 
 function State({ row }: { row: Repository }): ReactElement {
@@ -68,12 +68,12 @@ function Row({
   const { refresh } = useRepositories(org)
   const mayChange = useMayChange()
   const isOwner = useRole() === 'owner'
-  const isOurs = row.organization === org
+  const isOwn = row.organization === org
   const ended = refresh.data
-  const said = refresh.error
+  const message = refresh.error
     ? asProblem(refresh.error).detail
     : ended?.result
-      ? reportWords(ended.result).join(', ')
+      ? reportLines(ended.result).join(', ')
       : ''
   return (
     <tr>
@@ -97,12 +97,12 @@ function Row({
           <State row={row} />
           <Refusals report={row.report} />
           <div role="status" className="small">
-            {refresh.isPending ? 'Asking the repository' : said && `Found: ${said}.`}
+            {refresh.isPending ? 'Asking the repository' : message && `Found: ${message}.`}
           </div>
         </div>
       </td>
       <td className="right">
-        {isOurs && mayChange && (
+        {isOwn && mayChange && (
           <span className="row end-row nowrap-row">
             {row.state === 'kept' && (
               <Button

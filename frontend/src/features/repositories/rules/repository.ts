@@ -88,7 +88,7 @@ export function draftOf(form: RepositoryForm, row: Repository | null, mayShare: 
 }
 
 /** What a refresh found, part by part. */
-export function reportWords(report: RepositoryReport): string[] {
+export function reportLines(report: RepositoryReport): string[] {
   return [
     `${count(report.packages, 'package')} in ${count(report.versions, 'version')}`,
     report.added > 0 && `${report.added} new`,

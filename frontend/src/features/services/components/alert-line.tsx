@@ -8,7 +8,7 @@ import { alertsQuery, mutesQuery } from '../../../lib/alerts'
 import { muteOf } from '../../../lib/mutes'
 
 /** The state above says what an alert about health says; others speak for themselves. */
-function words(alert: Alert): string {
+function alertText(alert: Alert): string {
   const what = alert.source === 'health' ? 'Alert open' : alert.title
   if (!alert.acknowledged_at) return what
   return `${what}, acknowledged${alert.acknowledged_by ? ` by ${alert.acknowledged_by}` : ''}`
@@ -24,7 +24,7 @@ export function AlertLine({ service, org }: { service: Service; org: string }): 
       {alerts.map((alert) => (
         <p className="small break" key={alert.id}>
           <Link to="/o/$org/alerts" params={{ org }} search={{ service: service.id }}>
-            {words(alert)}
+            {alertText(alert)}
           </Link>
         </p>
       ))}

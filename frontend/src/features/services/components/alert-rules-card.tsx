@@ -10,7 +10,7 @@ import { duration } from '../../../lib/format'
 import { severityVerdict } from '../../../lib/severities'
 import { alertRulesQuery } from '../api/get-alert-rules'
 
-const words: Record<AlertRule['state'], string> = {
+const stateLabels: Record<AlertRule['state'], string> = {
   inactive: 'Does not hold',
   pending: 'Holds, not long enough for an alert',
   firing: 'Alert open',
@@ -19,7 +19,7 @@ const words: Record<AlertRule['state'], string> = {
 }
 
 function Mark({ rule }: { rule: AlertRule }): ReactElement {
-  const label = words[rule.state]
+  const label = stateLabels[rule.state]
   if (rule.state === 'inactive') return <Icon name="bell" label={label} />
   if (rule.state === 'pending') return <VerdictIcon verdict="progressing" label={label} />
   if (rule.state === 'firing')

@@ -85,7 +85,7 @@ export function BulkDialog({
               Cancel
             </Button>
             <Button
-              look={verb === 'uninstall' ? 'danger' : 'main'}
+              variant={verb === 'uninstall' ? 'danger' : 'main'}
               busy={busy}
               disabled={taking.length === 0}
               onClick={() => void run(taking)}

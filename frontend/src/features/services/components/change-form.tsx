@@ -19,13 +19,13 @@ import { packageFormQuery, packageQuery, referenceOf } from '../../../lib/packag
 import { serviceValuesQuery } from '../../../lib/service-values'
 import { serviceQuery } from '../../../lib/subjects'
 import { useChangeService } from '../api/change-service'
-import { type Asked, changeRequest, type Draft, draftOf, onTopOf } from '../rules/change'
+import { changeRequest, type Draft, draftOf, onTopOf, type RequestedChange } from '../rules/change'
 import { PlanDialog } from './plan-dialog'
 import { ReleaseNotes } from './release-notes'
 import { SizeChoice } from './size-choice'
 
 /** The service as it was when the form opened: what differs from it is the change. */
-export type Seen = Asked & { generation: number }
+export type Seen = RequestedChange & { generation: number }
 const seenOf = (service: Service, now: ServiceValues): Seen => ({
   values: now.values,
   plan: service.desired.plan,
@@ -191,7 +191,7 @@ export function ChangeForm({
     change.reset()
   }
 
-  const goOnTop = async () => {
+  const rebase = async () => {
     const newer = await queryClient.fetchQuery({ ...serviceQuery(service.id), staleTime: 0 })
     const next = seenOf(newer, await queryClient.fetchQuery({ ...serviceValuesQuery(service.id), staleTime: 0 }))
     update(onTopOf(seen, draft, next))
@@ -248,7 +248,7 @@ export function ChangeForm({
                 : 'No changes yet.')}
         </span>
         <Button onClick={onCancel}>Cancel</Button>
-        <Button look="main" disabled={!request || !form.data || unreadable !== null} onClick={check}>
+        <Button variant="main" disabled={!request || !form.data || unreadable !== null} onClick={check}>
           Review changes
         </Button>
       </div>
@@ -258,7 +258,7 @@ export function ChangeForm({
         verb="Apply changes"
         request={checking ? request : null}
         seen={seen.generation}
-        onTop={() => void goOnTop()}
+        onTop={() => void rebase()}
         busy={change.isPending}
         problem={change.error}
         onClose={() => setChecking(false)}

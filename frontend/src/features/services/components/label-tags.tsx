@@ -1,7 +1,7 @@
 /** The labels of a service; each leads to the services that have it. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
-import { labelFilter, labelWords } from '../../../lib/labels'
+import { labelFilter, labelText } from '../../../lib/labels'
 
 export function LabelTags({ labels, org }: { labels: Record<string, string>; org: string }): ReactElement | null {
   const all = Object.entries(labels)
@@ -16,7 +16,7 @@ export function LabelTags({ labels, org }: { labels: Record<string, string>; org
           params={{ org }}
           search={{ label: labelFilter(name, value) }}
         >
-          {labelWords(name, value)}
+          {labelText(name, value)}
         </Link>
       ))}
     </span>

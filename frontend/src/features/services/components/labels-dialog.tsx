@@ -7,7 +7,7 @@ import { Dialog, FormFooter } from '../../../components/dialog'
 import { Field } from '../../../components/field'
 import { Icon } from '../../../components/icon'
 import { ProblemPanel } from '../../../components/problem-panel'
-import { labelWords, readLabel } from '../../../lib/labels'
+import { labelText, readLabel } from '../../../lib/labels'
 import { useLabelService } from '../api/label-service'
 
 export function LabelsDialog({
@@ -48,11 +48,11 @@ export function LabelsDialog({
           <ul className="label-tags" aria-label="Labels">
             {Object.entries(labels).map(([name, value]) => (
               <li className="tag" key={name}>
-                {labelWords(name, value)}
+                {labelText(name, value)}
                 <button
                   type="button"
                   className="icon-btn"
-                  aria-label={`Remove ${labelWords(name, value)}`}
+                  aria-label={`Remove ${labelText(name, value)}`}
                   onClick={() =>
                     setLabels(Object.fromEntries(Object.entries(labels).filter(([each]) => each !== name)))
                   }

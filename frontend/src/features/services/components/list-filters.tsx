@@ -4,8 +4,8 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { FilterMenu, type FilterOption } from '../../../components/filter-menu'
 import { SearchField } from '../../../components/search-field'
-import { Verdict, verdictOrder, verdictWords } from '../../../components/verdict'
-import { labelFilter, labelWords } from '../../../lib/labels'
+import { Verdict, verdictLabels, verdictOrder } from '../../../components/verdict'
+import { labelFilter, labelText } from '../../../lib/labels'
 import {
   joinValues,
   type ServiceFilters,
@@ -19,7 +19,7 @@ import { totalsQuery } from '../../../lib/services'
 
 const verdicts: FilterOption[] = verdictOrder.map((verdict) => ({
   value: verdict,
-  label: verdictWords[verdict],
+  label: verdictLabels[verdict],
   shape: <Verdict verdict={verdict} />,
 }))
 
@@ -71,7 +71,7 @@ export function ListFilters({
         'label',
         (totals?.labels ?? []).map((each) => ({
           value: labelFilter(each.name, each.value),
-          label: labelWords(each.name, each.value),
+          label: labelText(each.name, each.value),
           count: each.services,
         })),
         'No service has a label yet.',
@@ -85,9 +85,9 @@ export function ListFilters({
             choose({ sort: event.target.value === 'severity' ? undefined : (event.target.value as Sort) })
           }
         >
-          {Object.entries(sorts).map(([value, words]) => (
+          {Object.entries(sorts).map(([value, label]) => (
             <option key={value} value={value}>
-              {words}
+              {label}
             </option>
           ))}
           {filters.sort?.startsWith('-') && (

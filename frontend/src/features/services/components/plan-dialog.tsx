@@ -46,7 +46,7 @@ export function PlanDialog({
         <>
           {plan.data && plan.data.refusals.length > 0 && <span className="grow small dim">Nothing was changed.</span>}
           <Button onClick={onClose}>Cancel</Button>
-          <Button look="main" disabled={!possible} busy={busy} onClick={onApply}>
+          <Button variant="main" disabled={!possible} busy={busy} onClick={onApply}>
             {verb}
           </Button>
         </>

@@ -7,7 +7,7 @@ import { Icon, VerdictIcon } from '../../../components/icon'
 import { type PlanRow, summarizePlan } from '../rules/plan-summary'
 
 const severities = { none: null, restart: 'degraded', data: 'failed' } as const
-const severityWords = { none: '', restart: 'Restarts', data: 'Affects data' }
+const severityLabels = { none: '', restart: 'Restarts', data: 'Affects data' }
 
 function Row({ row }: { row: PlanRow }): ReactElement {
   const verdict = severities[row.severity]
@@ -15,7 +15,7 @@ function Row({ row }: { row: PlanRow }): ReactElement {
     <details className="more">
       <summary>
         <Icon name="right" className="chev" />
-        {verdict ? <VerdictIcon verdict={verdict} label={severityWords[row.severity]} /> : null}
+        {verdict ? <VerdictIcon verdict={verdict} label={severityLabels[row.severity]} /> : null}
         <span className="grow break">{row.effect || `${row.action}: ${row.what}`}</span>
         <span className="end break">
           {row.action}, {row.what}

@@ -40,7 +40,7 @@ function Part({ part, service, org }: { part: Scaling; service: Service; org: st
           <Button wide={false} onClick={() => setAsking(true)}>
             Scale to {wanted}
           </Button>
-          <Button look="quiet" onClick={() => setWanted(part.replicas)}>
+          <Button variant="quiet" onClick={() => setWanted(part.replicas)}>
             Reset
           </Button>
         </div>

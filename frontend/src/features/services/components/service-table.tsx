@@ -4,7 +4,7 @@ import type { ReactElement } from 'react'
 import type { ServiceSummary, VerdictName } from '../../../api/types'
 import { Icon } from '../../../components/icon'
 import { Tile } from '../../../components/tile'
-import { Since, Told } from '../../../components/time'
+import { Since, TextWithTimes } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
 import { isActive, operationTitle } from '../../../lib/operations'
 import { nextSort, type Sort, type sorts } from '../../../lib/service-filters'
@@ -21,9 +21,9 @@ function Reason({ service }: { service: ServiceSummary }): ReactElement | null {
   if (isActive(operation) && operation)
     return <>{operationTitle({ ...operation, subject: { type: 'service', id, name } })}</>
   if (service.state === 'uninstalled') return <>Uninstalled: nothing of it runs.</>
-  if (health.stale) return <Told text={`not checked recently${health.reason ? `; ${health.reason}` : ''}`} />
+  if (health.stale) return <TextWithTimes text={`not checked recently${health.reason ? `; ${health.reason}` : ''}`} />
   if (health.verdict === 'healthy' && health.since) return <Since at={health.since} />
-  return health.reason ? <Told text={health.reason} /> : null
+  return health.reason ? <TextWithTimes text={health.reason} /> : null
 }
 
 function replicas(service: ServiceSummary): string {

@@ -132,7 +132,7 @@ function ShareForm({
 }: {
   service: Service
   domain: ServiceDomain
-  onAsk: (asked: DomainRequest | null) => void
+  onAsk: (requested: DomainRequest | null) => void
   onClose: () => void
 }): ReactElement {
   const { data: gateways } = useQuery(gatewaysQuery(service.id))
@@ -172,7 +172,7 @@ function ShareForm({
         <footer className="aw-modal-foot">
           {domain.host && <Button onClick={() => onAsk(null)}>Stop sharing</Button>}
           <Button onClick={onClose}>Cancel</Button>
-          <Button type="submit" look="main">
+          <Button type="submit" variant="main">
             Continue
           </Button>
         </footer>
@@ -187,30 +187,30 @@ export function ShareButton({ service, org }: { service: Service; org: string })
   const opened = useSearch({ from: '/app/o/$org/services/$id' }).do === 'share'
   const setOpened = (open: boolean) =>
     void navigate({ to: '.', search: (others) => ({ ...others, do: open ? 'share' : undefined }), replace: !open })
-  const [asked, setAsked] = useState<DomainRequest | null>()
+  const [requested, setRequested] = useState<DomainRequest | null>()
   const [seen, setSeen] = useSeen(opened, service.desired.generation)
   const follow = useFollow(org)
   const change = useChangeService(service.id)
   if (!data?.domain) return null
   const close = () => {
     setOpened(false)
-    setAsked(undefined)
+    setRequested(undefined)
     change.reset()
   }
-  const request = !opened || asked === undefined ? null : { domain: asked, merge: true }
+  const request = !opened || requested === undefined ? null : { domain: requested, merge: true }
   return (
     <>
       <Button onClick={() => setOpened(true)}>
         <Icon name="external" />
         Share the address
       </Button>
-      {opened && !request && <ShareForm service={service} domain={data.domain} onAsk={setAsked} onClose={close} />}
+      {opened && !request && <ShareForm service={service} domain={data.domain} onAsk={setRequested} onClose={close} />}
       <PlanDialog
-        title={asked ? `Share ${service.name} at ${asked.host}` : `Stop sharing ${service.name}`}
+        title={requested ? `Share ${service.name} at ${requested.host}` : `Stop sharing ${service.name}`}
         service={service.id}
         request={request}
         seen={seen}
-        verb={asked ? 'Share' : 'Stop sharing'}
+        verb={requested ? 'Share' : 'Stop sharing'}
         busy={change.isPending}
         problem={change.error}
         onTop={(generation) => {

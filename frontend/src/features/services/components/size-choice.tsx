@@ -4,7 +4,7 @@ import type { ReactElement } from 'react'
 import type { Size } from '../../../api/types'
 import { getPath, setPath, unsetPath } from '../../../lib/form/values'
 import { sizesQuery } from '../api/get-sizes'
-import type { Asked, Draft } from '../rules/change'
+import type { Draft, RequestedChange } from '../rules/change'
 
 const sizes = (found: Size[], side: 'now' | 'plan') =>
   found.map((one) => `${one.title}: ${String(one[side])}`).join(', ')
@@ -16,7 +16,7 @@ export function SizeChoice({
   onChange,
 }: {
   service: { id: string; name: string }
-  seen: Asked & { generation: number }
+  seen: RequestedChange & { generation: number }
   draft: Draft
   onChange: (draft: Draft) => void
 }): ReactElement | null {

@@ -7,16 +7,16 @@ import { VerdictIcon } from '../../../components/icon'
 import { Middle } from '../../../components/middle'
 import { QueryView, Skeleton } from '../../../components/states'
 import { Ago } from '../../../components/time'
-import { sizeInWords } from '../../../lib/format'
+import { sizeText } from '../../../lib/format'
 import { nodesQuery } from '../api/get-nodes'
 import { objectsQuery } from '../api/get-objects'
-import { nodeWords } from '../rules/nodes'
+import { nodeText } from '../rules/nodes'
 import { groups, spread } from '../rules/topology'
 
 export function TopologyCard({ service, org }: { service: Service; org: string }): ReactElement {
   const query = useQuery(objectsQuery(service.id))
   const { data: nodes } = useQuery({ ...nodesQuery(service.id), enabled: service.state === 'present' })
-  const said = new Map(nodes?.results.map((node) => [node.name, nodeWords(node)]))
+  const podTexts = new Map(nodes?.results.map((node) => [node.name, nodeText(node)]))
   return (
     <section className="card" aria-labelledby="pods">
       <header>
@@ -61,7 +61,7 @@ export function TopologyCard({ service, org }: { service: Service; org: string }
                         <VerdictIcon verdict={pod.verdict} label={pod.word} />
                         <Middle text={pod.name} />
                       </b>
-                      {said.get(pod.name) && <small className="break">{said.get(pod.name)}</small>}
+                      {podTexts.get(pod.name) && <small className="break">{podTexts.get(pod.name)}</small>}
                       <small>{pod.detail}</small>
                     </Link>
                   ))}
@@ -79,7 +79,7 @@ export function TopologyCard({ service, org }: { service: Service; org: string }
                   {claim.name}
                 </dt>,
                 <dd key={`${claim.name}-d`} className="num">
-                  {sizeInWords(claim.size)}, {claim.storage_class || 'default class'}, {claim.phase.toLowerCase()}
+                  {sizeText(claim.size)}, {claim.storage_class || 'default class'}, {claim.phase.toLowerCase()}
                 </dd>,
               ])}
             </dl>

@@ -13,7 +13,7 @@ import { useFollow } from '../../../lib/follow'
 import { useMayChange } from '../../../lib/session'
 import { useRollbackService } from '../api/rollback-service'
 import { updatesQuery, useChooseUpdates } from '../api/updates'
-import { choiceWords, type Day, days, lastWords, usualWindow } from '../rules/updates'
+import { choiceText, type Day, days, lastUpdateText, usualWindow } from '../rules/updates'
 
 function ChooseUpdates({
   service,
@@ -126,7 +126,7 @@ function Last({
   const back = useRollbackService(service.id)
   const follow = useFollow(org)
   const mayChange = useMayChange()
-  const { verdict, text } = lastWords(last)
+  const { verdict, text } = lastUpdateText(last)
   const { revision } = last
   return (
     <>
@@ -169,7 +169,7 @@ export function UpdatesCard({ service, org }: { service: Service; org: string })
         <QueryView query={query} what="the updates" skeleton={<Skeleton height="2.5rem" />}>
           {(updates) => (
             <>
-              <p className="dim">{choiceWords(updates)}</p>
+              <p className="dim">{choiceText(updates)}</p>
               {updates.problem && <p className="break">{updates.problem}</p>}
               {updates.last && <Last service={service} org={org} last={updates.last} />}
               {open && <ChooseUpdates service={service} updates={updates} onClose={() => setOpen(false)} />}

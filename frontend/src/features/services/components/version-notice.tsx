@@ -3,7 +3,7 @@ import type { ReactElement } from 'react'
 import type { Service } from '../../../api/types'
 import { ButtonLink } from '../../../components/button'
 
-const words = {
+const texts = {
   withdrawn: 'was withdrawn by its publisher',
   deprecated: 'is deprecated',
 }
@@ -16,7 +16,7 @@ export function VersionNotice({ service, org }: { service: Service; org: string 
       <div className="grow">
         <p>
           <b>
-            {service.package.title} package {service.version} {words[state]}
+            {service.package.title} package {service.version} {texts[state]}
           </b>
         </p>
         <p className="dim break">

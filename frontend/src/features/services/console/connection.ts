@@ -2,13 +2,13 @@
 import { apiUrl } from '../../../api/client'
 import type { ProblemDetails } from '../../../api/types'
 import type { Place } from './rules/place'
-import type { Ended } from './rules/words'
+import type { Ended } from './rules/texts'
 
 export interface Size {
   cols: number
   rows: number
 }
-interface Told {
+interface ControlEvent {
   event: 'open' | 'here' | 'closing' | 'staying' | 'end'
   pod: string
   container: string
@@ -76,12 +76,12 @@ export class ConsoleConnection {
       this.listener.onOutput(new Uint8Array(data, 1)) // the first byte names the stream
       return
     }
-    const told = JSON.parse(data) as Told
-    if (told.event === 'open') this.listener.onOpen(told.pod, told.container)
-    else if (told.event === 'here') this.send(JSON.stringify({ here: true }))
-    else if (told.event === 'closing') this.listener.onClosing(told.seconds, told.why)
-    else if (told.event === 'staying') this.listener.onClosing(0, '')
-    else this.end({ why: told.why, exitCode: told.exit_code, problem: told.problem })
+    const control = JSON.parse(data) as ControlEvent
+    if (control.event === 'open') this.listener.onOpen(control.pod, control.container)
+    else if (control.event === 'here') this.send(JSON.stringify({ here: true }))
+    else if (control.event === 'closing') this.listener.onClosing(control.seconds, control.why)
+    else if (control.event === 'staying') this.listener.onClosing(0, '')
+    else this.end({ why: control.why, exitCode: control.exit_code, problem: control.problem })
   }
   private end(ended: Ended): void {
     if (this.isOver) return

@@ -10,7 +10,7 @@ import { QueryView, SkeletonCard } from '../../../components/states'
 import { consolesQuery } from '../api/get-consoles'
 import type { ConsoleConnection } from './connection'
 import type { Place } from './rules/place'
-import { type Ended, endWords } from './rules/words'
+import { type Ended, endTexts } from './rules/texts'
 import { Terminal } from './terminal'
 
 interface Choice {
@@ -75,7 +75,7 @@ function Console({ service, consoles }: { service: string; consoles: Consoles })
     setState({ is: 'connecting' })
     setNumber(number + 1)
   }
-  const [title, detail] = state.is === 'ended' ? endWords(state.ended) : ['', '']
+  const [title, detail] = state.is === 'ended' ? endTexts(state.ended) : ['', '']
   return (
     <section className={`card console${isOpen ? ' is-open' : ''}`} aria-label="Console">
       <div className="pad row console-choice">
@@ -102,7 +102,7 @@ function Console({ service, consoles }: { service: string; consoles: Consoles })
         {isOpen ? (
           <Button onClick={() => connection.current?.close()}>Close</Button>
         ) : (
-          <Button look="main" disabled={!place?.running} onClick={open}>
+          <Button variant="main" disabled={!place?.running} onClick={open}>
             {state.is === 'ended' ? 'Connect again' : 'Open'}
           </Button>
         )}

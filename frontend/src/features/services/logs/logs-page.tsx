@@ -9,7 +9,7 @@ import type { LogContainer, Service } from '../../../api/types'
 import { copyText } from '../../../components/copy-button'
 import { toast } from '../../../components/toasts'
 import { serviceQuery } from '../../../lib/subjects'
-import type { LineLook } from './components/log-line'
+import type { LineView } from './components/log-line'
 import { LogList } from './components/log-list'
 import { LogNotes, NoLines } from './components/log-state'
 import { LogStatus, ToNewest } from './components/log-status'
@@ -17,6 +17,7 @@ import { LogStoreLink } from './components/log-store-link'
 import { LogActs, LogFilters, LogSearch, LogTime } from './components/log-tools'
 import type { LogBuffer } from './rules/buffer'
 import { nextMatch } from './rules/search'
+import { asText, lineTime, sourceName } from './rules/texts'
 import {
   firstLines,
   isFiltered,
@@ -27,18 +28,17 @@ import {
   shownContainers,
   startAt,
 } from './rules/view'
-import { asText, lineTime, sourceName } from './rules/words'
 import { type LogStream, useLogStream } from './use-log-stream'
 import { linkTo, useFailingFirst, useLogView } from './use-log-view'
 
 /** How lines look; the same object as long as nothing of it changes, so that lines are not drawn again. */
-function useLook(
+function useLineView(
   service: string,
   search: string,
   times: boolean,
   containers: LogContainer[],
   choose: (change: LogView) => void,
-): LineLook {
+): LineView {
   const hasContainers = new Set(containers.map((one) => one.container)).size > 1
   const nameLength = Math.max(0, ...containers.map((one) => sourceName(one, service, hasContainers).length))
   const hasNames = containers.length > 1
@@ -122,7 +122,7 @@ function LogsView({ service, onRetry }: { service: Service; onRetry: () => void 
   const all = stream.containers ?? []
   const containers = shownContainers(all, view)
   const failing = useFailingFirst(stream.containers, view, choose)
-  const look = useLook(service.name, search, times, containers, choose)
+  const lineView = useLineView(service.name, search, times, containers, choose)
   const { current, step } = useMatches(stream, search, follow)
 
   const toNewest = () => {
@@ -205,7 +205,7 @@ function LogsView({ service, onRetry }: { service: Service; onRetry: () => void 
             isFollowing={isFollowing}
             onFollow={follow}
             onReadOn={stream.readOn}
-            look={look}
+            lineView={lineView}
             wraps={wraps}
             current={current}
             show={start.show}

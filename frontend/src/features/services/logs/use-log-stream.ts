@@ -41,10 +41,10 @@ const noNews: News = { isOpen: false, problem: null, refusal: null }
 
 /** What is known of one log; nothing of another. */
 function useNews(buffer: LogBuffer): [News, (change: Partial<News>) => void] {
-  const [told, setTold] = useState({ buffer, news: noNews })
-  const tell = (change: Partial<News>) =>
-    setTold((before) => ({ buffer, news: { ...(before.buffer === buffer ? before.news : noNews), ...change } }))
-  return [told.buffer === buffer ? told.news : noNews, tell]
+  const [latest, setLatest] = useState({ buffer, news: noNews })
+  const notify = (change: Partial<News>) =>
+    setLatest((before) => ({ buffer, news: { ...(before.buffer === buffer ? before.news : noNews), ...change } }))
+  return [latest.buffer === buffer ? latest.news : noNews, notify]
 }
 
 /** While `isFollowing` the oldest lines make room; otherwise the stream waits when the page is full. */
@@ -57,7 +57,7 @@ export function useLogStream(
   const redraw = useRedraw()
   const [containers, setContainers] = useState<LogContainer[] | null>(null)
   const buffer = useMemo(() => new LogBuffer(url), [url])
-  const [news, tell] = useNews(buffer)
+  const [news, notify] = useNews(buffer)
   useMemo(() => buffer.search(search), [buffer, search])
   useMemo(() => {
     if (isFollowing) buffer.trim()
@@ -71,16 +71,16 @@ export function useLogStream(
       redraw()
     } else if (event === 'containers') {
       setContainers(readData<{ containers: LogContainer[] }>(data)?.containers ?? [])
-      tell({ isOpen: true, problem: null })
-    } else if (event === 'problem') tell({ problem: readData<ProblemDetails>(data) })
+      notify({ isOpen: true, problem: null })
+    } else if (event === 'problem') notify({ problem: readData<ProblemDetails>(data) })
   }
   const line = useEventStream(url, {
     enabled: isFollowing || !buffer.isFull,
     endsWith: 'end',
     onEvent,
-    onReconnect: () => tell({ refusal: null }),
+    onReconnect: () => notify({ refusal: null }),
     onRefusal: (refusal) => {
-      tell({ refusal })
+      notify({ refusal })
       return refusal.status >= 400 && refusal.status < 500 && refusal.status !== 429
     },
   })

@@ -8,7 +8,7 @@ import { Button } from '../../../components/button'
 import { MonitoringState } from '../../../components/monitoring-state'
 import { RangeChoice } from '../../../components/range-choice'
 import { QueryView, SkeletonCard } from '../../../components/states'
-import { Told } from '../../../components/time'
+import { TextWithTimes } from '../../../components/time'
 import { useSharedCursor } from '../../../lib/cursor'
 import { serviceQuery } from '../../../lib/subjects'
 import { partOf, spanQuery, type TimeSpan } from '../../../lib/time-span'
@@ -110,7 +110,7 @@ function NoPlots({
             <MonitoringState cluster={service.cluster.id} org={org} isPractice={service.cluster.is_practice} />
           ) : (
             <p className="dim">
-              <Told text={detail} />
+              <TextWithTimes text={detail} />
             </p>
           )}
           {state === 'unreachable' && (
@@ -134,7 +134,7 @@ function Answer({ metrics, onRetry, ...shown }: Shown & { metrics: Metrics; onRe
       {plots !== metrics && (
         <div className="strip" role="status">
           <p className="grow">
-            The monitoring does not answer, trying again. <Told text={metrics.detail} />
+            The monitoring does not answer, trying again. <TextWithTimes text={metrics.detail} />
           </p>
         </div>
       )}

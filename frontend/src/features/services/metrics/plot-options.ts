@@ -4,7 +4,7 @@ import type { MetricMark, MetricPanel } from '../../../api/types'
 import type { Palette } from './palette'
 import type { Line } from './rules/lines'
 import type { Scale } from './rules/scale'
-import { timeWords } from './rules/summary'
+import { timeText } from './rules/summary'
 import { onAxis } from './rules/units'
 
 export interface Drawn {
@@ -70,9 +70,9 @@ function seriesOf(line: Line, at: number, drawn: () => Drawn): uPlot.Series {
 /** "14:20", and for longer times the day. */
 function timeLabels(splits: number[], [from, to]: [number, number], step: number): string[] {
   return splits.map((seconds) => {
-    const words = timeWords(seconds, Date.now())
-    if (to - from <= day) return words.slice(-5)
-    return step >= day ? words.replace(/ ?\d\d:\d\d$/, '') || 'today' : words
+    const text = timeText(seconds, Date.now())
+    if (to - from <= day) return text.slice(-5)
+    return step >= day ? text.replace(/ ?\d\d:\d\d$/, '') || 'today' : text
   })
 }
 

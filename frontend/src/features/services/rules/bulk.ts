@@ -4,7 +4,7 @@ import { count } from '../../../lib/format'
 import { isActive } from '../../../lib/operations'
 
 export type BulkVerb = 'retry' | 'uninstall'
-export const bulkWords: Record<BulkVerb, string> = { retry: 'Retry', uninstall: 'Uninstall' }
+export const bulkLabels: Record<BulkVerb, string> = { retry: 'Retry', uninstall: 'Uninstall' }
 
 type Row = Pick<ServiceSummary, 'state' | 'operation'>
 
@@ -17,5 +17,5 @@ export function leftOut(verb: BulkVerb, service: Row): string | null {
 
 /** "Uninstall 3 services": the button and the title of the question. */
 export function bulkTitle(verb: BulkVerb, services: Row[]): string {
-  return `${bulkWords[verb]} ${count(services.filter((service) => leftOut(verb, service) === null).length, 'service')}`
+  return `${bulkLabels[verb]} ${count(services.filter((service) => leftOut(verb, service) === null).length, 'service')}`
 }

@@ -10,7 +10,7 @@ export interface Draft {
   plan: string
   version: string
 }
-export interface Asked {
+export interface RequestedChange {
   values: Values
   plan: string
   version: string
@@ -26,7 +26,7 @@ export interface ChangeRequest {
 }
 
 /** The draft a change starts from: what is asked for now, without the marks of secrets. */
-export function draftOf(now: Asked): Draft {
+export function draftOf(now: RequestedChange): Draft {
   return { values: withoutMasks(now.values), secrets: {}, plan: now.plan, version: now.version }
 }
 
@@ -44,9 +44,9 @@ export function patchOf(before: Values, after: Values): Values {
 }
 
 /** Whether an edit says null itself: "without the chart's default", which no merge patch can say. */
-function saysNull(before: Json | undefined, after: Json | undefined): boolean {
+function setsNull(before: Json | undefined, after: Json | undefined): boolean {
   if (isTree(after))
-    return Object.entries(after).some(([key, will]) => saysNull(isTree(before) ? before[key] : undefined, will))
+    return Object.entries(after).some(([key, will]) => setsNull(isTree(before) ? before[key] : undefined, will))
   return after === null && before !== null
 }
 
@@ -69,14 +69,14 @@ function repeated(before: Values, after: Values, newer: Values): Values {
 }
 
 /** The request for a draft; null when nothing differs. */
-export function changeRequest(seen: Asked, draft: Draft): ChangeRequest | null {
+export function changeRequest(seen: RequestedChange, draft: Draft): ChangeRequest | null {
   const typed = Object.entries(draft.secrets)
     .filter(([, value]) => value !== '')
     .map(([path]) => path)
   const before = withoutMasks(seen.values)
   const request: ChangeRequest = {}
   if (typed.length > 0 || !sameJson(before, draft.values)) {
-    const whole = saysNull(before, draft.values) || typed.some((path) => /\.\d+(\.|$)/.test(path))
+    const whole = setsNull(before, draft.values) || typed.some((path) => /\.\d+(\.|$)/.test(path))
     request.values = withSecrets(whole ? draft.values : patchOf(before, draft.values), draft.secrets)
     if (!whole) request.merge = true
   } else request.merge = true
@@ -86,7 +86,7 @@ export function changeRequest(seen: Asked, draft: Draft): ChangeRequest | null {
 }
 
 /** The same edit of a service that others have changed meanwhile. */
-export function onTopOf(seen: Asked, draft: Draft, newer: Asked): Draft {
+export function onTopOf(seen: RequestedChange, draft: Draft, newer: RequestedChange): Draft {
   return {
     values: repeated(withoutMasks(seen.values), draft.values, withoutMasks(newer.values)),
     secrets: draft.secrets,

@@ -67,8 +67,8 @@ const spoken: Record<string, string> = {
 export function credentialTitle(key: string): string {
   const known = spoken[key]
   if (known) return known
-  const words = key.replace(/[_.-]+/g, ' ').trim()
-  return words.charAt(0).toUpperCase() + words.slice(1)
+  const label = key.replace(/[_.-]+/g, ' ').trim()
+  return label.charAt(0).toUpperCase() + label.slice(1)
 }
 
 /** User names first, secrets after: the order people type them. What only machines read (type, provider) is left out. */

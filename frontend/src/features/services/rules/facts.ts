@@ -8,7 +8,7 @@ function one(title: string): string {
 }
 
 /** "Standard, 3 brokers": the plan and the size. */
-export function askedFor(service: Pick<Service, 'desired' | 'scaling' | 'package' | 'update' | 'server_version'>): {
+export function desiredText(service: Pick<Service, 'desired' | 'scaling' | 'package' | 'update' | 'server_version'>): {
   big: string
   small: string
 } {

@@ -1,4 +1,4 @@
-import { costSentence, lagWords, nodeWords } from './nodes'
+import { costSentence, lagText, nodeText } from './nodes'
 
 test.each([
   [null, ''],
@@ -7,13 +7,13 @@ test.each([
   [{ value: 1, unit: 'seconds' }, '1 second behind'],
   [{ value: 1234.56, unit: 'records' }, '1,234.6 records behind'],
 ] as const)('how far behind: %o', (lag, words) => {
-  expect(lagWords(lag)).toBe(words)
+  expect(lagText(lag)).toBe(words)
 })
 
 test('a node says its role and lag, or why it does not', () => {
-  expect(nodeWords({ role: 'leader', lag: { value: 0, unit: 'seconds' }, problem: '' })).toBe('leader · up to date')
-  expect(nodeWords({ role: null, lag: null, problem: 'It does not run.' })).toBe('It does not run.')
-  expect(nodeWords(undefined)).toBe('')
+  expect(nodeText({ role: 'leader', lag: { value: 0, unit: 'seconds' }, problem: '' })).toBe('leader · up to date')
+  expect(nodeText({ role: null, lag: null, problem: 'It does not run.' })).toBe('It does not run.')
+  expect(nodeText(undefined)).toBe('')
 })
 
 test('what a service asks for is one sentence', () => {

@@ -9,7 +9,7 @@ const plural: Record<string, [string, string]> = {
 }
 
 /** "12 records behind", "up to date". */
-export function lagWords(lag: ServiceNode['lag']): string {
+export function lagText(lag: ServiceNode['lag']): string {
   if (!lag) return ''
   if (lag.value <= 0) return 'up to date'
   if (lag.unit === 'bytes') return `${bytes(lag.value)} behind`
@@ -18,9 +18,9 @@ export function lagWords(lag: ServiceNode['lag']): string {
 }
 
 /** "leader · up to date", or why it does not say; empty when it was not asked. */
-export function nodeWords(node: Pick<ServiceNode, 'role' | 'lag' | 'problem'> | undefined): string {
+export function nodeText(node: Pick<ServiceNode, 'role' | 'lag' | 'problem'> | undefined): string {
   if (!node) return ''
-  return [node.role ?? '', lagWords(node.lag), node.problem].filter(Boolean).join(' · ')
+  return [node.role ?? '', lagText(node.lag), node.problem].filter(Boolean).join(' · ')
 }
 
 const units: Record<Cost['unit'], string> = { cpu: 'CPU', memory: 'memory', disk: 'disk', gpu: 'GPU' }

@@ -19,7 +19,7 @@ export interface PlanSummary {
   touchesData: boolean
 }
 
-const words: Record<Change['action'], string> = {
+const labels: Record<Change['action'], string> = {
   create: 'Created',
   change: 'Changed',
   delete: 'Deleted',
@@ -32,7 +32,7 @@ export function summarizePlan(plan: PlanResult): PlanSummary {
   const rows = plan.changes
     .map((change) => ({
       key: `${change.object.kind}/${change.object.namespace}/${change.object.name}`,
-      action: words[change.action],
+      action: labels[change.action],
       what: `${change.object.kind} ${change.object.name}`,
       effect: change.effect,
       severity: change.severity,

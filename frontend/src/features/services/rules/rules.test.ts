@@ -3,7 +3,7 @@ import { isMask, withDots, withoutMasks } from '../../../lib/form/masks'
 import { choices, limitSentence, sizes } from '../../../lib/scaling'
 import { changeRequest, draftOf, onTopOf } from './change'
 import { credentialOrder, credentialTitle, endpointLines, snippets, webAddress } from './connect'
-import { askedFor, seen } from './facts'
+import { desiredText, seen } from './facts'
 import { summarizePlan } from './plan-summary'
 import { doingNow, recentLine } from './recent'
 import { groups, spread } from './topology'
@@ -31,17 +31,17 @@ describe('asked for', () => {
       update: { version: '2.4.1' },
       server_version: '4.3.1',
     }
-    expect(askedFor(service)).toEqual({
+    expect(desiredText(service)).toEqual({
       big: 'Standard, 3 brokers',
       small: 'Kafka 4.3.1, package 2.4.0. Package 2.4.1 is available',
     })
-    expect(askedFor({ ...service, server_version: '', update: null }).small).toBe('Kafka 2.4.0')
+    expect(desiredText({ ...service, server_version: '', update: null }).small).toBe('Kafka 2.4.0')
     expect(
-      askedFor({ ...service, desired: { ...service.desired, plan: '', replicas: { broker: 1 } }, update: null }).big,
+      desiredText({ ...service, desired: { ...service.desired, plan: '', replicas: { broker: 1 } }, update: null }).big,
     ).toBe('Own values, 1 broker')
     const copies = { ...service, scaling: [scaling({ title: 'Copies of each version' })], update: null }
-    expect(askedFor(copies).big).toBe('Standard, 3 copies of each version')
-    expect(askedFor({ ...copies, desired: { ...service.desired, replicas: { broker: 1 } } }).big).toBe(
+    expect(desiredText(copies).big).toBe('Standard, 3 copies of each version')
+    expect(desiredText({ ...copies, desired: { ...service.desired, replicas: { broker: 1 } } }).big).toBe(
       'Standard, 1 copy of each version',
     )
   })

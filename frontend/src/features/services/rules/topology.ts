@@ -33,7 +33,7 @@ function podVerdict(pod: Pod): VerdictName {
 
 function tile(pod: Pod): PodTile {
   const verdict = podVerdict(pod)
-  const words: Partial<Record<VerdictName, string>> = {
+  const labels: Partial<Record<VerdictName, string>> = {
     healthy: hasEnded(pod) ? 'Finished' : 'Ready',
     failed: 'Failed',
     progressing: 'Starting',
@@ -44,7 +44,7 @@ function tile(pod: Pod): PodTile {
   return {
     name: pod.name,
     verdict,
-    word: words[verdict] ?? verdict,
+    word: labels[verdict] ?? verdict,
     detail: [verdict === 'healthy' ? '' : pod.message || pod.reason, place, pod.zone, restarts]
       .filter(Boolean)
       .join(' · '),

@@ -20,19 +20,19 @@ export const usualWindow = (): UpdateWindow => ({
   time_zone: Intl.DateTimeFormat().resolvedOptions().timeZone || 'UTC',
 })
 
-export function windowWords({ days: chosen, from, to, time_zone }: UpdateWindow): string {
+export function windowText({ days: chosen, from, to, time_zone }: UpdateWindow): string {
   const names = days.filter(([day]) => chosen.includes(day)).map(([, name]) => name)
   return `${names.length === days.length ? 'every day' : names.join(', ')}, ${from} to ${to} (${time_zone})`
 }
 
-export function choiceWords(updates: Updates): string {
+export function choiceText(updates: Updates): string {
   if (!updates.automatic) return 'You are told of updates and install them yourself.'
-  const when = updates.window ? `: ${windowWords(updates.window)}` : ', at any time'
+  const when = updates.window ? `: ${windowText(updates.window)}` : ', at any time'
   return `Versions that their publisher rolls out are installed by themselves${when}.`
 }
 
 /** What became of the last version that a rollout offered. */
-export function lastWords(last: NonNullable<Updates['last']>): { verdict: VerdictName; text: string } {
+export function lastUpdateText(last: NonNullable<Updates['last']>): { verdict: VerdictName; text: string } {
   const version = `Version ${last.version}`
   const by = last.automatic ? ' by itself' : ''
   if (last.state === 'offered') return { verdict: 'suspended', text: `${version} is offered to this service.` }

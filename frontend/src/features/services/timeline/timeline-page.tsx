@@ -48,14 +48,14 @@ function TimelineTab({ id, org, created }: { id: string; org: string; created: s
   const navigate = useNavigate()
   const router = useRouter()
   const [isFree, setFree] = useState(false)
-  const asked = withSpan(search, created, Date.now())
+  const requested = withSpan(search, created, Date.now())
   const choose = (next: TimelineView) => void navigate({ to: '.', search: { ...next }, resetScroll: false })
-  const span = spanQuery(asked)
+  const span = spanQuery(requested)
   const query = useQuery({ ...timelineQuery(id, span), placeholderData: keepPreviousData })
   const logs = useQuery({ ...timelineQuery(id, span, 'log'), placeholderData: keepPreviousData })
   const counted = logs.data?.logs ?? (logs.isError ? 'failed' : null)
   const { data } = query
-  const view = asked.from && !asked.to && data ? { ...asked, to: timeText(Date.parse(data.to)) } : asked
+  const view = requested.from && !requested.to && data ? { ...requested, to: timeText(Date.parse(data.to)) } : requested
   const at = view.at ? Date.parse(view.at) : null
   const select = (moment: number | null) => choose({ ...view, at: moment === null ? undefined : timeText(moment) })
   const entries = useMemo(

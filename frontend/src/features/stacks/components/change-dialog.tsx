@@ -51,7 +51,7 @@ export function ChangeDialog({
           </span>
           <Button onClick={close}>Cancel</Button>
           <Button
-            look="main"
+            variant="main"
             disabled={!request}
             busy={change.isPending}
             onClick={() => {

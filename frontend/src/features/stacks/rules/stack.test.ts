@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Operation, StackMember } from '../../../api/types'
-import { absence, askedFor, boundTo, seen } from './stack'
+import { absence, boundTo, desiredText, seen } from './stack'
 
 const member = (
   name: string,
@@ -22,10 +22,10 @@ const member = (
 })
 
 test('the plan and the services that are wanted are what was asked for', () => {
-  expect(askedFor({ plan: 'small', members: [member('a'), member('b', 'unknown', 'planned')] })).toBe(
+  expect(desiredText({ plan: 'small', members: [member('a'), member('b', 'unknown', 'planned')] })).toBe(
     'Small, 2 services',
   )
-  expect(askedFor({ plan: 'large', members: [member('a'), member('b', 'unknown', 'uninstalled')] })).toBe(
+  expect(desiredText({ plan: 'large', members: [member('a'), member('b', 'unknown', 'uninstalled')] })).toBe(
     'Large, 1 service',
   )
 })

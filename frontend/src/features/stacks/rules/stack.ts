@@ -6,7 +6,7 @@ import { isActive } from '../../../lib/operations'
 const here = (stack: Pick<Stack, 'members'>): StackMember[] => stack.members.filter((each) => each.state === 'present')
 
 /** "Small, 4 services". */
-export function askedFor(stack: Pick<Stack, 'plan' | 'members'>): string {
+export function desiredText(stack: Pick<Stack, 'plan' | 'members'>): string {
   const left = stack.members.filter((each) => each.state !== 'uninstalled').length
   return `${stack.plan.charAt(0).toUpperCase()}${stack.plan.slice(1)}, ${count(left, 'service')}`
 }

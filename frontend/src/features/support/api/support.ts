@@ -18,20 +18,20 @@ export const providerSupportQuery = (provider: string) =>
   })
 
 /** Each call is recorded, so it is made when somebody asks for it and never by itself. */
-const onlyWhenAsked = { enabled: false, staleTime: Infinity, retry: false } as const
+const onDemand = { enabled: false, staleTime: Infinity, retry: false } as const
 
 export const shownServiceQuery = (provider: string, id: string) =>
   queryOptions({
     queryKey: ['provider', provider, 'support', id],
     queryFn: ({ signal }) => api.get<ShownService>(`providers/${provider}/support/${id}/`, { signal }),
-    ...onlyWhenAsked,
+    ...onDemand,
   })
 
 export const shownLogsQuery = (provider: string, id: string) =>
   queryOptions({
     queryKey: ['provider', provider, 'support', id, 'logs'],
     queryFn: ({ signal }) => api.get<LogPage>(`providers/${provider}/support/${id}/logs/`, { signal }),
-    ...onlyWhenAsked,
+    ...onDemand,
   })
 
 export interface SupportDraft {

@@ -57,7 +57,7 @@ export function AskDialog({
         {problem && Object.keys(problem.fields).length === 0 && <ProblemPanel problem={problem} alert />}
         <div className="row end">
           <Button onClick={onClose}>Cancel</Button>
-          <Button look="main" type="submit" busy={ask.isPending}>
+          <Button variant="main" type="submit" busy={ask.isPending}>
             Ask for support
           </Button>
         </div>

@@ -75,7 +75,7 @@ export function PriceDialog({
         {problem && Object.keys(fields).length === 0 && <ProblemPanel problem={problem} alert />}
         <div className="row end">
           <Button onClick={onClose}>Cancel</Button>
-          <Button look="main" type="submit" busy={set.isPending}>
+          <Button variant="main" type="submit" busy={set.isPending}>
             Set the price
           </Button>
         </div>

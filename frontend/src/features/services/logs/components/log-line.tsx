@@ -6,7 +6,7 @@ import { pieces } from '../rules/search'
 
 const colours = ['stream', 'database', 'cache', 'compute', 'ml', 'observe']
 
-export interface LineLook {
+export interface LineView {
   /** The text to mark. */
   search: string
   timeOf: ((time: string) => string) | null
@@ -19,12 +19,12 @@ export interface LineLook {
 
 export const Line = memo(function Line({
   row,
-  look,
+  lineView,
   isCurrent,
   isLinked,
 }: {
   row: LogRow
-  look: LineLook
+  lineView: LineView
   isCurrent: boolean
   isLinked: boolean
 }): ReactElement {
@@ -32,31 +32,31 @@ export const Line = memo(function Line({
   if (!source) return <div className="log-note">{text}</div>
   return (
     <div className={`log-line ${level}`} data-current={isCurrent || undefined} data-linked={isLinked || undefined}>
-      {look.timeOf && time && (
+      {lineView.timeOf && time && (
         <a
           className="log-time"
-          href={look.linkOf(time)}
+          href={lineView.linkOf(time)}
           onClick={(event) => {
             if (event.metaKey || event.ctrlKey || event.shiftKey) return
             event.preventDefault()
-            look.onLink(time)
+            lineView.onLink(time)
           }}
           title={`${fullTime(time)}. Copy the link to this line`}
           tabIndex={-1}
         >
-          {look.timeOf(time)}
+          {lineView.timeOf(time)}
         </a>
       )}
-      {look.nameOf && (
+      {lineView.nameOf && (
         <span
           className={`log-source c-${colours[source.number % colours.length]}`}
           title={`${source.pod}/${source.container}`}
         >
-          {look.nameOf(row)}
+          {lineView.nameOf(row)}
         </span>
       )}
       <span className="log-text">
-        {pieces(text, look.search).map((piece, index) =>
+        {pieces(text, lineView.search).map((piece, index) =>
           piece.isMatch ? <mark key={index}>{piece.text}</mark> : piece.text,
         )}
       </span>

@@ -2,7 +2,7 @@
 import { useVirtualizer, type Virtualizer } from '@tanstack/react-virtual'
 import { type ReactElement, type UIEvent, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { type LogBuffer, maxLines } from '../rules/buffer'
-import { Line, type LineLook } from './log-line'
+import { Line, type LineView } from './log-line'
 
 type Lines = Virtualizer<HTMLDivElement, HTMLDivElement, number>
 
@@ -64,7 +64,7 @@ interface Props {
   isFollowing: boolean
   onFollow: (follows: boolean) => void
   onReadOn: () => void
-  look: LineLook
+  lineView: LineView
   wraps: boolean
   /** The match the reader is at. */
   current: number | null
@@ -77,7 +77,7 @@ interface Props {
 }
 
 export function LogList(props: Props): ReactElement {
-  const { buffer, isFollowing, look, wraps, current, show, linked, place } = props
+  const { buffer, isFollowing, lineView, wraps, current, show, linked, place } = props
   const { rows } = buffer
   const box = useRef<HTMLDivElement>(null)
   const [height] = useState(lineHeight)
@@ -94,7 +94,7 @@ export function LogList(props: Props): ReactElement {
   const first = rows[0]?.seq ?? 0
   const { last } = buffer
   useEffect(() => forgetHeights(lines, first), [lines, first])
-  useNewHeights(lines, `${wraps} ${look.timeOf !== null}`, isFollowing)
+  useNewHeights(lines, `${wraps} ${lineView.timeOf !== null}`, isFollowing)
   useLayoutEffect(() => {
     if (isFollowing && last >= 0) lines.scrollToEnd()
   }, [lines, isFollowing, last])
@@ -125,7 +125,7 @@ export function LogList(props: Props): ReactElement {
       aria-label="Log lines"
       tabIndex={0}
       {...hands}
-      style={{ '--names': `${look.nameLength}ch` }}
+      style={{ '--names': `${lineView.nameLength}ch` }}
     >
       <div className="log-all" style={{ height: lines.getTotalSize() }}>
         <div className="log-shown" style={{ transform: `translateY(${items[0]?.start ?? 0}px)` }}>
@@ -136,7 +136,7 @@ export function LogList(props: Props): ReactElement {
                 <div key={item.key} ref={wraps ? lines.measureElement : undefined} data-index={item.index}>
                   <Line
                     row={row}
-                    look={look}
+                    lineView={lineView}
                     isCurrent={row.seq === current}
                     isLinked={row.time !== '' && row.time === linked}
                   />

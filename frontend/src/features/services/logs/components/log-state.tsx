@@ -5,7 +5,7 @@ import { Button } from '../../../../components/button'
 import { VerdictIcon } from '../../../../components/icon'
 import { ProblemPanel } from '../../../../components/problem-panel'
 import { Empty, Loading, Skeleton } from '../../../../components/states'
-import { emptyWords, shortPod } from '../rules/words'
+import { emptyTexts, shortPod } from '../rules/texts'
 import type { LogStream } from '../use-log-stream'
 
 /** Lines that are there come within this time after the containers are known. */
@@ -59,7 +59,7 @@ export function NoLines({
         Other lines may be there. New ones that match appear here.
       </Empty>
     )
-  const { title, text } = emptyWords(containers)
+  const { title, text } = emptyTexts(containers)
   return <Empty title={title}>{text}</Empty>
 }
 

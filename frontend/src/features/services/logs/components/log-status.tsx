@@ -78,14 +78,14 @@ export function ToNewest({
 }): ReactElement {
   const [read] = useState(buffer.last)
   const count = counts ? buffer.last - read : 0
-  const words =
+  const text =
     count === 0
       ? 'Jump'
       : `${number(count)}${buffer.isFull ? ' or more' : ''} new ${count === 1 ? 'line' : 'lines'} – jump`
   return (
     <Button small className="to-newest" onClick={onClick}>
       <Icon name="down" />
-      {words} to newest
+      {text} to newest
     </Button>
   )
 }

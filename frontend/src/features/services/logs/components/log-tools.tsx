@@ -7,10 +7,10 @@ import { Icon, VerdictIcon } from '../../../../components/icon'
 import { SearchField } from '../../../../components/search-field'
 import { joinValues, valuesOf } from '../../../../lib/service-filters'
 import { levels } from '../rules/messages'
+import { shortPod } from '../rules/texts'
 import type { LogView } from '../rules/view'
-import { shortPod } from '../rules/words'
 
-const levelWords = { error: 'Error', warning: 'Warning', info: 'Info', debug: 'Debug' }
+const levelLabels = { error: 'Error', warning: 'Warning', info: 'Info', debug: 'Debug' }
 const ages = {
   '': 'Newest lines',
   '5m': 'Last 5 minutes',
@@ -128,7 +128,7 @@ export function LogFilters({
       {menu(
         'Level',
         'level',
-        levels.map((level) => option(level, levelWords[level])),
+        levels.map((level) => option(level, levelLabels[level])),
       )}
     </>
   )
@@ -162,9 +162,9 @@ export function LogTime({
         value={moment === undefined ? (view.since ?? '') : 'from'}
         onChange={(event) => onChange(event.target.value)}
       >
-        {Object.entries(ages).map(([age, words]) => (
+        {Object.entries(ages).map(([age, label]) => (
           <option key={age} value={age}>
-            {words}
+            {label}
           </option>
         ))}
         {view.since && !(view.since in ages) && <option value={view.since}>Since {view.since}</option>}

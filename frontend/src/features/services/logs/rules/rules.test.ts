@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { LogContainer } from '../../../../api/types'
 import { matcher, nextMatch, pieces } from './search'
+import { asText, emptyTexts, lineTime, shortPod } from './texts'
 import { firstLines, logQuery, readLogView, shownContainers, startAt } from './view'
-import { asText, emptyWords, lineTime, shortPod } from './words'
 
 const container = (more: Partial<LogContainer>): LogContainer => ({
   pod: 'db-0',
@@ -103,10 +103,10 @@ test('what is copied tells where each line is from', () => {
 })
 
 test('an empty log says why', () => {
-  expect(emptyWords([]).title).toBe('Nothing has started yet')
-  expect(emptyWords([container({ state: 'waiting', message: 'Not started yet: ContainerCreating.' })])).toEqual({
+  expect(emptyTexts([]).title).toBe('Nothing has started yet')
+  expect(emptyTexts([container({ state: 'waiting', message: 'Not started yet: ContainerCreating.' })])).toEqual({
     title: 'The container has not started yet',
     text: 'Not started yet: ContainerCreating.',
   })
-  expect(emptyWords([container({ state: 'waiting' }), container({})]).title).toBe('No lines yet')
+  expect(emptyTexts([container({ state: 'waiting' }), container({})]).title).toBe('No lines yet')
 })

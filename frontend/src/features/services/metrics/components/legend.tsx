@@ -4,8 +4,8 @@ import type { MetricPanel } from '../../../../api/types'
 import { Middle } from '../../../../components/middle'
 import { type SharedCursor, useCursorAt } from '../../../../lib/cursor'
 import type { Line } from '../rules/lines'
-import { timeWords } from '../rules/summary'
-import { said } from '../rules/units'
+import { timeText } from '../rules/summary'
+import { formatValue } from '../rules/units'
 
 export function Legend({
   lines,
@@ -33,12 +33,12 @@ export function Legend({
               <path d="M0 2H22" strokeDasharray={line.dash.join(' ')} />
             </svg>
             <Middle text={line.label} />
-            <b className="num">{said(line.values[place], unit)}</b>
+            <b className="num">{formatValue(line.values[place], unit)}</b>
             {isFar(line) && <span className="faint">above the plot</span>}
           </li>
         ))}
       </ul>
-      <span className="num faint at">{timeWords(times[place] ?? 0, Date.now())}</span>
+      <span className="num faint at">{timeText(times[place] ?? 0, Date.now())}</span>
     </div>
   )
 }

@@ -7,13 +7,13 @@ import { tight, usageLines } from '../rules/usage'
 export function Usages({ now }: { now: MetricsNow }): ReactElement {
   return (
     <div>
-      {usageLines(now).map(({ title, words, part }) =>
+      {usageLines(now).map(({ title, text, part }) =>
         part ? (
-          <Meter key={title} label={title} words={words} part={part.used} of={part.of} warnAt={tight} />
+          <Meter key={title} label={title} text={text} part={part.used} of={part.of} warnAt={tight} />
         ) : (
           <div key={title} className="meter">
             <span>{title}</span>
-            <span className="num dim">{words}</span>
+            <span className="num dim">{text}</span>
           </div>
         ),
       )}

@@ -1,8 +1,8 @@
 /** The values of a panel as a table, newest first: every series, also those that the plot folds. */
 import type { ReactElement } from 'react'
 import type { MetricPanel } from '../../../../api/types'
-import { timeWords } from '../rules/summary'
-import { said } from '../rules/units'
+import { timeText } from '../rules/summary'
+import { formatValue } from '../rules/units'
 
 export function PanelTable({ panel, times }: { panel: MetricPanel; times: number[] }): ReactElement {
   const now = Date.now()
@@ -23,9 +23,9 @@ export function PanelTable({ panel, times }: { panel: MetricPanel; times: number
         <tbody>
           {rows.map(({ time, at }) => (
             <tr key={time}>
-              <th scope="row">{timeWords(time, now)}</th>
+              <th scope="row">{timeText(time, now)}</th>
               {panel.series.map((one, index) => (
-                <td key={index}>{said(one.values[at], panel.unit)}</td>
+                <td key={index}>{formatValue(one.values[at], panel.unit)}</td>
               ))}
             </tr>
           ))}

@@ -6,7 +6,7 @@ import type { Palette } from '../palette'
 import { isFolded, type Line, linesOf } from '../rules/lines'
 import { isFar, type Scale, scaleOf } from '../rules/scale'
 import { type Sentence, sentence, summaryOf } from '../rules/summary'
-import { said } from '../rules/units'
+import { formatValue } from '../rules/units'
 import { Legend } from './legend'
 import { PanelTable } from './panel-table'
 import { Plot, type PlotActs } from './plot'
@@ -57,11 +57,11 @@ function Body({ panel, common, sentenceId }: { panel: MetricPanel; common: Commo
 }
 
 /** The sentence; what stands large above it is not shown again. */
-function Said({ id, words }: { id: string; words: Sentence }): ReactElement {
+function Summary({ id, parts }: { id: string; parts: Sentence }): ReactElement {
   return (
     <p id={id}>
-      <span className={words.isNow ? 'vh' : undefined}>{words.newest}. </span>
-      {words.range}
+      <span className={parts.isNow ? 'vh' : undefined}>{parts.newest}. </span>
+      {parts.range}
     </p>
   )
 }
@@ -77,7 +77,7 @@ export function Panel({ panel, common }: { panel: MetricPanel; common: Common })
         <h2 id={id}>{panel.title}</h2>
         {summary && (
           <span className="now" aria-hidden="true">
-            {said(summary.now, panel.unit)}
+            {formatValue(summary.now, panel.unit)}
             {summary.label && <small> {summary.label}</small>}
           </span>
         )}
@@ -85,10 +85,10 @@ export function Panel({ panel, common }: { panel: MetricPanel; common: Common })
       {panel.help && <p className="small dim">{panel.help}</p>}
       {!summary && <p className="no-values dim">{panel.problem || 'No values in this time.'}</p>}
       {summary && isTable && <PanelTable panel={panel} times={times} />}
-      {summary && !isTable && <Body panel={panel} common={common} sentenceId={`${id}-said`} />}
+      {summary && !isTable && <Body panel={panel} common={common} sentenceId={`${id}-summary`} />}
       {summary && (
         <div className="row apart small dim panel-foot">
-          <Said id={`${id}-said`} words={sentence(summary, panel, times, Date.now())} />
+          <Summary id={`${id}-summary`} parts={sentence(summary, panel, times, Date.now())} />
           <button type="button" className="link-btn nowrap" aria-describedby={id} onClick={() => setTable(!isTable)}>
             Show as {isTable ? 'plot' : 'table'}
             {!isTable && isFolded(panel) && `, all ${panel.series.filter((one) => !one.limit).length}`}

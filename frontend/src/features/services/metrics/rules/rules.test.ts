@@ -3,7 +3,7 @@ import { partOf, readTimeSpan, spanQuery } from '../../../../lib/time-span'
 import { linesOf } from './lines'
 import { isFar, scaleOf } from './scale'
 import { markAt, sentence, spoken, summaryOf } from './summary'
-import { onAxis, said } from './units'
+import { formatValue, onAxis } from './units'
 import { fullVolumes, usageLines } from './usage'
 import { pause } from './view'
 
@@ -36,7 +36,7 @@ test.each([
   [1, 'cores', '1 core'],
   [null, 'cores', '–'],
 ] as const)('%s %s is said as "%s"', (value, unit, words) => {
-  expect(said(value, unit)).toBe(words)
+  expect(formatValue(value, unit)).toBe(words)
 })
 
 test.each([

@@ -2,7 +2,7 @@
 import type { MetricMark, MetricPanel } from '../../../../api/types'
 import { moment } from '../../../../lib/format'
 import type { Line } from './lines'
-import { said } from './units'
+import { formatValue } from './units'
 
 export interface Summary {
   /** The newest value; of several series the highest. */
@@ -37,7 +37,7 @@ export function summaryOf({ series }: Pick<MetricPanel, 'series'>): Summary | nu
 }
 
 /** A time of the grid in words: "14:02" today, else with its day. */
-export function timeWords(seconds: number, now: number): string {
+export function timeText(seconds: number, now: number): string {
   const date = new Date(seconds * 1000)
   const time = `${String(date.getHours()).padStart(2, '0')}:${String(date.getMinutes()).padStart(2, '0')}`
   return date.toDateString() === new Date(now).toDateString() ? time : `${moment(date.toISOString(), now)} ${time}`
@@ -63,11 +63,11 @@ export function sentence(
 ): Sentence {
   const step = (times[1] ?? 0) - (times[0] ?? 0)
   const isNow = now / 1000 - (times[at] ?? 0) <= Math.max(step * late, 120)
-  const when = isNow ? 'Now' : `At ${timeWords(times[at] ?? 0, now)}`
+  const when = isNow ? 'Now' : `At ${timeText(times[at] ?? 0, now)}`
   return {
-    newest: `${when} ${said(value, unit)}${label ? ` (${label})` : ''}`,
+    newest: `${when} ${formatValue(value, unit)}${label ? ` (${label})` : ''}`,
     isNow,
-    range: `Least ${said(least, unit)}, most ${said(most, unit)}`,
+    range: `Least ${formatValue(least, unit)}, most ${formatValue(most, unit)}`,
   }
 }
 
@@ -75,9 +75,9 @@ export function sentence(
 export function spoken(lines: Line[], panel: Pick<MetricPanel, 'unit'>, time: number, at: number, now: number): string {
   const values = lines.map((line) => {
     const value = line.values[at]
-    return `${line.label} ${value === null || value === undefined ? 'no value' : said(value, panel.unit)}`
+    return `${line.label} ${value === null || value === undefined ? 'no value' : formatValue(value, panel.unit)}`
   })
-  return `${timeWords(time, now)}: ${values.join(', ')}`
+  return `${timeText(time, now)}: ${values.join(', ')}`
 }
 
 /** The mark nearest to a time, at most `within` seconds away. */

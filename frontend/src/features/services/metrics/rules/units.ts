@@ -27,7 +27,7 @@ function seconds(value: number): string {
 /** Never rounded up: what is nearly full does not look full, and what misses a little does not look whole. */
 const percent = (value: number): string => `${Math.floor(value * 10 + 1e-6) / 10} %`
 
-const words: Record<MetricUnit, (value: number) => string> = {
+const formats: Record<MetricUnit, (value: number) => string> = {
   count: short,
   bytes,
   percent,
@@ -38,13 +38,13 @@ const words: Record<MetricUnit, (value: number) => string> = {
 }
 
 /** "0.25 cores", "512 MiB", "38 %"; "–" when there is no value. */
-export function said(value: number | null | undefined, unit: MetricUnit): string {
-  return value === null || value === undefined ? '–' : words[unit](value)
+export function formatValue(value: number | null | undefined, unit: MetricUnit): string {
+  return value === null || value === undefined ? '–' : formats[unit](value)
 }
 
 /** A value beside an axis, where the title has said the rest: "0.25", "512 MiB", "50 %". */
 export function onAxis(value: number, unit: MetricUnit): string {
   if (unit === 'cores') return String(three(value))
   if (unit === 'bytesPerSecond') return bytes(value)
-  return unit === 'perSecond' ? short(value) : words[unit](value)
+  return unit === 'perSecond' ? short(value) : formats[unit](value)
 }

@@ -5,17 +5,18 @@ import { bytes, cores, listed } from '../../../../lib/format'
 export interface UsageLine {
   title: string
   /** "0.2 of 1 core" */
-  words: string
+  text: string
   /** The bar; none where nothing limits it or nobody knows. */
   part: { used: number; of: number } | null
 }
 
-function line(title: string, { used, requested, limit }: Usage, say: (amount: number) => string): UsageLine {
-  const asked = requested === null ? '' : `${say(requested)} requested`
-  if (used === null) return { title, words: asked || 'not known', part: null }
+function line(title: string, { used, requested, limit }: Usage, format: (amount: number) => string): UsageLine {
+  const requestedText = requested === null ? '' : `${format(requested)} requested`
+  if (used === null) return { title, text: requestedText || 'not known', part: null }
   const of = limit ?? requested
-  const words = limit === null ? [say(used), asked].filter(Boolean).join(', ') : `${say(used)} of ${say(limit)}`
-  return { title, words, part: of ? { used, of } : null }
+  const text =
+    limit === null ? [format(used), requestedText].filter(Boolean).join(', ') : `${format(used)} of ${format(limit)}`
+  return { title, text, part: of ? { used, of } : null }
 }
 
 /** From here on a volume is worth a word, before it is a problem. */
@@ -34,7 +35,7 @@ export function usageLines({ cpu, memory, volumes }: MetricsNow): UsageLine[] {
     line('CPU', cpu, cores),
     line('Memory', memory, bytes),
     ...shown.map(({ name, used, capacity }) => line(name, { used, requested: null, limit: capacity }, bytes)),
-    ...(others ? [{ title: `${others} more volumes`, words: 'less full', part: null }] : []),
+    ...(others ? [{ title: `${others} more volumes`, text: 'less full', part: null }] : []),
   ]
 }
 

@@ -4,7 +4,7 @@ import { type ReactElement, useState } from 'react'
 import type { TimelineEntry } from '../../../../api/types'
 import { Icon, type IconName, VerdictIcon } from '../../../../components/icon'
 import { Empty } from '../../../../components/states'
-import { Instant, Told } from '../../../../components/time'
+import { Instant, TextWithTimes } from '../../../../components/time'
 import { duration, secondsBetween } from '../../../../lib/format'
 import { severityVerdict } from '../../../../lib/severities'
 import { type Kind, kinds } from '../rules/view'
@@ -34,7 +34,7 @@ function Title({ entry, org }: { entry: TimelineEntry; org: string }): ReactElem
       </Link>
     )
   }
-  return <Told text={entry.title} />
+  return <TextWithTimes text={entry.title} />
 }
 
 function remarksOf(entry: TimelineEntry): string {
@@ -79,7 +79,7 @@ function Row({
         )}
         {entry.detail && entry.detail !== entry.title && (
           <span className="dim small block-line">
-            <Told text={entry.detail} />
+            <TextWithTimes text={entry.detail} />
           </span>
         )}
         <span className="faint small block-line">{remarksOf(entry)}</span>

@@ -55,10 +55,10 @@ function Axis({ ends: [from, to] }: { ends: Ends }): ReactElement {
 
 const spoken = (entries: TimelineEntry[], at: number, ends: Ends): string => {
   const here = entries.filter((entry) => Math.max(Date.parse(entry.at), ends[0]) === at)
-  const told = (here.length > 0 ? here : holding(entries, at, ends)).map(
+  const descriptions = (here.length > 0 ? here : holding(entries, at, ends)).map(
     (entry) => `${kinds[entry.kind]}: ${entry.title}`,
   )
-  return `${dayAndTime(new Date(at), Date.now())}. ${told.join('. ') || 'Nothing is known.'}`
+  return `${dayAndTime(new Date(at), Date.now())}. ${descriptions.join('. ') || 'Nothing is known.'}`
 }
 
 export interface LaneActs {

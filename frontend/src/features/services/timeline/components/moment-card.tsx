@@ -4,7 +4,7 @@ import type { TimelineEntry } from '../../../../api/types'
 import { ButtonLink } from '../../../../components/button'
 import { CopyButton } from '../../../../components/copy-button'
 import { Icon, VerdictIcon } from '../../../../components/icon'
-import { Instant, Told } from '../../../../components/time'
+import { Instant, TextWithTimes } from '../../../../components/time'
 import { severityVerdict } from '../../../../lib/severities'
 import { type Ends, holding } from '../rules/lanes'
 import { kinds, timeText } from '../rules/view'
@@ -53,7 +53,7 @@ export function MomentCard({
               <li key={entry.id}>
                 {verdict ? <VerdictIcon verdict={verdict} label={verdict} /> : <Icon name="play" />}
                 <span className="break">
-                  <span className="faint">{kinds[entry.kind]}</span> <Told text={entry.title} />
+                  <span className="faint">{kinds[entry.kind]}</span> <TextWithTimes text={entry.title} />
                 </span>
               </li>
             )

@@ -36,7 +36,7 @@ export function asText(rows: readonly LogRow[]): string {
 }
 
 /** Why there is nothing to read yet, in the order of what helps most. */
-export function emptyWords(containers: readonly LogContainer[]): { title: string; text: string } {
+export function emptyTexts(containers: readonly LogContainer[]): { title: string; text: string } {
   const [first] = containers
   if (!first)
     return {

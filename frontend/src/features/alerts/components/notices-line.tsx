@@ -4,9 +4,9 @@ import { Fragment, type ReactElement } from 'react'
 import type { Notice } from '../../../api/types'
 import { Moment } from '../../../components/time'
 import { alertQuery } from '../../../lib/alerts'
-import { isBeingSent, lastNotices } from '../rules/told'
+import { isBeingSent, lastNotices } from '../rules/notices'
 
-function Told({ notice }: { notice: Notice }): ReactElement {
+function NoticeState({ notice }: { notice: Notice }): ReactElement {
   const { name } = notice.channel
   if (notice.state === 'waiting') return <>Waiting to be sent to {name}</>
   if (notice.state === 'failed') {
@@ -24,7 +24,7 @@ function Told({ notice }: { notice: Notice }): ReactElement {
   )
 }
 
-export function ToldLine({ id }: { id: string }): ReactElement {
+export function NoticesLine({ id }: { id: string }): ReactElement {
   // No event tells that a message was sent.
   const { data } = useQuery({
     ...alertQuery(id),
@@ -32,13 +32,13 @@ export function ToldLine({ id }: { id: string }): ReactElement {
   })
   const notices = lastNotices(data?.notices ?? [])
   return (
-    <p className="small told">
+    <p className="small notices">
       {/* The line keeps its height while it is read. */}
       {data ? notices.length === 0 && 'Nobody was told.' : '\u00a0'}
       {notices.map((notice, i) => (
         <Fragment key={notice.channel.id}>
           {i > 0 && ' · '}
-          <Told notice={notice} />
+          <NoticeState notice={notice} />
         </Fragment>
       ))}
     </p>

@@ -16,7 +16,7 @@ const reasons: Record<string, [title: string, detail: string]> = {
 }
 
 /** Title and detail of what is shown in place of a silent terminal. */
-export function endWords({ why, exitCode, problem }: Ended): [title: string, detail: string] {
+export function endTexts({ why, exitCode, problem }: Ended): [title: string, detail: string] {
   if (problem) return [problem.title, problem.detail]
   if (why !== 'exited') return reasons[why] ?? ['The connection was lost', 'What ran in the console has ended.']
   return exitCode ? ['The program has ended', `Its exit code is ${exitCode}.`] : ['The program has ended', '']

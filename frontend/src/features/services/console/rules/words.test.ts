@@ -1,9 +1,0 @@
-import { endWords } from './words'
-
-test('a problem is shown in its own words, an exit with its code, anything unknown as a lost connection', () => {
-  const problem = { title: 'No shell', detail: 'Choose another.', code: 'console.no_shell', status: 409 }
-  expect(endWords({ why: 'refused', problem })).toEqual(['No shell', 'Choose another.'])
-  expect(endWords({ why: 'exited', exitCode: 0 })).toEqual(['The program has ended', ''])
-  expect(endWords({ why: 'exited', exitCode: 3 })[1]).toContain('3')
-  expect(endWords({ why: 'new' })).toEqual(endWords({ why: 'cut' }))
-})
