@@ -20,7 +20,6 @@ REPLICA_KEYS = ("replicaCount", "replicas")
 MAX_FIELDS = 40
 MAX_OF_A_KIND = 3
 MAX_LEVELS = 5
-FORM_TYPES = ("string", "integer", "number", "boolean")
 _HIDDEN = re.compile(  # what only operators of clusters set, and switches of the chart's inner life
     r"(?i)(^|\.)(global|common\w*|extra\w*|affinity|tolerations|nodeselector|\w*probe|\w*annotations|\w*labels|"
     r"podsecurity\w*|containersecurity\w*|securitycontext|serviceaccount|rbac|networkpolicy|pdb|\w*disruption\w*|"

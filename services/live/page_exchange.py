@@ -21,7 +21,6 @@ HOP = frozenset(
     "upgrade expect".split()
 )
 Headers = CIMultiDict[str]
-Socket = web.WebSocketResponse[bool] | aiohttp.ClientWebSocketResponse[bool]
 
 
 async def exchange(request: web.Request, client: PageClient, own_cookie: str) -> web.StreamResponse:

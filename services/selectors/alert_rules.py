@@ -10,7 +10,7 @@ from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster
 from catalog.models import Version
 from catalog.monitoring import alerts_of
-from services.models import RuleRound, Service, ServiceState, Verdict
+from services.models import Service, ServiceState, Verdict
 from services.rules.alerting.alert_rules import Rule, ServiceScope, of_objects, of_package
 from services.selectors.effective_values import plan_values
 
@@ -51,8 +51,3 @@ def offers_metrics(service: Service) -> bool:
         if isinstance(metrics, Mapping) and isinstance(metrics.get("enabled"), bool):
             return bool(metrics["enabled"])
     return True
-
-
-def round_of(cluster: Cluster) -> RuleRound | None:
-    """Return the last round of a cluster."""
-    return RuleRound.objects.filter(cluster=cluster).first()

@@ -12,7 +12,6 @@ export type Values = { [key: string]: Json }
 export type Role = Schemas['RoleEnum']
 export type VerdictName = Schemas['VerdictEnum']
 export type OperationState = Schemas['OperationStateEnum']
-export type StepState = Schemas['StepStateEnum']
 
 export interface Page<T> {
   results: T[]

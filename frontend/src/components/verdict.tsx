@@ -1,7 +1,7 @@
 /** A verdict in shape, colour and word, always together. */
 import type { ReactElement, ReactNode } from 'react'
-import type { OperationState, StepState, VerdictName } from '../api/types'
-import { Icon, VerdictIcon } from './icon'
+import type { OperationState, VerdictName } from '../api/types'
+import { VerdictIcon } from './icon'
 
 export const verdictLabels: Record<VerdictName, string> = {
   healthy: 'Healthy',
@@ -53,26 +53,4 @@ export function OperationBadge({ state }: { state: OperationState }): ReactEleme
 /** The verdict shape an operation's state borrows. */
 export function operationVerdict(state: OperationState): VerdictName {
   return operationStyles[state].verdict
-}
-
-const stepVerdicts: Partial<Record<StepState, VerdictName>> = {
-  running: 'progressing',
-  done: 'healthy',
-  failed: 'failed',
-  cancelled: 'suspended',
-}
-const stepWords: Record<StepState, string> = {
-  pending: 'not reached',
-  running: 'running',
-  done: 'done',
-  failed: 'failed',
-  skipped: 'skipped',
-  cancelled: 'cancelled',
-}
-
-/** The mark of a step; one not reached is a dotted ring. */
-export function StepIcon({ state }: { state: StepState }): ReactElement {
-  const verdict = stepVerdicts[state]
-  if (verdict) return <VerdictIcon verdict={verdict} label={stepWords[state]} />
-  return <Icon name="todo" label={stepWords[state]} />
 }
