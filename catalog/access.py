@@ -1,4 +1,4 @@
-"""The doors from a name to a provider, a package, a version."""
+"""The ways from a name to a provider, a package, a version."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The door from an id to a rollout."""
+"""The way from an id to a rollout."""
 
 from __future__ import annotations
 

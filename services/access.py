@@ -1,4 +1,4 @@
-"""The only doors from an id to a service or a stack."""
+"""The only ways from an id to a service or a stack."""
 
 from __future__ import annotations
 

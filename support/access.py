@@ -1,4 +1,4 @@
-"""The doors to a support request: one for the organization of the service, one for the provider."""
+"""The ways to a support request: one for the organization of the service, one for the provider."""
 
 from __future__ import annotations
 

@@ -218,7 +218,7 @@ class PackageScalingOut(Out):
 
 
 class PackageEndpointOut(Out):
-    """A door of a service."""
+    """An endpoint of a service."""
 
     name = serializers.CharField()
     service = serializers.CharField()
@@ -352,7 +352,7 @@ class PackageOut(PackageCardOut):
 
     @extend_schema_field(PackageEndpointOut(many=True))
     def get_endpoints(self, package: Package) -> Any:
-        """Return the doors of a service."""
+        """Return the endpoints of a service."""
         return self._from_definition(package, "endpoints", [])
 
     def get_notes(self, package: Package) -> str:

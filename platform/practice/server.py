@@ -1,4 +1,4 @@
-"""The HTTP server: faults on purpose, counting, streams, and the administrator's door."""
+"""The HTTP server: faults on purpose, counting, streams, and the administrator's API."""
 
 from __future__ import annotations
 

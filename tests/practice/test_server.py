@@ -1,4 +1,4 @@
-"""The practice server as a process: restarts, faults on purpose, the administrator's door."""
+"""The practice server as a process: restarts, faults on purpose, the administrator's API."""
 
 from __future__ import annotations
 

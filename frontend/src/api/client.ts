@@ -1,4 +1,4 @@
-/** The one door to the API: session cookie, CSRF token, problem details, idempotency keys. */
+/** The one way to the API: session cookie, CSRF token, problem details, idempotency keys. */
 import type { ProblemDetails } from './types'
 
 const base = '/api/v1/'

@@ -1,4 +1,4 @@
-"""Who may do what: the only door from a name or an id to a row. What is not yours is not there (404)."""
+"""Who may do what: the only way from a name or an id to a row. What is not yours is not there (404)."""
 
 from __future__ import annotations
 

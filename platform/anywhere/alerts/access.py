@@ -1,4 +1,4 @@
-"""The only door from an id to an alert, a mute or a channel."""
+"""The only way from an id to an alert, a mute or a channel."""
 
 from __future__ import annotations
 

@@ -60,5 +60,5 @@ def _facts(found: dict[str, Any]) -> list[tuple[str, str]]:
 
 def _state(cluster: dict[str, Any]) -> str:
     if cluster["is_late"]:
-        return "not looked at lately"
+        return "check overdue"
     return {True: "connected", False: "unreachable"}.get(cluster["reachable"], "not seen yet")

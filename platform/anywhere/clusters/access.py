@@ -1,4 +1,4 @@
-"""The only door from an id to a cluster."""
+"""The only way from an id to a cluster."""
 
 from __future__ import annotations
 

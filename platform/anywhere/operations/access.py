@@ -1,4 +1,4 @@
-"""The only door from an id to an operation."""
+"""The only way from an id to an operation."""
 
 from __future__ import annotations
 

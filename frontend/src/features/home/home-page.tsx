@@ -44,7 +44,7 @@ export function HomePage(): ReactElement {
   const totals = useQuery(totalsQuery(org))
   // Both come before anything is shown, so that nothing moves afterwards.
   return (
-    <QueryView page query={overview} what="what needs you" skeleton={<HomeSkeleton />}>
+    <QueryView page query={overview} what="the overview" skeleton={<HomeSkeleton />}>
       {(seen) => (
         <QueryView page query={totals} what="your services" skeleton={<HomeSkeleton />}>
           {(counted) =>

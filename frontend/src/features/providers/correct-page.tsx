@@ -191,7 +191,6 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
         opened={guard.status === 'blocked'}
         onClose={() => guard.reset?.()}
         verb="Leave"
-        keep="Stay"
         danger
         onConfirm={() => guard.proceed?.()}
       >

@@ -137,7 +137,7 @@ test('what is not saved is not lost by a click, and can be undone', async () => 
   await user.type(await screen.findByLabelText('Name'), 's')
   expect(screen.getByText('Not saved yet')).toBeInTheDocument()
   await user.click(screen.getAllByRole('link', { name: 'Packages' })[0] as HTMLElement)
-  await user.click(await screen.findByRole('button', { name: 'Stay' }))
+  await user.click(await screen.findByRole('button', { name: 'Cancel' }))
   expect(path()).toBe('/p/acme/packages/shop/versions/2.0.0')
   await user.click(screen.getByRole('button', { name: 'Undo' }))
   expect(screen.getByText('Everything is saved')).toBeInTheDocument()

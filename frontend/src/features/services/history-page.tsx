@@ -1,4 +1,4 @@
-/** The revisions of a service; any of them can be gone back to, after its plan is seen. */
+/** The revisions of a service; a rollback to any of them shows its plan first. */
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'

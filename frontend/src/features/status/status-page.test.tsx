@@ -60,7 +60,7 @@ test('each fault says what to do', async () => {
   })
   renderAt('/status')
   expect(await screen.findByText('Start it.')).toBeInTheDocument()
-  for (const text of ['Missing', 'Not looked at lately', 'On call of Tern']) {
+  for (const text of ['Missing', 'Check overdue', 'On call of Tern']) {
     expect(screen.getByText(text)).toBeInTheDocument()
   }
   expect(await violations()).toEqual([])

@@ -115,7 +115,7 @@ function Operations({ queue }: Pick<PortalStatus, 'queue'>): ReactElement {
 type Watched = PortalStatus['clusters'][number]
 
 function watchState(cluster: Watched): ReactElement {
-  if (cluster.is_late) return <Verdict verdict="degraded">Not looked at lately</Verdict>
+  if (cluster.is_late) return <Verdict verdict="degraded">Check overdue</Verdict>
   if (cluster.reachable === null) return <Verdict verdict="progressing">Not seen yet</Verdict>
   return cluster.reachable ? (
     <Verdict verdict="healthy">Connected</Verdict>
@@ -159,7 +159,7 @@ function Clusters({ clusters, clusters_count }: Pick<PortalStatus, 'clusters' | 
         </table>
       )}
       {clusters_count > clusters.length && (
-        <p className="pad small dim">{count(clusters_count - clusters.length, 'more cluster')}, looked at later</p>
+        <p className="pad small dim">{count(clusters_count - clusters.length, 'more cluster')}, checked more recently</p>
       )}
     </Card>
   )

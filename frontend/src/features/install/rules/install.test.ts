@@ -28,7 +28,7 @@ test('what keeps a choice of cluster from being installed on says why and what t
     findings: [{ level: 'error' as const, code: 'room', title: 'No node has 4 cores free.', detail: '', fix: '' }],
   }
   expect(clusterRefusal('a', [full, checked('b', 'fits')])).toBe(
-    'It does not fit on cluster-a: No node has 4 cores free. Choose another cluster, or do what is said there.',
+    'It does not fit on cluster-a: No node has 4 cores free. Choose another cluster, or follow the advice there.',
   )
   expect(clusterRefusal('gone', [checked('b', 'fits')])).toBe(
     'The cluster you chose is no longer connected. Choose another.',

@@ -107,7 +107,6 @@ export function ChannelsCard({ item, reference }: { item: Package; reference: st
         opened={removing !== ''}
         onClose={() => setRemoving('')}
         verb="Remove"
-        keep="Keep it"
         danger
         busy={removeChannel.isPending}
         problem={removeChannel.error}

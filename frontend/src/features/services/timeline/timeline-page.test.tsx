@@ -164,7 +164,7 @@ test('a portal that does not answer is told as such', async () => {
   answer(
     'get',
     'services/s1/timeline/',
-    problem('portal.fault', 'Anywhere could not finish this', 'Its number is 7.'),
+    problem('portal.fault', 'Anywhere could not finish this', 'Quote this ID when you report it: 7.'),
     500,
   )
   renderAt(address)

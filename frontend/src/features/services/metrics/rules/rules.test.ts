@@ -156,9 +156,9 @@ test('usage has a bar where something limits it', () => {
     volumes: [{ name: 'data-0', used: 7 * GiB, capacity: 8 * GiB }],
   }
   expect(usageLines(now)).toEqual([
-    { title: 'CPU', words: '0.2 cores, 0.5 cores requested', part: { used: 0.2, of: 0.5 } },
-    { title: 'Memory', words: '1 GiB requested', part: null },
-    { title: 'data-0', words: '7 GiB of 8 GiB', part: { used: 7 * GiB, of: 8 * GiB } },
+    { title: 'CPU', text: '0.2 cores, 0.5 cores requested', part: { used: 0.2, of: 0.5 } },
+    { title: 'Memory', text: '1 GiB requested', part: null },
+    { title: 'data-0', text: '7 GiB of 8 GiB', part: { used: 7 * GiB, of: 8 * GiB } },
   ])
   const volumes = [5, 1, 7, null, 3, 2].map((used, at) => ({ name: `data-${at}`, used, capacity: 8 }))
   expect(
