@@ -30,7 +30,7 @@ test('what has not changed is not sent again', async () => {
 })
 
 test('a POST carries the CSRF token and an idempotency key', async () => {
-  // biome-ignore lint/suspicious/noDocumentCookie: the client reads it where browsers without the Cookie Store API keep it
+  // biome-ignore lint/suspicious/noDocumentCookie: the client reads document.cookie, which every browser has
   document.cookie = 'csrftoken=abc123'
   const calls = answer('post', 'things/', { id: 1 }, 201)
   await api.post('things/', { a: 1 }, { idempotencyKey: 'same' })

@@ -79,12 +79,12 @@ export async function toProblem(response: Response): Promise<Problem> {
     }
   }
   const isServerFault = response.status >= 500
+  const reassurance = isServerFault ? ' Your services keep running.' : ''
   return new Problem({
     status: response.status,
     code: isServerFault ? 'portal.unavailable' : 'portal.unexpected_answer',
     title: isServerFault ? 'Unexpected response from Anywhere' : 'The request was refused',
-    detail:
-      `The server answered with status ${response.status}. ${isServerFault ? 'Your services keep running.' : ''}`.trim(),
+    detail: `The server answered with status ${response.status}.${reassurance}`,
   })
 }
 

@@ -1,4 +1,6 @@
-/** Search or run a command: pages, every action of the open service, services, clusters, people and packages by name. */
+/**
+ * Search or run a command: pages, every action of the open service, services, clusters, people and packages by name.
+ */
 
 import { Modal } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'

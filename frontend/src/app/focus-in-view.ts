@@ -10,14 +10,19 @@ interface Edges {
   bottom: number
 }
 
-/** How far the page has to scroll so that no bar covers `element`; the upper edge counts when it is higher than what is free. */
+/**
+ * How far the page has to scroll so that no bar covers `element`; the upper edge counts when it is higher than what is
+ * free.
+ */
 export function hiddenBy(element: Edges, above: number, below: number): number {
   if (element.top < above + gap) return element.top - above - gap
   if (element.bottom > below - gap) return Math.min(element.bottom - below + gap, element.top - above - gap)
   return 0
 }
 
-/** Scrolls what gets the focus out from under the bar at the top, the one with the main button, and the one of a phone. */
+/**
+ * Scrolls what gets the focus out from under the bar at the top, the one with the main button, and the one of a phone.
+ */
 export function useFocusInView(): void {
   useEffect(() => {
     const onFocus = ({ target }: FocusEvent) => {

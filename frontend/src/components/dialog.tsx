@@ -15,7 +15,10 @@ import { ProblemPanel } from './problem-panel'
 
 const fields = 'input:not([type="hidden"], [type="radio"]), input[type="radio"]:checked, textarea, select'
 
-/** Marks what gets the focus first: what asks for it, else the first field, else the first button of the footer, which changes nothing. */
+/**
+ * Marks what gets the focus first: what asks for it, else the first field, else the first button of the footer, which
+ * changes nothing.
+ */
 function Body({ children, footer }: { children: ReactNode; footer?: ReactNode }): ReactElement {
   const body = useRef<HTMLDivElement>(null)
   const foot = useRef<HTMLElement>(null)

@@ -33,7 +33,10 @@ export function PageHeading({
   )
 }
 
-/** `title` is the h1, with `state` beside it; `tab` the document title when it differs; `crumbs` the places above this page. */
+/**
+ * `title` is the h1, with `state` beside it; `tab` the document title when it differs; `crumbs` the places above this
+ * page.
+ */
 export function PageHead({
   title,
   tab,
@@ -69,7 +72,9 @@ export function PageHead({
   )
 }
 
-/** Tabs are links: the chosen one lives in the URL. Pass router Links with `activeProps={{ 'aria-current': 'page' }}`. */
+/**
+ * Tabs are links: the chosen one lives in the URL. Pass router Links with `activeProps={{ 'aria-current': 'page' }}`.
+ */
 export function Tabs({ label, children }: { label: string; children: ReactNode }): ReactElement {
   return (
     <nav className="tabs" aria-label={label}>

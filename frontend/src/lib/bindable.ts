@@ -6,11 +6,10 @@ import type { Bindable } from '../api/types'
 export const bindableQuery = (org: string, cluster: string | null, namespace: string) =>
   queryOptions({
     queryKey: ['bindable', org, cluster, namespace],
-    queryFn: ({ signal }) =>
-      api.get<Bindable[]>(
-        `organizations/${org}/services/bindable/?${new URLSearchParams({ cluster: cluster ?? '', namespace, scope: 'cluster' })}`,
-        { signal },
-      ),
+    queryFn: ({ signal }) => {
+      const query = new URLSearchParams({ cluster: cluster ?? '', namespace, scope: 'cluster' })
+      return api.get<Bindable[]>(`organizations/${org}/services/bindable/?${query}`, { signal })
+    },
     enabled: cluster !== null && namespace !== '',
     staleTime: 15_000,
   })

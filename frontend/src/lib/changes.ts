@@ -53,7 +53,10 @@ export function readChanges(data: string): Changes {
 
 type Kind = Exclude<keyof Changes, 'everything'>
 
-/** What each list of an organization shows; other answers below its key are questions, which are never asked by themselves. */
+/**
+ * What each list of an organization shows; other answers below its key are questions, which are never asked by
+ * themselves.
+ */
 const lists: Record<string, Kind[]> = {
   overview: ['services', 'operations', 'stacks', 'clusters', 'alerts'],
   services: ['services', 'stacks'],
@@ -93,7 +96,8 @@ export function isOld([kind, id, part, ...rest]: QueryKey, org: string, changes:
   if (kind === 'org')
     return id === org && (lists[String(part)] ?? []).some((each) => changes.everything || changes[each].length > 0)
   const listed = parts[`${String(kind)}/${String(part)}`]
-  // What is below a list, such as the look at a service that is shown to its provider, is recorded: it is never asked by itself.
+  // What is below a list, such as the look at a service that is shown to its provider, is recorded: it is never asked
+  // by itself.
   if (listed) return rest.length === 0 && (changes.everything || changes[listed].length > 0)
   const thing = things[String(kind)]
   return (

@@ -9,7 +9,9 @@ import { type LineState, useEventStream } from './sse'
 const gather = 100
 /** While much happens in an organization, the same answer is read again this often at most. */
 const apart = 2_000
-/** What no event tells, such as health nobody watches any more, is seen this late at most; without a line, everything. */
+/**
+ * What no event tells, such as health nobody watches any more, is seen this late at most; without a line, everything.
+ */
 const slow = 60_000
 const withoutLine = 15_000
 

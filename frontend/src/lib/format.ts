@@ -127,7 +127,9 @@ export function cores(amount: number): string {
   return `${shown} ${shown === 1 ? 'core' : 'cores'}`
 }
 
-/** What a plan asks for, amount by amount; "–" when nobody knows, or when nothing stands and all of it comes for a run. */
+/**
+ * What a plan asks for, amount by amount; "–" when nobody knows, or when nothing stands and all of it comes for a run.
+ */
 export function amounts(requests: { cpu: number; memory: number; storage: number } | null): {
   cpu: string
   memory: string

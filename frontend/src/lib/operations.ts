@@ -137,7 +137,8 @@ export function doingSentence(operation: Pick<Operation, 'state' | 'steps'>): st
     const current = currentStep(operation.steps)
     if (!current) return 'Starting'
     if (current.step.manifest) return 'Waiting for rights in the cluster'
-    return `Step ${current.position} of ${operation.steps.length}: ${current.step.title.charAt(0).toLowerCase()}${current.step.title.slice(1)}`
+    const { title } = current.step
+    return `Step ${current.position} of ${operation.steps.length}: ${title.charAt(0).toLowerCase()}${title.slice(1)}`
   }
   return ended[operation.state] ?? ''
 }

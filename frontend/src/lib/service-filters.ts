@@ -1,4 +1,7 @@
-/** The filters and the order of the list of services, as the address has them: values of one filter are joined by commas. */
+/**
+ * The filters and the order of the list of services, as the address has them: values of one filter are joined by
+ * commas.
+ */
 
 const several = ['verdict', 'cluster', 'package', 'namespace', 'stack', 'label'] as const
 export type SeveralFilter = (typeof several)[number]

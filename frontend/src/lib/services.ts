@@ -1,4 +1,7 @@
-/** The services of an organization as lists show them, sorted and filtered by the portal, and how many there are of each kind. */
+/**
+ * The services of an organization as lists show them, sorted and filtered by the portal, and how many there are of each
+ * kind.
+ */
 import { infiniteQueryOptions, queryOptions } from '@tanstack/react-query'
 import { api, nextPath } from '../api/client'
 import type { Operation, Page, Service, ServiceSummary, ServiceTotals } from '../api/types'

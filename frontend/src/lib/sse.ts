@@ -8,7 +8,10 @@ export interface ServerEvent {
   data: string
 }
 
-/** Splits a stream into events: feed text chunks, get the events they complete. An id may come without an event: `onId` hears of each. */
+/**
+ * Splits a stream into events: feed text chunks, get the events they complete. An id may come without an event: `onId`
+ * hears of each.
+ */
 export function createEventParser(onId: (id: string) => void = () => undefined): (chunk: string) => ServerEvent[] {
   // A "\r" at the very end may be half of "\r\n": wait for the rest.
   const lineEnd = /\r\n|\n|\r(?!$)/g
@@ -78,7 +81,8 @@ const isHidden = () => document.visibilityState === 'hidden'
 
 /**
  * Listens to `url` while enabled; answers whether the line is live. `lost` is said after 10 s without a line.
- * A hidden page hangs up, since browsers open only six lines to a portal for all their tabs, and goes on where it was when it is seen.
+ * A hidden page hangs up, since browsers open only six lines to a portal for all their tabs, and goes on where it was
+ * when it is seen.
  */
 export function useEventStream(url: string, options: EventStreamOptions): LineState {
   const { enabled = true, lastEventId = null, endsWith = 'done' } = options

@@ -1,4 +1,7 @@
-/** Services and clusters as server state: the reads more than one feature needs. What is shown follows the organization's events. */
+/**
+ * Services and clusters as server state: the reads more than one feature needs. What is shown follows the
+ * organization's events.
+ */
 import { type QueryClient, queryOptions } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { Cluster, Operation, Page, Service, Stack } from '../api/types'

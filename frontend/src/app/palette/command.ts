@@ -20,8 +20,8 @@ const wordsOf = (text: string): string[] =>
     .filter(Boolean)
 
 /**
- * How well a text means a command, 0 is best: it is the command's name, the name begins with it, every word begins a word of the
- * name, every word is somewhere in what is shown. Null when it does not mean it.
+ * How well a text means a command, 0 is best: it is the command's name, the name begins with it, every word begins a
+ * word of the name, every word is somewhere in what is shown. Null when it does not mean it.
  */
 export function closeness(
   { label, hint, names = [] }: Pick<Command, 'label' | 'hint' | 'names'>,
@@ -37,7 +37,9 @@ export function closeness(
   return wanted.every((word) => shown.includes(word)) ? 3 : null
 }
 
-/** The commands a text means, closest first. `found` were found by the portal, which may have matched what is not shown. */
+/**
+ * The commands a text means, closest first. `found` were found by the portal, which may have matched what is not shown.
+ */
 export function meant(commands: Command[], found: Command[], text: string): Command[] {
   if (text.trim() === '') return commands
   const ranked = [

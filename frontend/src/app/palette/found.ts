@@ -9,9 +9,15 @@ import { useMayChange } from '../../lib/session'
 import { type Command, closeness } from './command'
 import { serviceCommands } from './service-commands'
 
-/** "install kafka", "scale orders": the name is what the portal is asked for, the verb chooses among what can be done with it. */
-const verb =
-  /^(install|connect(?: to)?|open|events of|values of|history of|change|upgrade|scale|roll ?back|retry|restart|export|uninstall|delete|remove)\s+/i
+/**
+ * "install kafka", "scale orders": the name is what the portal is asked for, the verb chooses among what can be done
+ * with it.
+ */
+const verb = new RegExp(
+  '^(install|connect(?: to)?|open|events of|values of|history of|change|upgrade|scale|roll ?back|retry|restart|' +
+    'export|uninstall|delete|remove)\\s+',
+  'i',
+)
 
 /** The text without the verb before it, and whether there was one that means an action of a service. */
 export function parseQuery(text: string): { name: string; acts: boolean } {

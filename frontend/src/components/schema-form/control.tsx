@@ -79,7 +79,10 @@ function NamespaceControl(props: ControlProps): ReactElement {
   )
 }
 
-/** Services of the cluster that publish what the field takes; a name of another Secret that stands there already stays to be chosen. */
+/**
+ * Services of the cluster that publish what the field takes; a name of another Secret that stands there already stays
+ * to be chosen.
+ */
 function BindingControl(props: ControlProps): ReactElement {
   const { bindable } = useSchemaForm()
   const accepts = props.field.form.accepts

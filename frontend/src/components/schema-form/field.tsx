@@ -24,11 +24,9 @@ export function SchemaField({ name, formData }: Pick<FieldProps, 'name' | 'formD
   const locked = form.isInstalled && field.form.immutable
   const help = locked ? `${field.description} It cannot be changed after installation.`.trim() : field.description
   const changed = form.isChanged(path)
+  const shape = `${typeOf(field.schema) === 'boolean' ? ' bool' : ''}${isWide(field) ? ' wide' : ''}`
   return (
-    <div
-      className={`field${errors.length ? ' err' : ''}${typeOf(field.schema) === 'boolean' ? ' bool' : ''}${isWide(field) ? ' wide' : ''}`}
-      data-path={path}
-    >
+    <div className={`field${errors.length ? ' err' : ''}${shape}`} data-path={path}>
       <label htmlFor={id}>
         {field.title}
         {field.required && !field.secret && (

@@ -54,11 +54,9 @@ function Entry({ list, entry, number, onEntry, onRemove }: EntryProps): ReactEle
           {fields.map((field) => {
             const id = idOf(list, field.path)
             const errors = errorsAt(form.errors, field.path)
+            const shape = field.schema.type === 'boolean' ? ' bool' : field.schema.type === 'object' ? ' wide' : ''
             return (
-              <div
-                key={field.path}
-                className={`field${errors.length ? ' err' : ''}${field.schema.type === 'boolean' ? ' bool' : ''}${field.schema.type === 'object' ? ' wide' : ''}`}
-              >
+              <div key={field.path} className={`field${errors.length ? ' err' : ''}${shape}`}>
                 <label htmlFor={id}>
                   {field.title}
                   {field.required && (

@@ -115,7 +115,8 @@ export function CataloguePage(): ReactElement {
         lead={
           search.name
             ? 'Packages of one name, those of your organizations and curated ones first.'
-            : 'Managed services, ready for your clusters. Each card says what it is for; the package page says where it fits.'
+            : 'Managed services, ready for your clusters. ' +
+              'Each card says what it is for; the package page says where it fits.'
         }
         crumbs={
           search.name

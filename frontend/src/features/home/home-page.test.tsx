@@ -28,7 +28,7 @@ const kafka = { name: 'kafka', title: 'Kafka', icon_url: '', counts: { healthy: 
 const totals = (clusters: object[], packages: object[]) =>
   answer('get', 'organizations/tern/services/totals/', { clusters, packages, namespaces: [], labels: [] })
 
-test('what needs a person is the title, and each line has its fix; then the counts by cluster and package', async () => {
+test('what needs attention is the title, each line has its fix; then the counts by cluster and package', async () => {
   answer('get', 'organizations/tern/overview/', { needs_attention: [attention], counts, recent: [] })
   totals([cluster('prod-us', {}, { reachable: false }), cluster('prod-eu', { healthy: 1, failed: 1 })], [kafka])
   renderAt('/o/tern')

@@ -312,7 +312,7 @@ const refusedBy = (detail: string) =>
     ],
   })
 
-test('a value that the chart refuses is said at its field and in the bar, and keeps the cluster and its pickers', async () => {
+test('a refused value is shown at its field and in the bar, and keeps the cluster and its pickers', async () => {
   portal()
   const detail = 'persistence.size needs persistence.storageClass, where the disk comes from.'
   answer('get', 'operations/p1/', refusedBy(detail))
@@ -506,7 +506,7 @@ test('only what differs is sent; the secret goes with it and is not in the check
   )
 })
 
-test('form and YAML are one state: text changes the form, and what is wrong blocks the button and says why', async () => {
+test('form and YAML are one state: text changes the form, and an error blocks the button and says why', async () => {
   portal()
   const { user } = renderAt(address)
   await user.click(await screen.findByRole('button', { name: 'Edit' }))

@@ -108,7 +108,8 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
         title={`Install ${item.title}`}
         lead={
           item.kind === 'stack'
-            ? `One click installs ${count(item.members.length, 'service')}, each bound to the others it needs. They are checked together first.`
+            ? `One click installs ${count(item.members.length, 'service')}, ` +
+              'each bound to the others it needs. They are checked together first.'
             : 'Choose a name, a cluster and a plan. Everything else has a default.'
         }
         tile={<Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} />}

@@ -45,7 +45,10 @@ export interface InstallFormState {
   secrets: SecretValues
   clusters: Checked[] | undefined
   checked: Checked | null
-  /** What the chart says against the values, of the last that were asked about; null while the form itself says what is wrong. */
+  /**
+   * What the chart says against the values, of the last that were asked about; null while the form itself says what is
+   * wrong.
+   */
   refusal: string | null
   /** False while the form itself says what is wrong. */
   valid: boolean
@@ -157,7 +160,8 @@ export function useInstallForm({
   const clusters = check.data?.clusters
   const taken = clusters ? chooseCluster(draft.cluster, clusters) : null
   const fitting = taken && canInstallOn(taken) ? taken : null
-  // While nobody picked one, the one that did fit is meant still, and so is an only one: what can be chosen there stays, and a name taken there is said at its field.
+  // While nobody picked one, the one that did fit is meant still, and so is an only one: what can be chosen there
+  // stays, and a name taken there is said at its field.
   const before = clusters?.find(({ cluster }) => cluster.id === chosen || cluster.name === chosen)
   const meant =
     taken ?? (draft.cluster === null ? (before ?? (clusters?.length === 1 ? (clusters[0] ?? null) : null)) : null)

@@ -1,4 +1,7 @@
-/** A version as people will see it, before or after it is published: its publisher corrects card, form and Connect page in place. */
+/**
+ * A version as people will see it, before or after it is published: its publisher corrects card, form and Connect page
+ * in place.
+ */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { useParams, useSearch } from '@tanstack/react-router'

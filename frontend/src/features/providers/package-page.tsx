@@ -95,7 +95,10 @@ function Ready({ item, provider }: { item: Package; provider: string }): ReactEl
     <>
       <PageHead
         title={item.title}
-        lead={`${count(item.versions.length, 'version')}, ${count(entry?.installs ?? 0, 'service')}. Running services keep their version in every state.`}
+        lead={
+          `${count(item.versions.length, 'version')}, ${count(entry?.installs ?? 0, 'service')}. ` +
+          'Running services keep their version in every state.'
+        }
         tile={<Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} />}
         crumbs={[{ label: 'Packages', link: { to: '/p/$provider/packages', params: { provider } } }]}
       />

@@ -282,7 +282,8 @@ export function ServiceLayout(): ReactElement {
                 </p>
                 <p className="dim">
                   {service.data_kept.length > 0
-                    ? `Its data is kept in ${service.cluster.name}, namespace ${service.namespace}: installing the same package under this name finds it again.`
+                    ? `Its data is kept in ${service.cluster.name}, namespace ${service.namespace}: ` +
+                      'installing the same package under this name finds it again.'
                     : 'Its data was deleted with it.'}
                 </p>
               </div>

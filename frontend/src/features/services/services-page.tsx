@@ -44,7 +44,8 @@ export function ServicesPage(): ReactElement {
         title="Services"
         lead={
           filters.state === 'uninstalled'
-            ? 'What was uninstalled. Data that was kept is found again when the same package is installed under the same name.'
+            ? 'What was uninstalled. ' +
+              'Data that was kept is found again when the same package is installed under the same name.'
             : 'Everything that runs for this organization.'
         }
         acts={mayChange && !none ? install : undefined}

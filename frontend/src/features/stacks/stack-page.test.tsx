@@ -94,7 +94,7 @@ test('times in the reasons are said in the zone of the person', async () => {
   for (const each of told) expect(each).not.toHaveTextContent('UTC')
 })
 
-test('while it is being installed it leads to the operation, and services that are not there yet are no links', async () => {
+test('during its install it leads to the operation, and services that are not there yet are no links', async () => {
   answer('get', 'stacks/k1/', {
     ...stack,
     operation: operation({}),

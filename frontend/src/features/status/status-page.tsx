@@ -159,7 +159,9 @@ function Clusters({ clusters, clusters_count }: Pick<PortalStatus, 'clusters' | 
         </table>
       )}
       {clusters_count > clusters.length && (
-        <p className="pad small dim">{count(clusters_count - clusters.length, 'more cluster')}, checked more recently</p>
+        <p className="pad small dim">
+          {count(clusters_count - clusters.length, 'more cluster')}, checked more recently
+        </p>
       )}
     </Card>
   )

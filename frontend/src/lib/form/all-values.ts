@@ -1,4 +1,6 @@
-/** The values of a chart that its form does not ask for: found by a search over their names and what is said of them. */
+/**
+ * The values of a chart that its form does not ask for: found by a search over their names and what is said of them.
+ */
 import { type FormField, resolveRef, type Schema } from './fields'
 
 export const allValues = 'All values'

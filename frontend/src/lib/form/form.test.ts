@@ -307,11 +307,13 @@ describe('what the bundled packages use', () => {
   test.each([
     [
       '^[a-z][a-z0-9_]{0,62}$',
-      'This takes lowercase letters, digits and underscores, begins with a lowercase letter and has at most 63 characters.',
+      'This takes lowercase letters, digits and underscores, ' +
+        'begins with a lowercase letter and has at most 63 characters.',
     ],
     [
       '^[A-Za-z_][A-Za-z0-9_]*$',
-      'This takes lowercase letters, uppercase letters, digits and underscores and begins with a lowercase letter, an uppercase letter or an underscore.',
+      'This takes lowercase letters, uppercase letters, ' +
+        'digits and underscores and begins with a lowercase letter, an uppercase letter or an underscore.',
     ],
     ['^[a-z0-9-]{1,20}$', 'This takes lowercase letters, digits and hyphens and has at most 20 characters.'],
     ['^[a-z/]+$', ''],

@@ -1,4 +1,7 @@
-/** Texts of a form that cannot be read: while there is one, nothing may be sent, since the last values that could be read are older. */
+/**
+ * Texts of a form that cannot be read: while there is one, nothing may be sent, since the last values that could be
+ * read are older.
+ */
 import { useCallback, useEffect, useState } from 'react'
 
 /** Says what is wrong at a place of the form, null when it is mended. */

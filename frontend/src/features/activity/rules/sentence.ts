@@ -55,7 +55,10 @@ const verbs: Record<string, string> = {
   'volume.delete': 'Delete the volume',
 }
 
-/** "Install", "Reveal the credentials of": what was done, as its button says it; unknown ones are spelled out from their code. */
+/**
+ * "Install", "Reveal the credentials of": what was done, as its button says it; unknown ones are spelled out from their
+ * code.
+ */
 export function actionText(action: string): string {
   return verbs[action] ?? capital((action.split('.').at(-1) ?? action).replaceAll('_', ' '))
 }
@@ -143,7 +146,10 @@ export function operationOf(detail: unknown): string | null {
   return typeof detail.operation === 'string' && uuid.test(detail.operation) ? detail.operation : null
 }
 
-/** The plain parts of an entry's detail: "Valkey 1.0.0 on prod-eu". Ids and digests say nothing to people, and the action is said already. */
+/**
+ * The plain parts of an entry's detail: "Valkey 1.0.0 on prod-eu". Ids and digests say nothing to people, and the
+ * action is said already.
+ */
 export function detailText(detail: unknown): string {
   if (typeof detail === 'string') return detail
   if (typeof detail !== 'object' || detail === null || Array.isArray(detail)) return ''

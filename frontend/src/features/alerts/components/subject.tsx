@@ -1,4 +1,7 @@
-/** What an alert is about: links to its service and its cluster, and to the metrics that an alert rule of a package reads. */
+/**
+ * What an alert is about: links to its service and its cluster, and to the metrics that an alert rule of a package
+ * reads.
+ */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Alert } from '../../../api/types'

@@ -72,7 +72,8 @@ export const kinds: Record<ChannelKindName, Kind> = {
     title: 'Microsoft Teams',
     fields: [
       webhookUrl(
-        'In Teams: open the menu of the channel, Workflows, and choose the template that posts when a webhook request is received.',
+        'In Teams: open the menu of the channel, Workflows, ' +
+          'and choose the template that posts when a webhook request is received.',
         'https://…',
       ),
     ],
@@ -101,7 +102,9 @@ export const kinds: Record<ChannelKindName, Kind> = {
         name: 'chat',
         label: 'Chat',
         type: 'text',
-        help: 'Add the bot to the chat. Its id is chat.id in the answer of api.telegram.org/bot<token>/getUpdates; a public channel is @its_name.',
+        help:
+          'Add the bot to the chat. Its id is chat.id in the answer of api.telegram.org/bot<token>/getUpdates; ' +
+          'a public channel is @its_name.',
         placeholder: '-1001234567890',
       },
     ],
@@ -114,7 +117,9 @@ export const kinds: Record<ChannelKindName, Kind> = {
         label: 'Integration key',
         type: 'text',
         secret: true,
-        help: 'In PagerDuty: your service, Integrations, add one of the type Events API V2, and copy its integration key.',
+        help:
+          'In PagerDuty: your service, Integrations, ' +
+          'add one of the type Events API V2, and copy its integration key.',
       },
     ],
   },

@@ -6,6 +6,7 @@ import { Button } from '../../../components/button'
 import { ConfirmDialog, Dialog } from '../../../components/dialog'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { useFollow } from '../../../lib/follow'
+import { count } from '../../../lib/format'
 import { useInspection } from '../api/inspect-kubeconfig'
 import { useAskJoin } from '../api/join-cluster'
 import { useRemoveCluster } from '../api/remove-cluster'
@@ -133,9 +134,9 @@ export function RemoveDialog({ cluster, org, onClose }: Props): ReactElement {
       <p>Our service account, its rights and the token are deleted there, as far as the cluster answers.</p>
       {full && (
         <p className="gap-top">
-          <b>{cluster.services_count === 1 ? '1 service lives' : `${cluster.services_count} services live`} here.</b>{' '}
-          They keep running in the cluster, but Anywhere forgets them: no health, no changes, no credentials. Uninstall
-          them first to keep the cluster clean.
+          <b>{count(cluster.services_count, 'service lives', 'services live')} here.</b> They keep running in the
+          cluster, but Anywhere forgets them: no health, no changes, no credentials. Uninstall them first to keep the
+          cluster clean.
         </p>
       )}
     </ConfirmDialog>

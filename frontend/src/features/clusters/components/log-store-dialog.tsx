@@ -9,7 +9,10 @@ export function LogStoreDialog({ cluster, onClose }: { cluster: Cluster; onClose
     <TextDialog
       title={`Log store of ${cluster.name}`}
       label="Address"
-      help="The logs of services here link to it. It may have {namespace}, {service}, {pod}, {container}, {from}, {to}, and {from_ms}, {to_ms} for milliseconds."
+      help={
+        'The logs of services here link to it. It may have {namespace}, {service}, ' +
+        '{pod}, {container}, {from}, {to}, and {from_ms}, {to_ms} for milliseconds.'
+      }
       before={cluster.log_link ?? ''}
       placeholder="https://logs.example.org/search?namespace={namespace}&pod={pod}&from={from}&to={to}"
       verb="Save"

@@ -27,7 +27,9 @@ export function joinState(join: Join, now: number): JoinState {
     return {
       verdict: 'failed',
       title: join.refusal.title,
-      detail: `${join.kubectl_context && `Context ${join.kubectl_context}: `}${sentence(join.refusal.detail)} Then run the command again: it is still valid.`,
+      detail:
+        `${join.kubectl_context && `Context ${join.kubectl_context}: `}` +
+        `${sentence(join.refusal.detail)} Then run the command again: it is still valid.`,
       isOpen: true,
     }
   return {

@@ -106,7 +106,8 @@ describe('reach', () => {
     [[cluster({}), cluster({})], '2 clusters, all of them answer.'],
     [
       [cluster({}), cluster({ reachable: false })],
-      '2 clusters, 1 of them answers. Services keep running on a cluster that does not answer, but they cannot be monitored or changed.',
+      '2 clusters, 1 of them answers. Services keep running on a cluster that does not answer, ' +
+        'but they cannot be monitored or changed.',
     ],
     [[cluster({ reachable: null })], '1 cluster, it does not answer.'],
   ])('the summary of %#', (given, expected) => {

@@ -1,4 +1,6 @@
-/** What needs a person: what, where, since when, the consequence, and the button that fixes it. At most five at once. */
+/**
+ * What needs a person: what, where, since when, the consequence, and the button that fixes it. At most five at once.
+ */
 import { useRouter } from '@tanstack/react-router'
 import { type MouseEvent, type ReactElement, useState } from 'react'
 import type { Attention } from '../../../api/types'

@@ -31,7 +31,10 @@ export function FirstSteps({ org, problems }: { org: string; problems: Attention
       <PageHead
         title="Where should your services run?"
         tab="Home"
-        lead={`Anywhere installs services into Kubernetes clusters you already have, and keeps them running.${features.practice ? ' Bring one, or try everything on a practice cluster first.' : ''}`}
+        lead={
+          'Anywhere installs services into Kubernetes clusters you already have, and keeps them running.' +
+          (features.practice ? ' Bring one, or try everything on a practice cluster first.' : '')
+        }
       />
       {problems.length > 0 && <AttentionCard items={problems} />}
       {practice.error ? <ProblemPanel problem={practice.error} onRetry={start} alert /> : null}

@@ -14,6 +14,8 @@ export function homeTitle(overview: Pick<Overview, 'needs_attention' | 'counts'>
       ? { title: 'No services yet', lead: 'Install the first one from the catalogue.' }
       : { title, lead: 'No services yet.' }
   if (isAllHealthy) return { title, lead: all === 1 ? 'Your service is healthy.' : `All ${all} services are healthy.` }
-  const lead = `${overview.counts.healthy} of ${count(all, 'service')} ${overview.counts.healthy === 1 ? 'is' : 'are'} healthy.`
+  const lead =
+    `${overview.counts.healthy} of ${count(all, 'service')} ` +
+    `${overview.counts.healthy === 1 ? 'is' : 'are'} healthy.`
   return { title, lead: needs ? `${lead} The most urgent comes first.` : lead }
 }

@@ -38,7 +38,10 @@ function FindingsSummary({ findings }: { findings: Finding[] }): ReactElement | 
   )
 }
 
-/** One cluster. One that does not fit cannot be picked, but stays picked, and then the best of the others is one click away. */
+/**
+ * One cluster. One that does not fit cannot be picked, but stays picked, and then the best of the others is one click
+ * away.
+ */
 function Option({
   checked,
   clusters,

@@ -46,7 +46,8 @@ export function MembersBlock({
                     ? 'Left out.'
                     : [
                         asks
-                          ? `${cores(asks.cpu)}, ${bytes(asks.memory)} memory${asks.storage > 0 ? `, ${bytes(asks.storage)} disk` : ''}`
+                          ? `${cores(asks.cpu)}, ${bytes(asks.memory)} ` +
+                            `memory${asks.storage > 0 ? `, ${bytes(asks.storage)} disk` : ''}`
                           : '',
                         bound.length ? `bound to ${bound.join(', ')}` : '',
                       ]

@@ -32,7 +32,10 @@ export function clusterRefusal(picked: string | null, clusters: Checked[]): stri
   if (!clusters.some(canInstallOn)) return 'None of your clusters can run it. See the reason under each cluster.'
   if (!chosen) return 'The cluster you chose is no longer connected. Choose another.'
   const why = chosen.findings.find((each) => each.level === 'error')?.title.replace(/\.$/, '')
-  return `It does not fit on ${chosen.cluster.name}${why ? `: ${why}` : ''}. Choose another cluster, or follow the advice there.`
+  return (
+    `It does not fit on ${chosen.cluster.name}${why ? `: ${why}` : ''}. ` +
+    'Choose another cluster, or follow the advice there.'
+  )
 }
 
 /** The wanted plan if there is one of that name, else the recommended, else the first. */

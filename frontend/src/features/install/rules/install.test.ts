@@ -11,12 +11,12 @@ const checked = (id: string, verdict: 'fits' | 'risk' | 'no'): PreflightResult['
   requests: null,
 })
 
-test('while nobody picked a cluster, one that fits goes before one with a risk, and one that does not fit is never taken', () => {
+test('until one is picked, a cluster that fits goes before a risky one; one that does not fit is never taken', () => {
   expect(chooseCluster(null, [checked('a', 'risk'), checked('b', 'fits')])?.cluster.id).toBe('b')
   expect(chooseCluster(null, [checked('a', 'no')])).toBeNull()
 })
 
-test('the cluster a person picked is never replaced: not by a better one, not when it stops fitting, not when it is gone', () => {
+test('a picked cluster is never replaced: not by a better one, not when it stops fitting or is gone', () => {
   expect(chooseCluster('a', [checked('a', 'risk'), checked('b', 'fits')])?.cluster.id).toBe('a')
   expect(chooseCluster('cluster-a', [checked('a', 'no'), checked('b', 'fits')])?.cluster.id).toBe('a')
   expect(chooseCluster('gone', [checked('b', 'fits')])).toBeNull()

@@ -93,7 +93,8 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
         <p className="big">{operationWord(operation)}</p>
         <p className="small dim">
           {service
-            ? `${service.package.title} ${service.server_version || service.desired.version}${service.desired.plan ? `, ${sizeWord(service.desired.plan)} plan` : ''}`
+            ? `${service.package.title} ${service.server_version || service.desired.version}` +
+              `${service.desired.plan ? `, ${sizeWord(service.desired.plan)} plan` : ''}`
             : stack
               ? `${stack.package.title}, ${sizeWord(stack.plan)} plan`
               : operation.subject.name}

@@ -39,7 +39,9 @@ describe('reading a message of the stream', () => {
     const read = readEvent({
       id: '7',
       event: 'step',
-      data: '{"seq":7,"at":"2026-11-21T14:00:20Z","step":"apply","level":"info","message":"","data":{"name":"apply","state":"running"}}',
+      data:
+        '{"seq":7,"at":"2026-11-21T14:00:20Z","step":"apply","level":"info","message":"",' +
+        '"data":{"name":"apply","state":"running"}}',
     })
     expect(read).toMatchObject({ seq: 7, event: 'step', step: 'apply', data: { state: 'running' } })
   })

@@ -6,7 +6,9 @@ import { Icon } from '../../../components/icon'
 import { Tile } from '../../../components/tile'
 import { bytes, cores } from '../../../lib/format'
 
-/** What a member asks for with a plan; a line ends only between two amounts, so that three plans fit beside each other. */
+/**
+ * What a member asks for with a plan; a line ends only between two amounts, so that three plans fit beside each other.
+ */
 function asks(member: PackageMember, plan: string): string {
   const requests = member.plans.find((each) => each.plan === plan)?.requests
   if (!requests) return '–'

@@ -10,7 +10,8 @@ export interface Place {
 }
 
 const addressOf = (place: Place) =>
-  `providers/${encodeURIComponent(place.provider)}/packages/${encodeURIComponent(place.package)}/versions/${encodeURIComponent(place.version)}/`
+  `providers/${encodeURIComponent(place.provider)}/packages/${encodeURIComponent(place.package)}/` +
+  `versions/${encodeURIComponent(place.version)}/`
 
 const keyOf = (place: Place) => ['provider', place.provider, 'corrections', place.package, place.version]
 

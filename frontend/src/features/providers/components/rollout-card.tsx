@@ -35,7 +35,9 @@ function StageBox({ stage, rollout }: { stage: Stage; rollout: Rollout }): React
 const questions = {
   stop: {
     verb: 'Stop it',
-    text: 'Nobody is offered the version any more, and new installs get the one before. Upgrades that wait are taken back; services that have the version keep it.',
+    text:
+      'Nobody is offered the version any more, and new installs get the one before. ' +
+      'Upgrades that wait are taken back; services that have the version keep it.',
   },
   everybody: {
     verb: 'Offer it to everybody',

@@ -1,4 +1,6 @@
-/** Deprecating, withdrawing and listing a version, and its release notes: each says what it means for running services. */
+/**
+ * Deprecating, withdrawing and listing a version, and its release notes: each says what it means for running services.
+ */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'

@@ -52,7 +52,8 @@ export function progressText({ services }: Rollout): string {
 
 /** What makes it careful, as one sentence. */
 export const safeguardsText = (rollout: Rollout): string =>
-  `Stops by itself after ${count(rollout.max_failures, 'failure')}; each service is watched for ${duration(rollout.watch_minutes * 60)}.`
+  `Stops by itself after ${count(rollout.max_failures, 'failure')}; ` +
+  `each service is watched for ${duration(rollout.watch_minutes * 60)}.`
 
 /** The numbers of "5, 25, 100"; null when it is something else. */
 export function readStages(text: string): number[] | null {

@@ -1,4 +1,6 @@
-/** Credentials: what is no secret is shown; dots for the others until asked for, shown for 30 s, copied without showing. */
+/**
+ * Credentials: what is no secret is shown; dots for the others until asked for, shown for 30 s, copied without showing.
+ */
 import { type ReactElement, useEffect, useState } from 'react'
 import { Button } from '../../../components/button'
 import { CopyButton } from '../../../components/copy-button'

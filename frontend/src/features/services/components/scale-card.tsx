@@ -46,7 +46,10 @@ function Part({ part, service, org }: { part: Scaling; service: Service; org: st
         </div>
       )}
       <PlanDialog
-        title={`Scale ${part.title ? `${part.title.charAt(0).toLowerCase()}${part.title.slice(1)} of ` : ''}${service.name} from ${part.replicas} to ${wanted}`}
+        title={
+          `Scale ${part.title ? `${part.title.charAt(0).toLowerCase()}${part.title.slice(1)} of ` : ''}` +
+          `${service.name} from ${part.replicas} to ${wanted}`
+        }
         service={service.id}
         verb={`Scale to ${wanted}`}
         request={asking ? { component: part.component, replicas: wanted } : null}

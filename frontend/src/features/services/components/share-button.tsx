@@ -97,7 +97,8 @@ function Way({
   if (gateways.length === 0 && !draft.gateway) return null
   const hosts = chosen?.hosts.length ? `It answers to ${chosen.hosts.join(', ')}. ` : ''
   const help = draft.gateway
-    ? `${hosts}${chosen && !chosen.is_encrypted ? 'It also takes http without encryption.' : 'The certificate is its own.'}`
+    ? hosts +
+      (chosen && !chosen.is_encrypted ? 'It also takes http without encryption.' : 'The certificate is its own.')
     : 'The ingress controller of the cluster.'
   return (
     <div className="field">

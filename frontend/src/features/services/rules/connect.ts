@@ -71,7 +71,9 @@ export function credentialTitle(key: string): string {
   return label.charAt(0).toUpperCase() + label.slice(1)
 }
 
-/** User names first, secrets after: the order people type them. What only machines read (type, provider) is left out. */
+/**
+ * User names first, secrets after: the order people type them. What only machines read (type, provider) is left out.
+ */
 export function credentialOrder(keys: string[]): string[] {
   const first = ['username', 'user', 'password', 'database', 'uri', 'jdbc-url', 'host', 'port']
   const place = (key: string) => (first.includes(key) ? first.indexOf(key) : first.length)

@@ -86,7 +86,7 @@ test('everything is in one list, newest first, with links and what is not kept',
   expect(await violations()).toEqual([])
 })
 
-test('a moment is chosen by keyboard, stands in the address, and leads to logs, metrics and the operation', async () => {
+test('a moment chosen by keyboard is in the address, and leads to logs, metrics and the operation', async () => {
   answerWith(timeline)
   const { user, search } = renderAt(address)
   const lanes = await screen.findByRole('slider', { name: 'Moment' })

@@ -51,7 +51,8 @@ export function UninstallDialog({
     >
       <p>
         {names.length > 0
-          ? `${listed(names)} ${names.length === 1 ? 'stops' : 'stop'} in this order, and clients lose their connection.`
+          ? `${listed(names)} ${names.length === 1 ? 'stops' : 'stop'} in this order, ` +
+            'and clients lose their connection.'
           : 'Nothing of it runs.'}
       </p>
       <fieldset className="pick gap-top">

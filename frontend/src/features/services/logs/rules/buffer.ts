@@ -59,7 +59,8 @@ export class LogBuffer {
   add({ lines, skipped, gaps }: LineBatch): void {
     if (skipped > 0)
       this.note(
-        `${skipped.toLocaleString('en-GB')} ${skipped === 1 ? 'line' : 'lines'} left out here: the log was written faster than it can be sent.`,
+        `${skipped.toLocaleString('en-GB')} ${skipped === 1 ? 'line' : 'lines'} left out here: ` +
+          'the log was written faster than it can be sent.',
       )
     if (gaps.length > 0) this.note(`Lines of ${gaps.join(', ')} are missing here: the node no longer had them.`)
     for (const line of lines) this.push(line.text, line.time, line.level, this.sourceOf(line))
