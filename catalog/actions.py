@@ -222,7 +222,7 @@ def publish_stack(provider: Provider, data: bytes, name: str) -> Version:
         )
     except (stack.PackagesMissing, ArchiveRefused) as refusal:
         code = getattr(refusal, "code", "stack.not_offered")
-        raise InvalidPackage(f"The stack {stack_definition['name']} is not offered: {refusal}", code=code) from None
+        raise errors.stack_not_offered(stack_definition["name"], str(refusal), code) from None
     known = Version.objects.filter(
         package__provider=provider, package__name=stack_definition["name"], digest=digest(data)
     ).first()

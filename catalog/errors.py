@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from anywhere.lib import chart_findings as findings
+from anywhere.lib.api.faults import InvalidRequest
 from anywhere.lib.errors import ConflictFault, ForbiddenFault, NotFoundFault, PlatformFault, UserFault
 
 MAX_CHOICES = 20  # packages of the same name that a refusal lists
@@ -29,6 +30,11 @@ def priced_by_administrators(package: str) -> ForbiddenFault:
         f"Only an administrator of the portal sets prices of {package}: it comes from a repository for everybody, or "
         "from one that was removed."
     )
+
+
+def archive_not_base64() -> InvalidRequest:
+    """Return the error of an archive in JSON that cannot be decoded."""
+    return InvalidRequest("This is not base64.", fields={"archive": ["This is not base64."]})
 
 
 class AmbiguousPackage(UserFault):
@@ -89,6 +95,11 @@ class InvalidPackage(UserFault):
     def problem(self) -> dict[str, Any]:
         """Return the problem document, with the file and line that the detail names."""
         return super().problem() | {"findings": [findings.located("error", self.detail)]}
+
+
+def stack_not_offered(name: str, why: str, code: str) -> InvalidPackage:
+    """Return the error of a stack whose members cannot be installed."""
+    return InvalidPackage(f"The stack {name} is not offered: {why}", code=code)
 
 
 class VersionExists(ConflictFault):

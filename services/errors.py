@@ -2,15 +2,46 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from anywhere.kubernetes.errors import BadResponse, GatewayError, NotFound, TimedOut
 from anywhere.kubernetes.health.sentences import join_names
-from anywhere.lib.api.faults import TooManyRequests
+from anywhere.lib.api.faults import InvalidRequest, TooManyRequests
 from anywhere.lib.errors import ConflictFault, ForbiddenFault, NotFoundFault, UserFault
 
 _RELEASE_OF_OTHERS = "Another organization has a release of this name in this namespace."
 FORWARD = "`anywhere connect NAME --forward` brings the service to a port of your machine."
+
+
+def export_tool_unknown(tools: Iterable[str]) -> InvalidRequest:
+    """Return the error with the tools to choose from."""
+    return InvalidRequest.of_field("to", f"Name the tool: {', '.join(tools)}.")
+
+
+def logs_too_long() -> TimedOut:
+    """Return the error of logs that were not read in time."""
+    return TimedOut("Its logs are long. Ask for less by `pod`, `since` or `limit`, or for a stream.")
+
+
+def pods_not_listed() -> TimedOut:
+    """Return the error of a cluster that did not list the pods in time."""
+    return TimedOut("The cluster did not tell in time which pods there are.")
+
+
+def alert_rules_too_slow() -> GatewayError:
+    """Return the error of alert rules that need more time or requests than a round has."""
+    return GatewayError("The alert rules of this cluster take too long to evaluate.")
+
+
+def not_a_prometheus_answer() -> BadResponse:
+    """Return the error of an answer without series."""
+    return BadResponse("The answer is not that of a Prometheus.")
+
+
+def log_removed() -> NotFound:
+    """Return the error of a log that its node does not have any more."""
+    return NotFound("Its node has removed this log.")
 
 
 class ServiceNameTaken(ConflictFault):
@@ -391,6 +422,26 @@ class MonitoringRefused(ConflictFault):
     title = "This monitoring cannot be used"
 
 
+def monitoring_simulated() -> MonitoringRefused:
+    """Return the error of installing monitoring on a practice cluster."""
+    return MonitoringRefused("A practice cluster simulates its series, so it needs no monitoring.")
+
+
+def monitoring_needs_nodes() -> MonitoringRefused:
+    """Return the error of installing monitoring with a credential for one namespace."""
+    return MonitoringRefused("The cluster is connected for one namespace, and monitoring needs its nodes.")
+
+
+def monitoring_exists(cluster: str, service: str, namespace: str) -> MonitoringRefused:
+    """Return the error of a cluster that has a Prometheus."""
+    return MonitoringRefused(f"{cluster} has {service} in {namespace} already.")
+
+
+def monitoring_not_in_catalogue() -> MonitoringRefused:
+    """Return the error of a portal without the package."""
+    return MonitoringRefused("The catalogue of this portal has no package monitoring.")
+
+
 class ConsoleRefused(ForbiddenFault):
     """The organization's owners decided who may open consoles."""
 
@@ -606,6 +657,11 @@ def too_many_connections(most: int) -> TooManyRequests:
 def too_many_consoles(most: int) -> TooManyRequests:
     """Return the error of a person who has as many consoles open as the settings allow."""
     return TooManyRequests(f"You have {most} consoles open already. Close one.", code="console.too_many")
+
+
+def too_many_log_streams(most: int) -> TooManyRequests:
+    """Return the error of a person who follows as many logs as one may."""
+    return TooManyRequests(f"You follow {most} logs already. Close one.", retry_after=5)
 
 
 def input_cannot_end() -> ConsoleUnavailable:

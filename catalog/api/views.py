@@ -13,13 +13,12 @@ from rest_framework.parsers import MultiPartParser
 from rest_framework.response import Response
 
 from anywhere.accounts import access as organizations
-from anywhere.lib.api.faults import InvalidRequest
 from anywhere.lib.api.pagination import PlacePages
 from anywhere.lib.api.parsers import StrictJSONParser
 from anywhere.lib.api.serializers import page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
-from catalog import access, actions, browsing, facets, selectors
+from catalog import access, actions, browsing, errors, facets, selectors
 from catalog.api import serializers as shapes
 from catalog.api.publish_authentication import PUBLISHERS
 from catalog.api.publish_serializers import PublishFileIn, PublishIn
@@ -202,4 +201,4 @@ def _decoded(text: str) -> bytes:
     try:
         return base64.b64decode(text, validate=True)
     except (binascii.Error, ValueError):
-        raise InvalidRequest("This is not base64.", fields={"archive": ["This is not base64."]}) from None
+        raise errors.archive_not_base64() from None

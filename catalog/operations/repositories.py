@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from anywhere.kubernetes.health.sentences import plural
-from anywhere.lib.errors import NotFoundFault
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.models import Package, Repository
-from catalog.repositories import fetching, refreshing
+from catalog.repositories import errors, fetching, refreshing
 
 
 @handler("refresh_repository", steps=[("read", "Read what the repository has")], deadline_seconds=900)
@@ -16,7 +15,7 @@ def refresh_repository(run: Run) -> None:
     with run.step("read"):
         row = Repository.objects.filter(pk=str(run.operation.subject_id)).first()
         if row is None:
-            raise NotFoundFault("The repository was removed meanwhile.")
+            raise errors.repository_removed()
         report = refreshing.refresh(row, accept_removals=bool(run.input.get("accept_removals")))
         found = f"{plural(report.packages, 'package')} in {plural(report.versions, 'version')}"
         run.detail("read", report.kept or found)

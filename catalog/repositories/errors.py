@@ -6,8 +6,13 @@ import ssl
 from urllib.parse import urlsplit
 
 from anywhere.lib.addresses import AddressRefused
-from anywhere.lib.errors import ConflictFault, UserFault
+from anywhere.lib.errors import ConflictFault, NotFoundFault, UserFault
 from anywhere.lib.outgoing import UnknownHost, reason
+
+
+def repository_removed() -> NotFoundFault:
+    """Return the error of an operation whose repository is gone."""
+    return NotFoundFault("The repository was removed meanwhile.")
 
 
 class RepositoryFault(UserFault):

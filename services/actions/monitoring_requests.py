@@ -22,11 +22,11 @@ def request_monitoring(cluster: Cluster, user: User, version: Version, api_serve
     `api_servers` are the addresses from which the portal's questions come to Prometheus.
     """
     if cluster.is_practice:
-        raise errors.MonitoringRefused("A practice cluster simulates its series, so it needs no monitoring.")
+        raise errors.monitoring_simulated()
     if cluster.namespace:
-        raise errors.MonitoringRefused("The cluster is connected for one namespace, and monitoring needs its nodes.")
+        raise errors.monitoring_needs_nodes()
     if known := endpoint_of(cluster):
-        raise errors.MonitoringRefused(f"{cluster.name} has {known.service} in {known.namespace} already.")
+        raise errors.monitoring_exists(cluster.name, known.service, known.namespace)
     values = {"networkPolicy": {"addresses": list(api_servers)}} if api_servers else {}
     _, operation = service_requests.request_install(
         cluster.organization, user, cluster=cluster, version=version, name=OWN_PROMETHEUS.service,

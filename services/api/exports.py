@@ -8,10 +8,9 @@ from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework import serializers
 from rest_framework.response import Response
 
-from anywhere.lib.api.faults import InvalidRequest
 from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
-from services import access
+from services import access, errors
 from services.live import exports
 from services.rules.exports import formats
 
@@ -53,7 +52,7 @@ class ServiceExport(ApiView):
         service = access.get_service(request.user, id)
         tool = request.query_params.get("to", "")
         if not tool:
-            raise InvalidRequest.of_field("to", f"Name the tool: {', '.join(formats.TOOLS)}.")
+            raise errors.export_tool_unknown(formats.TOOLS)
         release = exports.describe(service)
         made = formats.export(release, tool)
         shown = {

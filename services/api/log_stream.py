@@ -21,11 +21,11 @@ from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.api import parameters
 from anywhere.lib.api.errors import as_app_error
-from anywhere.lib.api.faults import TooManyRequests, as_response
+from anywhere.lib.api.faults import as_response
 from anywhere.lib.errors import AppError
 from anywhere.operations.api.changes import in_thread
 from anywhere.operations.api.stream import ClosedWithResponse, as_stream, page_or_stream, who
-from services import access
+from services import access, errors
 from services.api.log_query import parse_query
 from services.api.logs import ServiceLogs, line_document
 from services.live.logs import Batch, LogReader, LogRequest, LogTarget
@@ -65,7 +65,7 @@ async def _stream(request: HttpRequest, id: UUID) -> HttpResponse | StreamingHtt
             await in_thread(write_audit, service.organization, user, "service.download_logs", service)
             return _text_file(f"{service.name}.log", _text(batches))
         if _open[user.pk] >= MOST_STREAMS:
-            raise TooManyRequests(f"You follow {MOST_STREAMS} logs already. Close one.", retry_after=5)
+            raise errors.too_many_log_streams(MOST_STREAMS)
     except (AppError, APIException) as exc:
         return as_response(as_app_error(exc))
     return as_stream(_events(request, id, user.pk, batches, wanted.follow))

@@ -12,11 +12,10 @@ from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework import serializers
 from rest_framework.response import Response
 
-from anywhere.kubernetes.errors import TimedOut
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
-from services import access
+from services import access, errors
 from services.api.log_query import MOST_LINES, parse_query
 from services.live.logs import LogReader, LogRequest, LogTarget
 from services.rules.logs.cursor import Cursor
@@ -129,7 +128,7 @@ async def read_page(target: LogTarget, wanted: LogRequest, cursor: Cursor | None
                     if len(lines) >= MOST_LINES:
                         break
     except TimeoutError:
-        raise TimedOut("Its logs are long. Ask for less by `pod`, `since` or `limit`, or for a stream.") from None
+        raise errors.logs_too_long() from None
     return {"lines": lines, "containers": containers, "id": str(cursor or Cursor(wanted.since, {}))}
 
 

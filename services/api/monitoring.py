@@ -84,7 +84,7 @@ class ClusterMonitoring(ApiView):
         if given is None:
             version = catalog.latest_chart(reference(PACKAGE, PROVIDER))
             if version is None:
-                raise errors.MonitoringRefused("The catalogue of this portal has no package monitoring.")
+                raise errors.monitoring_not_in_catalogue()
             servers = monitoring.api_servers(cluster)
             operation = monitoring_requests.request_monitoring(cluster, request.user, version, servers)
             return self.accepted(OperationOut(operation).data)

@@ -7,9 +7,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from anywhere.kubernetes.errors import BadResponse, GatewayError, Invalid, TooLarge
+from anywhere.kubernetes.errors import GatewayError, Invalid, TooLarge
 from anywhere.kubernetes.gateway import KubernetesGateway
 from anywhere.lib import redact
+from services import errors
 from services.rules.alerting.firing import Found
 from services.selectors.monitoring import Endpoint
 
@@ -75,7 +76,7 @@ class Questions:
         self.requests += 1
         left = self.ends - time.monotonic()
         if left <= 0 or self.requests > MOST_REQUESTS:
-            raise GatewayError("The alert rules of this cluster take too long to evaluate.")
+            raise errors.alert_rules_too_slow()
         seconds = min(REQUEST_SECONDS, left)
         form = {"query": query, "timeout": f"{seconds:.0f}s"}
         document = self.kubernetes.ask_service(
@@ -84,7 +85,7 @@ class Questions:
         try:
             return [_series(row) for row in document["data"]["result"]]
         except (KeyError, TypeError, ValueError):
-            raise BadResponse("The answer is not that of a Prometheus.") from None
+            raise errors.not_a_prometheus_answer() from None
 
 
 def _series(row: Mapping[str, Any]) -> Found:

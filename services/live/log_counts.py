@@ -10,10 +10,11 @@ from typing import Any
 
 from anywhere.clusters.connection import access_of
 from anywhere.kubernetes.access import ClusterAccess
-from anywhere.kubernetes.errors import Invalid, NotFound, TimedOut
+from anywhere.kubernetes.errors import Invalid, NotFound
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.errors import AppError
 from anywhere.lib.times import format_time, second_prefix
+from services import errors
 from services.live.answers import kept
 from services.live.pods import ServicePods
 from services.models import Service
@@ -79,7 +80,7 @@ async def _count(service: Service, access: ClusterAccess, counts: LogCounts) -> 
             async with asyncio.timeout_at(ends):
                 await pods.read()
         except TimeoutError:
-            raise TimedOut("The cluster did not tell in time which pods there are.") from None
+            raise errors.pods_not_listed() from None
         logs = _logs(pods.containers.values(), counts.grid.start)
         reading = _Reading(cluster, pods.path, counts, MOST_LINES // max(len(logs), 1), ends)
         await asyncio.gather(*(reading.count(one, run) for one, run in logs))

@@ -15,6 +15,7 @@ from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import GatewayError, Invalid, NotFound, TimedOut
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.times import format_time, second_prefix
+from services import errors
 from services.live.pods import ServicePods
 from services.models import Service
 from services.rules.logs.containers import Container, ContainerRun
@@ -231,7 +232,7 @@ class LogReader:
         if lines := log.end():
             yield lines
         if log.is_removed:
-            raise NotFound("Its node has removed this log.")
+            raise errors.log_removed()
 
     async def _keep_pace(self, size: int) -> None:
         """Wait until a part may be taken. A short pause is made up for, as logs come in bursts and timers are late."""

@@ -12,7 +12,7 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.kinds import ROLLED_OUT
 from anywhere.kubernetes.objects import is_condition_true, ordinal_key
 from anywhere.lib import redact
-from anywhere.operations.errors import OperationFailed, TryAgainLater
+from anywhere.operations.errors import OperationFailed
 from anywhere.operations.run import Run
 from services.models import Service
 from services.operations import failures
@@ -162,7 +162,7 @@ def _run_in_pod(
     except CommandTimedOut as exc:
         raise _failed(run, task, pod, exc.detail, "command.timed_out", exc.output, kept, actions) from exc
     except NotFound as exc:
-        raise TryAgainLater(f"{pod} is not available: {exc.detail}", 5) from exc
+        raise failures.pod_unavailable(pod, exc.detail) from exc
     except Forbidden as exc:
         raise failures.exec_forbidden() from exc
     except GatewayError as exc:

@@ -6,8 +6,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from anywhere.clusters.rules.findings import Finding
+from anywhere.helm.errors import InvalidChart
 from anywhere.kubernetes.health import Cause
-from anywhere.operations.errors import OperationFailed
+from anywhere.operations.errors import Cancelled, OperationFailed, TryAgainLater
 
 Action = Mapping[str, Any]
 
@@ -301,3 +302,51 @@ def command_failed(
         kept=kept,
         next=list(actions),
     )
+
+
+def pod_unavailable(pod: str, why: str) -> TryAgainLater:
+    """Return the reason to requeue a command whose pod does not answer."""
+    return TryAgainLater(f"{pod} is not available: {why}", 5)
+
+
+def cluster_restarting(why: str) -> TryAgainLater:
+    """Return the reason to requeue after a refusal by an API server that is starting."""
+    return TryAgainLater(f"The cluster has just restarted and refuses some requests: {why}", 3)
+
+
+def foreign_helm_working(seconds: float) -> TryAgainLater:
+    """Return the reason to requeue while a revision of somebody else is pending."""
+    return TryAgainLater("Another Helm client is working on this release.", seconds)
+
+
+def stateful_set_terminating(name: str) -> TryAgainLater:
+    """Return the reason to requeue until a StatefulSet can be created again."""
+    return TryAgainLater(f"The former StatefulSet {name} is still being deleted.", 5)
+
+
+def newer_revision() -> Cancelled:
+    """Return the end of a `finish` whose revision is not the newest any more."""
+    return Cancelled(left_behind="Another client has applied a newer revision.")
+
+
+def stopped_working(reason: str) -> Cancelled:
+    """Return the end of a `finish` whose service is not healthy any more."""
+    return Cancelled(left_behind=f"It does not work any more. {reason}".strip())
+
+
+def newer_request() -> Cancelled:
+    """Return the end of a `finish` that a later operation has replaced."""
+    return Cancelled(left_behind="There is a newer request.")
+
+
+class LookupForbidden(InvalidChart):
+    """The chart looks up what the credential may not read."""
+
+    code = "chart.lookup_forbidden"
+    title = "The chart needs a permission that is missing"
+    whose = "cluster"
+
+
+def lookup_forbidden(why: str) -> LookupForbidden:
+    """Return the error of a chart whose `lookup` the cluster refuses."""
+    return LookupForbidden(f"It looks up what the credential may not read: {why}")

@@ -7,11 +7,10 @@ from datetime import UTC, datetime
 from anywhere.clusters.connection import access_of
 from anywhere.kubernetes.health import HEALTHY
 from anywhere.kubernetes.release_health import service_health, workload_rows
-from anywhere.operations.errors import Cancelled
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.models import Revision, Service
-from services.operations import binding, desired_release, late_success, ownership, recovery
+from services.operations import binding, desired_release, failures, late_success, ownership, recovery
 from services.operations.live_objects import read_live_objects
 
 STEPS = (("settle", "Check whether it works"), ("binding", "Publish the address"))
@@ -30,19 +29,19 @@ def finish(run: Run) -> None:
         with run.step("settle"):
             newest = gateways.helm.status(service.name, service.namespace)
             if newest is None or ownership.operation_id_of(newest) != run.input["after"]:
-                raise Cancelled(left_behind="Another client has applied a newer revision.")
+                raise failures.newer_revision()
             manifest = gateways.helm.manifest(service.name, service.namespace)
             seen = read_live_objects(gateways.kubernetes, manifest, service.namespace)
             run.show_workloads(workload_rows(seen.objects, seen.pods))
             health = service_health(seen.objects, seen.pods, seen.claims, seen.events, datetime.now(UTC))
             if seen.missing or health.verdict != HEALTHY:
-                raise Cancelled(left_behind=f"It does not work any more. {health.reason}".strip())
+                raise failures.stopped_working(health.reason)
         with run.step("binding"):
             found = binding.read(service, gateways, manifest, newest.revision)
             with desired_release.locked(service), run.fenced():
                 row = Service.objects.get(pk=service.pk)
                 if str(row.operation_id) != run.input["after"]:
-                    raise Cancelled(left_behind="There is a newer request.")
+                    raise failures.newer_request()
                 row.binding, row.release_revision = found, newest.revision
                 row.applied_generation = max(row.applied_generation, run.operation.generation)
                 row.operation = run.operation

@@ -27,13 +27,14 @@ from services.operations import (
     definitions,
     desired_release,
     external_scaling,
+    failures,
     guided_scaling,
     ingress_checks,
     ownership,
 )
 from services.operations.desired_release import DesiredRelease
 from services.operations.dry_run import MAX_CONNECTIONS, DryRunNamespace, in_namespace, is_object_error
-from services.operations.rendering import LookupForbidden, may_differ_each_time, render
+from services.operations.rendering import may_differ_each_time, render
 from services.operations.uninstall_scope import applied_objects
 from services.operations.volume_expansion import HELM_FIELD_MANAGER, check_storage_classes
 from services.rules import admission, changes, demands, domains, preflight, remade
@@ -118,7 +119,7 @@ def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comp
         if rendered.refusal:
             raise rendered.refusal
     except InvalidChart as exc:
-        if isinstance(exc, LookupForbidden) and admission.denied_right(exc.detail):
+        if isinstance(exc, failures.LookupForbidden) and admission.denied_right(exc.detail):
             return Comparison([], [], [_waits_for_rights(exc.detail)], is_known=False)
         return Comparison([], [_refusal(exc.code, exc.detail)])
     objects = [obj for obj in rendered.objects if not demands.is_hook(obj)]

@@ -15,7 +15,7 @@ from anywhere.helm.gateway import DEPLOYED, FAILED, UNINSTALLING, Release
 from anywhere.kubernetes.errors import Forbidden, GatewayError
 from anywhere.kubernetes.gateway import Ref
 from anywhere.lib.times import format_time, parse_time, require_time
-from anywhere.operations.errors import OperationFailed, TryAgainLater
+from anywhere.operations.errors import OperationFailed
 from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
 from services.models import ReleaseState, Service
@@ -67,7 +67,7 @@ def requeued_after_outage(run: Run, cluster: Cluster) -> Iterator[None]:
         if refused > MAX_REFUSALS:
             raise
         run.save_checkpoint(refused=refused)
-        raise TryAgainLater(f"The cluster has just restarted and refuses some requests: {error.detail}", 3) from error
+        raise failures.cluster_restarting(error.detail) from error
 
 
 def _was_unreachable(run: Run, cluster: Cluster) -> bool:
@@ -172,7 +172,7 @@ def _wait_for_foreign_helm(run: Run, release: Release) -> None:
         run.save_checkpoint(stranger=seen)
     since = min(require_time(seen["since"]), parse_time(release.updated) or now)
     if (now - since).total_seconds() < FOREIGN_HELM_SECONDS:
-        raise TryAgainLater("Another Helm client is working on this release.", RECHECK_SECONDS)
+        raise failures.foreign_helm_working(RECHECK_SECONDS)
     if run.operation.kind == "retry":
         return
     raise failures.release_busy(release.name, release.revision, release.status, release.updated)

@@ -21,7 +21,7 @@ from anywhere.kubernetes.errors import Forbidden
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from catalog.references import PORTAL
 from catalog.rules.values import put
-from services.operations import binding_copies
+from services.operations import binding_copies, failures
 from services.operations.desired_release import DesiredRelease
 from services.rules import admission, changes, conditions
 
@@ -30,14 +30,6 @@ _BY_CHANCE = re.compile(  # in a template, or a chart in the chart, which is pac
     rb"|\.tgz\x00"
 )
 OLDEST_KUBERNETES = "v1.29.0"
-
-
-class LookupForbidden(InvalidChart):
-    """The chart looks up what the credential may not read."""
-
-    code = "chart.lookup_forbidden"
-    title = "The chart needs a permission that is missing"
-    whose = "cluster"
 
 
 def offline_options(cluster: Cluster) -> dict[str, Any]:
@@ -69,7 +61,7 @@ def _online(gateways: Gateways, request: ReleaseRequest, *, upgrade: bool, crds:
     try:
         return gateways.helm.template(request, include_crds=crds, is_upgrade=upgrade, server=True)
     except Forbidden as error:
-        raise LookupForbidden(f"It looks up what the credential may not read: {error.detail}") from error
+        raise failures.lookup_forbidden(error.detail) from error
 
 
 @lru_cache(maxsize=256)
@@ -105,7 +97,7 @@ def render(
             return RenderedRelease(_offline(cluster, gateways, request, upgrade=upgrade, crds=not upgrade))
     try:
         return RenderedRelease(_online(gateways, request, upgrade=upgrade, crds=not upgrade))
-    except LookupForbidden:
+    except failures.LookupForbidden:
         raise
     except InvalidChart as refusal:
         try:
@@ -131,10 +123,10 @@ def render_with_rights(
             try:
                 return RenderedRelease(_online(gateways, request, upgrade=upgrade, crds=not upgrade))
             except InvalidChart as refusal:
-                if isinstance(refusal, LookupForbidden):
+                if isinstance(refusal, failures.LookupForbidden):
                     raise
         return render(cluster, gateways, wanted, upgrade=upgrade, is_new=is_new)
-    except LookupForbidden as forbidden:
+    except failures.LookupForbidden as forbidden:
         right = admission.denied_right(forbidden.detail)
         if right is None:
             raise

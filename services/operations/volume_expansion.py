@@ -15,7 +15,6 @@ from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import Forbidden, Invalid, NotFound
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.lib import quantities
-from anywhere.operations.errors import TryAgainLater
 from anywhere.operations.run import Run
 from services.operations import failures
 from services.rules import changes, restarts
@@ -71,7 +70,7 @@ def _recreate_stateful_set(gateways: Gateways, old: Object, new: Object) -> None
     ends = time.monotonic() + DELETION_SECONDS
     while (there := gateways.kubernetes.find(ref)) is not None and there["metadata"]["uid"] == uid:
         if time.monotonic() > ends:
-            raise TryAgainLater(f"The former StatefulSet {ref.name} is still being deleted.", 5)
+            raise failures.stateful_set_terminating(ref.name)
         time.sleep(POLL_SECONDS)
     if there is None:
         gateways.kubernetes.apply(new, field_manager=HELM_FIELD_MANAGER, force=True)

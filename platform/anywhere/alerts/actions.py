@@ -44,7 +44,7 @@ def mute(organization: Organization, user: User, until: datetime, **filters: Any
         problem = f"The end has to be in the future, at most {LONGEST_MUTE.days} days away."
         raise InvalidRequest(problem, fields={"until": [problem]})
     if Mute.objects.filter(organization=organization, until__gt=now).count() >= MAX_MUTES:
-        raise errors.TooManyMutes(f"An organization has at most {MAX_MUTES} mutes. Delete some first.")
+        raise errors.too_many_mutes(MAX_MUTES)
     with transaction.atomic():
         row = Mute.objects.create(organization=organization, created_by=user, until=until, **filters)
         detail = {"until": format_time(until, numeric_offset=True), "reason": row.reason}
@@ -66,7 +66,7 @@ def create_channel(
     if reason := SENDERS[kind].unavailable():
         raise errors.ChannelUnavailable(reason, fields={"kind": [reason]})
     if Channel.objects.filter(organization=organization).count() >= MAX_CHANNELS:
-        raise errors.TooManyChannels(f"An organization has at most {MAX_CHANNELS} channels. Delete some first.")
+        raise errors.too_many_channels(MAX_CHANNELS)
     row = Channel(organization=organization, kind=kind, **fields)
     row.made_secrets = _set_up(row, given)  # type: ignore[attr-defined]
     _save(row, user, "channel.create")
@@ -93,9 +93,7 @@ def _save(row: Channel, user: User, action: str) -> None:
             row.save()
             write_audit(row.organization, user, action, row, {"kind": row.kind, "enabled": row.enabled})
     except IntegrityError:
-        raise errors.ChannelNameTaken(
-            f"There is a channel {row.name} already.", fields={"name": ["This name is taken."]}
-        ) from None
+        raise errors.channel_name_taken(row.name) from None
 
 
 def _set_up(row: Channel, given: Mapping[str, Any]) -> dict[str, Any]:

@@ -1,8 +1,14 @@
-"""The refusals of alerts."""
+"""Errors of alerts: the code and title of each, and below it the functions that word its details."""
 
 from __future__ import annotations
 
+from anywhere.lib.api.faults import InvalidRequest
 from anywhere.lib.errors import ConflictFault, UserFault
+
+
+def not_an_id(name: str) -> InvalidRequest:
+    """Return the error of a query parameter that is not an id."""
+    return InvalidRequest(f"{name} is an id.", fields={name: ["This is no id."]})
 
 
 class ChannelNameTaken(ConflictFault):
@@ -12,11 +18,21 @@ class ChannelNameTaken(ConflictFault):
     title = "There is a channel with this name"
 
 
+def channel_name_taken(name: str) -> ChannelNameTaken:
+    """Return the error of a name that another channel has."""
+    return ChannelNameTaken(f"There is a channel {name} already.", fields={"name": ["This name is taken."]})
+
+
 class TooManyChannels(ConflictFault):
     """The organization has as many channels as one may have."""
 
     code = "channel.too_many"
     title = "There are too many channels"
+
+
+def too_many_channels(most: int) -> TooManyChannels:
+    """Return the error with the number that there may be."""
+    return TooManyChannels(f"An organization has at most {most} channels. Delete some first.")
 
 
 class TooManyMutes(ConflictFault):
@@ -26,11 +42,21 @@ class TooManyMutes(ConflictFault):
     title = "There are too many mutes"
 
 
+def too_many_mutes(most: int) -> TooManyMutes:
+    """Return the error with the number that there may be."""
+    return TooManyMutes(f"An organization has at most {most} mutes. Delete some first.")
+
+
 class TooManyReceived(ConflictFault):
     """More alerts come from outside than the organization can have."""
 
     code = "alert.too_many"
     title = "There are too many alerts"
+
+
+def too_many_received(refused: int, most: int) -> TooManyReceived:
+    """Return the error with the number of alerts that were refused, and the limit."""
+    return TooManyReceived(f"{refused} alerts were not taken: an organization has at most {most} that fire elsewhere.")
 
 
 class ChannelUnavailable(UserFault):

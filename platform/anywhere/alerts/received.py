@@ -52,9 +52,7 @@ def receive(organization: Organization, given: Sequence[Given], now: datetime | 
         update_fields=["labels", "title", "detail", "link", "started_at", "heard_at"],
     )
     if refused:
-        raise errors.TooManyReceived(
-            f"{len(refused)} alerts were not taken: an organization has at most {MAX_KEPT} that fire elsewhere."
-        )
+        raise errors.too_many_received(len(refused), MAX_KEPT)
 
 
 def _sent_by_this_portal(given: Iterable[Given]) -> set[str]:

@@ -6,9 +6,15 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
+from anywhere.lib.api.faults import InvalidRequest
 from anywhere.lib.errors import AppError, ConflictFault, UserFault
 
 APPLIED_KEPT = "What was applied stays as it is."
+
+
+def not_a_whole_number(name: str, hint: str) -> InvalidRequest:
+    """Return the error of a query parameter that is not a whole number."""
+    return InvalidRequest(f"{name}: This has to be a whole number.", fields={name: [hint]})
 
 
 class OperationFailed(AppError):

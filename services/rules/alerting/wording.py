@@ -11,7 +11,7 @@ from services.rules.alerting.annotations import render
 from services.rules.alerting.firing import Active
 
 MAX_NAMED = 5  # series in one text
-UNSAID = ("namespace", "job", "instance", "endpoint", "prometheus")
+HIDDEN_LABELS = ("namespace", "job", "instance", "endpoint", "prometheus")
 
 
 def describe(service: str, rule: Rule, state: Active) -> tuple[str, str, str]:
@@ -29,7 +29,7 @@ def _rendered(template: str, rule: Rule, series: Mapping[str, Any]) -> str:
 def _cause(rule: Rule, state: Active) -> str:
     """Return which rule it is, and for what it holds."""
     named = [
-        ", ".join(f"{name} {text}" for name, text in sorted(one["labels"].items()) if name not in UNSAID)
+        ", ".join(f"{name} {text}" for name, text in sorted(one["labels"].items()) if name not in HIDDEN_LABELS)
         for one in state.series
     ]
     shown = [text for text in dict.fromkeys(named) if text]

@@ -8,10 +8,9 @@ from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework.response import Response
 
 from anywhere.accounts import access as organizations
-from anywhere.alerts import access, actions, received, selectors
+from anywhere.alerts import access, actions, errors, received, selectors
 from anywhere.alerts.api import serializers as shapes
 from anywhere.alerts.models import Alert, Severity
-from anywhere.lib.api.faults import InvalidRequest
 from anywhere.lib.api.keyset import KeysetPages
 from anywhere.lib.api.serializers import page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
@@ -65,7 +64,7 @@ class ReceivedAlerts(ApiView):
 def _id(name: str, text: str) -> str:
     id_ = uuid_of(text)
     if id_ is None:
-        raise InvalidRequest(f"{name} is an id.", fields={name: ["This is no id."]})
+        raise errors.not_an_id(name)
     return str(id_)
 
 

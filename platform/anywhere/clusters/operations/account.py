@@ -8,9 +8,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Any
 
+from anywhere.clusters.operations import failures
 from anywhere.clusters.rules import access as rules
 from anywhere.clusters.rules import tokens
-from anywhere.kubernetes.errors import Forbidden, GatewayError, Invalid, NotFound, TimedOut
+from anywhere.kubernetes.errors import Forbidden, GatewayError, Invalid, NotFound
 from anywhere.kubernetes.gateway import AccountToken, KubernetesGateway, Ref
 
 RBAC = "rbac.authorization.k8s.io"
@@ -90,7 +91,7 @@ def _token_from_secret(
         if filled:
             return AccountToken(filled, "")
         sleep(0.5)
-    raise TimedOut("The cluster gave the account no token: neither by TokenRequest nor in a Secret.")
+    raise failures.no_account_token()
 
 
 def _token_in(secret: dict[str, Any]) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from urllib.parse import urlsplit
 
 from anywhere.clusters.rules.access import AccessRule
-from anywhere.kubernetes.errors import GatewayError
+from anywhere.kubernetes.errors import GatewayError, TimedOut
 from anywhere.operations.errors import OperationFailed
 
 NOTHING_CREATED = "Nothing was created in the cluster."
@@ -76,3 +76,8 @@ def token_not_renewed(account: str) -> OperationFailed:
         title="The cluster gives the portal no token",
         whose="cluster",
     )
+
+
+def no_account_token() -> TimedOut:
+    """Return the error of a service account that got no token in time."""
+    return TimedOut("The cluster gave the account no token: neither by TokenRequest nor in a Secret.")

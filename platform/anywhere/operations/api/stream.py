@@ -21,12 +21,12 @@ from rest_framework.exceptions import APIException
 from anywhere.accounts.models import User
 from anywhere.accounts.tokens import TokenAuthentication
 from anywhere.lib.api.errors import as_app_error
-from anywhere.lib.api.faults import InvalidRequest, as_response
+from anywhere.lib.api.faults import as_response
 from anywhere.lib.api.parameters import is_number
 from anywhere.lib.api.views import ApiView
 from anywhere.lib.errors import AppError
 from anywhere.lib.times import format_time
-from anywhere.operations import access, pubsub, selectors
+from anywhere.operations import access, errors, pubsub, selectors
 from anywhere.operations.models import FINAL
 
 logger = logging.getLogger(__name__)
@@ -143,7 +143,7 @@ def _whole_number(request: HttpRequest, name: str, hint: str) -> int:
     """Return a number from the query, 0 when it is left out; raise InvalidRequest for anything else."""
     given = [value for value in request.GET.getlist(name) if value]
     if not all(is_number(value) for value in given):
-        raise InvalidRequest(f"{name}: This has to be a whole number.", fields={name: [hint]})
+        raise errors.not_a_whole_number(name, hint)
     return int(given[-1]) if given else 0
 
 
