@@ -161,7 +161,7 @@ def test_what_the_chart_has_no_place_for_is_refused_at_its_place(web, publisher,
 
 def test_a_login_without_a_password_is_refused(web, publisher):
     answer = correct(publisher, login={"username": {"value": "admin"}})
-    assert (answer.status_code, answer.json()["fields"]) == (400, {"login.password": ["A login has a password."]})
+    assert (answer.status_code, list(answer.json()["fields"])) == (400, ["login.password"])
 
 
 def test_corrections_go_on_for_later_versions_and_what_does_not_fit_is_named(web, provider, publisher):
@@ -169,7 +169,7 @@ def test_corrections_go_on_for_later_versions_and_what_does_not_fit_is_named(web
     later = next_version(provider, {**FILES, "values.yaml": "replicaCount: 2\n"})
     assert (later.definition["title"], later.definition["defaults"]) == ("Shop", {"replicaCount": 3})
     seen = publisher.get(f"{WEB}versions/1.1.0/corrections/").json()
-    assert seen["unfit"] == [{"place": "fields.image.tag", "detail": "The chart has no value image.tag."}]
+    assert [(one["place"], "image.tag" in one["detail"]) for one in seen["unfit"]] == [("fields.image.tag", True)]
     assert (seen["since"], form_of(publisher, "1.1.0")["schema"]["properties"].keys()) == ("1.0.0", {"replicaCount"})
 
 

@@ -11,7 +11,7 @@ from django.db.migrations.executor import MigrationExecutor
 from anywhere.accounts.models import User
 from anywhere.lib.errors import NotFoundFault
 from catalog import access
-from catalog.errors import AmbiguousPackage
+from catalog.errors import AmbiguousPackage, package_ambiguous
 from catalog.models import Package, Provider
 from services.actions import stack_requests
 from tests.support import factories
@@ -52,7 +52,7 @@ def test_a_name_that_is_not_clear_lists_what_it_may_mean(person: User, providers
     answer = factories.client(person).get("/api/v1/catalog/packages/store/")
     assert (answer.status_code, answer.json()["code"]) == (409, "package.ambiguous")
     nearest = [f"{slug}/store" for slug in sorted(providers) if providers == ["repo-a", "repo-b"] or slug != "repo-a"]
-    assert answer.json()["detail"].endswith(f"Name one: {', '.join(nearest)}.")
+    assert answer.json()["detail"] == package_ambiguous("store", nearest).detail
 
 
 def test_packages_that_a_person_cannot_see_do_not_make_a_name_unclear(person: User) -> None:

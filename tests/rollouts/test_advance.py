@@ -20,10 +20,12 @@ from catalog.models import Version
 from rollouts import selectors, tasks
 from rollouts.actions import steering
 from rollouts.actions.update_choices import choose_updates
+from rollouts.errors import offered_to_nobody
 from rollouts.models import Offer, Rollout
 from rollouts.observations import stopped_rollouts
 from rollouts.operations.advance import advance, unfinished
 from services.models import Service
+from services.rules.causes import title_of
 from services.selectors.service_details import newest_version
 from services.selectors.service_lists import COLUMNS, summaries
 from tests.support import factories
@@ -145,7 +147,7 @@ def test_a_bad_version_stops_after_three_failures_and_is_taken_back() -> None:
     assert selectors.services_in_reach(rollout) == 20
     [told] = stopped_rollouts((), world.now)
     assert told.organization == world.package.provider.organization_id
-    assert "An image was not found (3)" in told.detail
+    assert f"{title_of('image.not_found')} (3)" in told.detail
     assert "secret-name" not in told.detail
     assert unfinished() == []
 
@@ -165,7 +167,7 @@ def test_a_service_that_breaks_while_it_is_watched_counts() -> None:
         {
             "state": "failed",
             "cause_code": "container.exited",
-            "title": "A container stopped with an error",
+            "title": title_of("container.exited"),
             "count": 3,
         }
     ]
@@ -288,8 +290,9 @@ def test_an_older_version_is_offered_to_nobody() -> None:
     world = World(1)
     world.publish("3.0.0", position=10)
     releases.order_versions(world.package)
-    with pytest.raises(AppError, match="not the newest"):
+    with pytest.raises(AppError) as refused:
         world.start()
+    assert refused.value.detail == offered_to_nobody("2.0.0").detail
 
 
 def test_who_follows_a_channel_is_offered_what_it_points_to() -> None:

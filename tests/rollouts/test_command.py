@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from anywhere.cli.errors import CliError
+from anywhere.cli.errors import CliError, no_window
 from anywhere.cli.rollouts import state_text
 from anywhere.cli.updates import window_of
 
@@ -16,8 +16,9 @@ def test_the_hours_of_updates_are_read() -> None:
 
 @pytest.mark.parametrize("text", ["sunday 02:00-05:00 UTC", "sun 2-5 UTC", "sun 02:00-05:00", ""])
 def test_other_hours_are_refused(text: str) -> None:
-    with pytest.raises(CliError, match="These are no hours"):
+    with pytest.raises(CliError) as refused:
         window_of(text)
+    assert refused.value.problem == no_window(text).problem
 
 
 @pytest.mark.parametrize(

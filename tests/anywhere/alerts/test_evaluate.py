@@ -5,13 +5,18 @@ from __future__ import annotations
 from datetime import UTC, timedelta
 
 from anywhere.alerts import observations, portal, tasks
-from anywhere.alerts.models import Alert, Channel, Notice
+from anywhere.alerts.models import Alert, Channel, Notice, NoticeEntry
 from anywhere.alerts.operations import outbox
 from anywhere.clusters.models import Credential
 from anywhere.operations import beacons
 from anywhere.operations.models import Operation
 from services.models import Service
 from tests.support import factories, receivers
+
+
+def sent_codes() -> list[tuple[str, str]]:
+    """Return (event, code of the alert) of all that was written to the outbox, in order."""
+    return list(NoticeEntry.objects.order_by("created_at", "alert__title").values_list("event", "alert__code"))
 
 
 def test_a_failure_is_told_once_and_its_end_once(world):
@@ -39,7 +44,7 @@ def test_a_cluster_that_is_away_swallows_its_services(world):
         world.see(service, "failed")
     type(cluster).objects.filter(pk=cluster.pk).update(reachable=False, reachable_since=world.now)
     world.wait(minutes=5)
-    assert world.told() == [("opened", "Cluster production does not answer")]
+    assert sent_codes() == [("opened", "cluster.unreachable")]
     alert = Alert.objects.get(state="open")
     assert (alert.affected_count, len(alert.affected), alert.affected[0]["name"]) == (30, 20, "s00")
     type(cluster).objects.filter(pk=cluster.pk).update(reachable=True, reachable_since=world.now)
@@ -47,11 +52,9 @@ def test_a_cluster_that_is_away_swallows_its_services(world):
     for service in services[1:]:
         world.see(service, "healthy")
     world.wait(minutes=10)
-    assert world.told() == [
-        ("opened", "Cluster production does not answer"),
-        ("resolved", "Cluster production does not answer"),
-        ("opened", "s00 has failed"),
-    ]
+    assert sent_codes()[:2] == [("opened", "cluster.unreachable"), ("resolved", "cluster.unreachable")]
+    assert [event for event, _ in sent_codes()[2:]] == ["opened"]
+    assert Alert.objects.get(state="open").service_id == services[0].pk
 
 
 def test_a_node_that_is_off_gives_one_alert(world):
@@ -64,7 +67,8 @@ def test_a_node_that_is_off_gives_one_alert(world):
     for _ in range(4):
         type(cluster).objects.filter(pk=cluster.pk).update(inventory={"nodes": nodes}, inventory_at=world.now)
         world.wait(seconds=30)
-    assert world.told() == [("opened", "Node worker-2 of production does not answer")]
+    assert sent_codes() == [("opened", "cluster.node_away")]
+    assert "worker-2" in Alert.objects.get(state="open").title
     assert Alert.objects.get(state="open").affected_count == 2
 
 
@@ -153,7 +157,7 @@ def test_a_thousand_failures_at_once_are_one_message(world, django_assert_max_nu
 def test_the_portal_tells_the_organization_of_its_administrator(world):
     factories.organization("admins", owner=factories.user(is_staff=True))
     world.wait(minutes=2)
-    assert list(Alert.objects.values_list("organization__slug", "title")) == [("admins", "No worker is running")]
+    assert list(Alert.objects.values_list("organization__slug", "code")) == [("admins", "portal.no_worker")]
 
 
 def test_who_was_woken_hears_of_the_end_at_once(world):

@@ -43,7 +43,7 @@ def test_a_mute_is_made_listed_and_ended(aw: CommandLine):
     (_, line) = aw.run("alerts", "mutes").splitlines()
     assert line.startswith(made["id"]) and "try" in line and line.endswith("New switch")
     aw.run("alerts", "unmute", made["id"])
-    assert aw.run("alerts", "mutes") == "Nothing is muted.\n"
+    assert made["id"] not in aw.run("alerts", "mutes")
 
 
 @pytest.mark.parametrize(

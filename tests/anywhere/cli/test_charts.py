@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from anywhere.cli.charts import archive, is_ignored
-from anywhere.cli.errors import CliError
+from anywhere.cli.errors import CliError, dependencies_missing
 from catalog.rules.archive import scan
 from tests.catalog.archives import CHART, DEPLOYMENT, VALUES
 
@@ -41,14 +41,16 @@ def test_an_archive_is_taken_as_it_is(tmp_path):
 
 
 def test_what_is_no_chart_is_named(folder, tmp_path):
-    with pytest.raises(CliError, match="not a chart"):
+    with pytest.raises(CliError) as no_chart:
         archive(tmp_path)
-    with pytest.raises(CliError, match="cannot be read"):
+    assert "Chart.yaml" in no_chart.value.detail
+    with pytest.raises(CliError) as no_file:
         archive(tmp_path / "nowhere.tgz")
+    assert "nowhere.tgz" in no_file.value.detail
     (folder / "Chart.yaml").write_text(f"{CHART}dependencies: [{{name: common, version: 1.x.x}}]\n")
     with pytest.raises(CliError) as refused:
         archive(folder)
-    assert "common" in refused.value.detail and "helm dependency build" in refused.value.detail
+    assert refused.value.detail == dependencies_missing(["common"], str(folder)).detail
     (folder / "charts").mkdir()
     (folder / "charts/common-1.2.0.tgz").write_bytes(b"x")
     assert archive(folder)

@@ -6,6 +6,7 @@ import json
 import stat
 from pathlib import Path
 
+from anywhere.cli.errors import cluster_needed
 from tests.support.command_line import CommandLine
 
 
@@ -81,7 +82,7 @@ def test_a_service_from_install_to_uninstall(aw: CommandLine):
 def test_the_only_cluster_needs_no_name(aw: CommandLine):
     aw.run("organizations", "create", "small")
     install = ("--org", "small", "install", "valkey", "sessions")
-    assert aw.json(*install, code=2)["error"]["title"] == "There is no cluster yet"
+    assert aw.json(*install, code=2)["error"]["title"] == cluster_needed([]).title
     for name in ("one", "two"):
         aw.json("--org", "small", "clusters", "add", name, "--practice")
         if name == "one":

@@ -10,6 +10,7 @@ import pytest
 
 from anywhere.cli.client import Client
 from anywhere.cli.config import Config
+from catalog.errors import version_exists
 from tests.catalog.archives import CHART, DEPLOYMENT, VALUES
 from tests.support.issuer import running_issuer
 
@@ -49,7 +50,8 @@ def test_a_chart_goes_from_a_folder_into_the_catalogue(aw, provider, folder):
         assert (done.returncode, "shop 1.1.0 is published, and edge points to it." in done.stdout) == (0, True)
     (folder / "values.yaml").write_text("replicaCount: 3\n")
     changed = publish(aw, folder, provider)
-    assert (changed.returncode, "Raise the chart's version" in changed.stderr) == (1, True)
+    assert changed.returncode == 1
+    assert version_exists("shop", "1.1.0").detail in " ".join(changed.stderr.split())
 
 
 def test_a_chart_that_is_refused_names_file_and_line(aw, provider, folder):

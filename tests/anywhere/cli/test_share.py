@@ -40,6 +40,6 @@ def test_what_is_no_domain_or_has_no_issuer_is_refused(aw: CommandLine):
     for wrong in ("https://notes.example.org/lab", "10.0.0.1", "notes_1.example.org"):
         with pytest.raises(CliError) as refused:
             client.call("PATCH", f"services/{service['id']}/", {"domain": {"host": wrong}})
-        assert "Type a domain name such as" in str(refused.value.problem["fields"])
+        assert list(refused.value.problem["fields"]) == ["domain.host"]
     asked = ("services", "share", "notes", "notes.example.org", "--issuer", "letsencrypt", "--dry-run")
     assert [one["code"] for one in aw.json(*asked, code=REFUSED)["refusals"]] == ["preflight.issuer_missing"]

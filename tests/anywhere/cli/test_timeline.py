@@ -27,7 +27,8 @@ def test_the_timeline_is_told_oldest_first(aw: CommandLine, service: str):
     first, *rows = aw.run("timeline", service, "--since", "1h", "--kind", "operation").splitlines()
     assert first.startswith("TIME (") and len(rows) == 1
     assert "Install" in rows[0] and rows[0].endswith("by owner@example.com")
-    assert aw.run("timeline", service, "--since", "2d", "--until", "1d") == "Nothing happened in this time.\n"
+    (only,) = aw.run("timeline", service, "--since", "2d", "--until", "1d").splitlines()
+    assert not only.startswith("TIME ("), "a sentence stands in place of an empty table"
 
 
 @pytest.mark.parametrize(

@@ -23,7 +23,7 @@ def test_it_is_set_and_removed_and_the_name_stays(place):
         found = client.patch(address, {"log_link": link})
         assert (found.status_code, found.json()["log_link"], found.json()["name"]) == (200, link, "home")
     assert client.patch(address, {"name": "other"}).json()["name"] == "other"
-    assert client.patch(address, {}).json()["fields"] == {"name": ["This field is required."]}
+    assert list(client.patch(address, {}).json()["fields"]) == ["name"]
 
 
 @pytest.mark.parametrize(

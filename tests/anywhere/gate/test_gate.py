@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import re
 import secrets
 
 import aiohttp
@@ -117,9 +118,10 @@ async def test_only_a_few_may_wait_to_be_let_in(world):
 
 async def test_a_missing_agent_is_named_and_may_be_tried_again(world):
     gate = await world.gate()
-    with pytest.raises(AgentAway, match=r"^The cluster's agent is not connected\.$") as away:
+    with pytest.raises(AgentAway) as away:
         await version(world, gate)
     assert away.value.retryable
+    assert not re.search(r"\d\d:\d\d", away.value.detail), "it was never seen"
     connected = world.agent(gate)
     await until(connected.exists)
     world.running.pop().cancel()
@@ -213,7 +215,7 @@ async def test_another_gate_passes_the_connection_on_to_the_one_that_holds_the_a
     async with ClusterStream(world.via(other)) as stream:
         assert len((await stream.get("/large"))["items"]) == LARGE
     await holder.stop()
-    with pytest.raises(AgentAway, match="is not connected since"):
+    with pytest.raises(AgentAway, match=r"\d\d:\d\d UTC"):
         await version(world, other)
 
 

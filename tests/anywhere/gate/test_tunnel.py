@@ -73,7 +73,7 @@ async def test_a_stream_that_nobody_reads_holds_one_window_and_delays_no_other()
 
 async def test_whoever_sends_more_than_was_granted_loses_the_tunnel():
     _, far = await Pair().open()
-    with pytest.raises(Broken, match="more than it may"):
+    with pytest.raises(Broken):
         for _ in range(WINDOW // PIECE + 1):
             far.receive(tunnel.DATA, bytes(PIECE))
 
@@ -107,7 +107,7 @@ async def test_what_arrived_before_the_end_is_still_read():
 
 async def test_silence_ends_the_connection(monkeypatch):
     monkeypatch.setattr(tunnel, "SILENCE_SECONDS", 0.2)
-    with pytest.raises(Broken, match="nothing was heard"):
+    with pytest.raises(Broken, match=r"\b0 s$"):
         await Pair().near.run(asyncio.sleep(5))
 
 

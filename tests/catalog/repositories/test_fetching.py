@@ -42,8 +42,9 @@ def test_an_archive_that_is_not_what_was_listed_is_refused(charts, repository):
     with pytest.raises(DigestDiffers):
         fetching.fetch(package, "1.0.0")
     charts.files["/web-2.0.0.tgz"] = at("3.0.0")
-    with pytest.raises(RepositoryFault, match="its archive has web 3.0.0"):
+    with pytest.raises(RepositoryFault, match="web 3.0.0") as refused:
         fetching.fetch(package, "2.0.0")
+    assert refused.value.code == "repository.no_chart"
     assert not package.versions.exists()
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from catalog.models import Package
 from catalog.repositories import fetching
-from catalog.repositories.errors import WrongSignature
+from catalog.repositories.errors import WrongSignature, no_signature, wrong_signature
 from tests.catalog.repositories.test_refreshing import at, refresh
 
 pytestmark = pytest.mark.django_db
@@ -60,7 +60,9 @@ def test_only_charts_signed_with_the_key_are_installed(charts, repository, signe
     refresh(repository(charts.url, verification_key=key))
     found = Package.objects.get()
     assert fetching.fetch(found, "1.0.0")
-    with pytest.raises(WrongSignature, match="not signed with"):
+    with pytest.raises(WrongSignature) as forged:
         fetching.fetch(found, "1.1.0")
-    with pytest.raises(WrongSignature, match="has no signature"):
+    with pytest.raises(WrongSignature) as unsigned:
         fetching.fetch(found, "1.2.0")
+    assert forged.value.detail.startswith(wrong_signature(f"{found.name} 1.1.0", "").detail)
+    assert unsigned.value.detail == no_signature(f"{found.name} 1.2.0").detail

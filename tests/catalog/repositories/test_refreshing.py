@@ -243,8 +243,9 @@ def test_credentials_go_to_their_own_host_only(charts, repository):
     assert refresh(row).packages == 1
     charts.redirects["/index.yaml"] = charts.url.replace("127.0.0.1", "localhost") + "/index.yaml?elsewhere"
     Repository.objects.update(validators={})
-    with pytest.raises(RepositoryFault, match="Check the user"):
+    with pytest.raises(RepositoryFault) as refused:
         refresh(row)
+    assert refused.value.code == "repository.sign_in"
     assert "authorization" in charts.requests[-2].headers
     assert "authorization" not in charts.requests[-1].headers
 

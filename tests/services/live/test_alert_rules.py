@@ -12,8 +12,10 @@ from anywhere.alerts.operations.evaluate import evaluate as evaluate_alerts
 from anywhere.clusters.models import Credential
 from anywhere.kubernetes.errors import Forbidden, Unreachable
 from services.live import alert_rules
+from services.live.alert_rules import NO_RIGHT
 from services.models import ActiveRule, RuleRound, Service
 from services.selectors import alert_rules as selectors
+from services.selectors.rule_observations import NO_ANSWER
 from tests.support import factories, fakes
 from tests.support.prometheus import FakePrometheus
 
@@ -101,7 +103,7 @@ def test_an_alert_opens_after_its_time_names_what_to_do_and_resolves(world):
     assert (alert.severity, alert.source, alert.code, alert.next) == (
         "critical", "package", "rule.CacheDown", "Look at its log.",
     )  # fmt: skip
-    assert alert.detail == "The alert rule CacheDown holds for pod cache-0."
+    assert "CacheDown" in alert.detail and "pod cache-0" in alert.detail
     assert (alert.service_name, alert.package) == ("cache", world.service.package.name)
     world.prometheus.series.clear()
     world.wait(minutes=1.5)
@@ -153,7 +155,7 @@ def test_while_prometheus_is_away_nothing_changes_and_its_return_is_no_storm(wor
     world.prometheus.away = Unreachable("no endpoints available")
     world.wait(minutes=10)
     [alert] = Alert.objects.all()
-    assert alert.state == "open" and "Prometheus has not answered since" in alert.detail
+    assert alert.state == "open" and NO_ANSWER in alert.detail
     assert RuleRound.objects.get().problem == "no endpoints available"
     world.prometheus.away = None
     world.prometheus.series["cache_up"] = DOWN
@@ -161,7 +163,7 @@ def test_while_prometheus_is_away_nothing_changes_and_its_return_is_no_storm(wor
     assert Alert.objects.count() == 1
     world.wait(minutes=2)
     assert Alert.objects.filter(state="open").count() == 2
-    assert "has not answered" not in Alert.objects.get(code="rule.DiskFull").detail
+    assert NO_ANSWER not in Alert.objects.get(code="rule.DiskFull").detail
 
 
 def test_another_organization_on_the_cluster_sees_nothing_of_it(world):
@@ -240,7 +242,7 @@ def test_a_cluster_without_monitoring_is_asked_nothing_and_its_alerts_end(world)
 def test_a_missing_right_is_told(world):
     world.prometheus.away = Forbidden("no")
     world.wait()
-    assert "Replace the credential" in RuleRound.objects.get().problem
+    assert RuleRound.objects.get().problem == NO_RIGHT
 
 
 def test_the_page_of_a_service_says_which_rules_hold_or_why_none_is_evaluated(world):
@@ -285,10 +287,10 @@ def test_an_alert_goes_on_while_prometheus_cannot_evaluate_its_rule(world):
     world.prometheus.broken = {"cache_up"}
     world.wait(minutes=20)
     alert = Alert.objects.get()
-    assert alert.state == "open" and "Prometheus has not answered since" in alert.detail
+    assert alert.state == "open" and NO_ANSWER in alert.detail
     world.prometheus.broken = set()
     world.wait()
-    assert "has not answered" not in Alert.objects.get(state="open").detail
+    assert NO_ANSWER not in Alert.objects.get(state="open").detail
 
 
 def test_a_query_that_fails_now_and_then_does_not_keep_an_alert_from_firing(world):

@@ -203,7 +203,7 @@ def test_lines_and_errors_are_counted_without_storing_them(service, practice, in
         return found if found["lines"][-1] else None
 
     found = eventually(read)
-    assert found["state"] == "ready" and "stores no logs" in found["detail"]
+    assert found["state"] == "ready" and log_counts.COUNTED in found["detail"]
     assert found["lines"][0] is None and found["known_from"] >= now - 120
     practice.configure(fail="unreachable")
     assert log_counts.read_log_counts(service, now - 3600, now)["state"] == "unreachable"

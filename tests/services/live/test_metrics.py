@@ -251,7 +251,7 @@ def test_no_values_are_no_data(there):
     made, now = service(there), time.time()
     found = [metrics.read_metrics(made, now - span, now) for span in (HOUR, 24 * HOUR, 30 * 24 * HOUR)]
     assert {one["state"] for one in found} == {"no_data"}
-    assert ["about a minute" in found[0]["detail"], "5 minutes" in found[1]["detail"]] == [True, True]
+    assert found[0]["detail"] == metrics.NO_DATA and "5 minutes" in found[1]["detail"]
     assert "3 hours" in found[2]["detail"], "a service of today has no point in a month"
 
 
@@ -290,7 +290,7 @@ def test_where_organizations_share_a_namespace_a_query_names_the_release(monkeyp
     cluster = factories.cluster(other, server=SERVER, is_practice=True)
     factories.service(other, "web", cluster=cluster, namespace="shop")
     found = problems_of_package(monkeypatch, there, made)
-    assert found["own"] == "" and "other organizations use this namespace" in found["all"]
+    assert found["own"] == "" and 'pod=~"$release-' in found["all"]
     factories.service(other, "db-other", cluster=cluster, namespace="shop")
     assert "whose name begins with db-" in problems_of_package(monkeypatch, there, made)["own"]
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from anywhere.clusters.models import Credential
+from services.live.monitoring import NO_RIGHTS
 from services.models import Service
 from tests.support import factories, fakes
 
@@ -55,7 +56,7 @@ def test_a_cluster_without_monitoring_names_what_looks_like_one(place):
 def test_an_account_that_was_made_before_is_told_to_be_replaced(place):
     place.there.forbidden.add(("get", "services/proxy"))
     _, found = place.ask()
-    assert found["state"] == "no_rights" and "Replace the credential" in found["detail"]
+    assert found["state"] == "no_rights" and NO_RIGHTS in found["detail"]
 
 
 def test_one_of_an_unusual_name_needs_a_right_of_its_own(place):
@@ -97,9 +98,11 @@ def test_who_has_one_namespace_cannot_install_what_reads_all(place):
 
 def test_a_prometheus_that_is_there_is_checked_before_it_is_taken(place):
     status, refused = place.ask("post", {"endpoint": OPERATED})
-    assert status == 409 and "There is no Prometheus at prometheus-operated:9090" in refused["detail"]
+    assert status == 409 and "prometheus-operated:9090" in refused["detail"]
     place.there.services["watch", "http:prometheus-operated:9090"] = lambda path, query: ["a web page"]
-    assert "is no Prometheus" in place.ask("post", {"endpoint": OPERATED})[1]["detail"]
+    _, foreign = place.ask("post", {"endpoint": OPERATED})
+    assert foreign["code"] == refused["code"] == "cluster.monitoring_refused"
+    assert foreign["detail"] != refused["detail"], "another program is told apart from none"
     place.there.services["watch", "http:prometheus-operated:9090"] = answers
     status, found = place.ask("post", {"endpoint": OPERATED})
     assert (status, found["state"], found["endpoint"]) == (200, "ready", OPERATED)

@@ -24,6 +24,7 @@ from anywhere.clusters.models import Credential
 from anywhere.kubernetes.errors import Forbidden, Unreachable
 from anywhere.kubernetes.watch import ClusterStream
 from services.actions import page_visits
+from services.errors import foreign_page
 from services.live import page_client, pages
 from services.live import page_visits as visits
 from services.live.page_clients import PageClients
@@ -282,7 +283,7 @@ async def test_a_page_answers_while_a_whole_team_holds_sockets_to_it(gate):
 async def test_what_another_page_sends_is_refused(gate, method, headers):
     label, cookie, _ = await entered(gate)
     answer = await gate.ask(label, "/talk" if "Upgrade" in headers else "/", method, cookie, headers=headers)
-    assert (answer.status, "Another web page" in await answer.text()) == (403, True)
+    assert (answer.status, foreign_page().detail in await answer.text()) == (403, True)
 
 
 async def test_a_link_on_another_page_and_requests_of_its_own_page_work(gate):

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from anywhere.kubernetes.errors import NotFound
-from services.errors import NoReadyPod
+from services.errors import NoReadyPod, no_ready_pod
 from services.live import pod_ports
 from services.live.pod_ports import PodAddress, PodPorts
 from services.models import Service
@@ -67,7 +69,7 @@ async def test_a_pod_that_has_gone_and_one_of_somebody_else_are_passed_over(find
 
 
 async def test_without_a_ready_pod_or_such_a_port_there_is_none(find):
-    with pytest.raises(NoReadyPod, match="No pod of web is ready on port 8080"):
+    with pytest.raises(NoReadyPod, match=re.escape(no_ready_pod("web", 8080).detail)):
         await find(slice_of(endpoint("a", ready=False), endpoint("node", kind="Node")))
     with pytest.raises(NoReadyPod):
         await find(slice_of(endpoint("a")), port=81)

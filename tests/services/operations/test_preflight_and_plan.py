@@ -18,6 +18,7 @@ from services import errors
 from services.actions import service_choices, service_requests
 from services.operations import plan as planning
 from services.rules import preflight_findings
+from services.rules.preflight_findings import permissions_missing
 from tests.services.operations.conftest import Cell, World, finish, work
 from tests.support import factories, fakes
 
@@ -279,7 +280,7 @@ def test_preflight_asks_for_the_right_on_a_kind_that_the_chart_brings(world: Wor
     assert found() == []
     world.cell.forbidden.add(("create", "widgets"))
     (finding,) = found()
-    assert (finding["code"], finding["detail"]) == ("preflight.forbidden", "The credential may not create widgets.")
+    assert (finding["code"], finding["detail"]) == ("preflight.forbidden", permissions_missing("create widgets").detail)
     assert "manifest" not in finding, "nobody knows the account"
 
 

@@ -10,6 +10,7 @@ import pytest
 from django.utils import timezone
 
 from services.models import Revision
+from services.rules.causes import title_of
 from services.selectors import provider_installs
 from tests.support import factories
 
@@ -44,7 +45,7 @@ def test_an_install_of_another_organization_is_seen_without_anything_of_its_own(
         assert "secret" not in provider.get(TEAM + address).content.decode()
     row = provider.get(f"{TEAM}installs/").json()["results"][0]
     assert (row["organization"], row["package"], row["version"], row["cloud"]) == ("beta", "web", "1.0.0", "EKS")
-    assert (row["verdict"], row["cause"]) == ("failed", "An image was not found")
+    assert (row["verdict"], row["cause"]) == ("failed", title_of("image.not_found"))
 
 
 def test_who_is_affected_by_a_withdrawn_version(provider, install, web):

@@ -15,6 +15,7 @@ from django.utils import timezone
 from anywhere.accounts.models import AuditEntry, Membership, Role
 from anywhere.clusters import errors, joins
 from anywhere.clusters.agents import expected_agent, without_agent
+from anywhere.clusters.errors import cluster_being_connected
 from anywhere.clusters.models import Cluster, Credential, Join
 from anywhere.clusters.operations.agent import namespace_of
 from anywhere.kubernetes.errors import Forbidden, Unauthorized, Unreachable
@@ -111,7 +112,7 @@ def test_a_token_whose_answer_was_lost_is_sent_again(api, fake):
     assert Cluster.objects.count() == 1 and audited().count("cluster.join") == 1
     assert TOKEN not in str(Join.objects.values())
     refused = api.post(JOIN, {"name": "prod"}).json()
-    assert (refused["code"], "is being connected" in refused["detail"]) == ("cluster.name_taken", True)
+    assert (refused["code"], refused["detail"]) == ("cluster.name_taken", cluster_being_connected("prod").detail)
 
 
 def test_a_command_that_runs_for_two_clusters_connects_one(api, fake):
