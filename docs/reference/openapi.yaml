@@ -12748,7 +12748,7 @@ components:
       - results
     PackageEndpoint:
       type: object
-      description: A door of a service.
+      description: An endpoint of a service.
       properties:
         name:
           type: string

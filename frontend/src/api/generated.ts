@@ -4529,7 +4529,7 @@ export interface components {
             /** @description The most rows that a page of this list has. */
             limit: number;
         };
-        /** @description A door of a service. */
+        /** @description An endpoint of a service. */
         PackageEndpoint: {
             name: string;
             service: string;
