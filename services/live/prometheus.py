@@ -21,6 +21,7 @@ QUERY_SECONDS = 10.0
 TOGETHER_SECONDS = 4.0  # then each query is asked alone, and a slow one harms no other
 MOST_SERIES = 40  # of one query
 MOST_TOGETHER = 400  # of all that are asked at once
+LONGEST_IN_URL = 2500  # characters of a query; escaped, it stays below the 8 KiB that load balancers allow
 LABEL = "anywhere_query"  # tells which query a series is of
 Rows = list[dict[str, Any]]
 
@@ -58,7 +59,7 @@ class Source:
         try:
             for query, of_package in queries:
                 self._check(query, of_package)
-            rows = self._send(" or ".join(parts), grid, TOGETHER_SECONDS, MOST_TOGETHER, as_form=True)
+            rows = self._send(" or ".join(parts), grid, TOGETHER_SECONDS, MOST_TOGETHER)
             found: list[Rows] = [[] for _ in queries]
             for row in rows:
                 found[int(row["metric"].pop(LABEL))].append(row)
@@ -84,7 +85,7 @@ class Source:
         if of_package:
             fence.check(query.expression, self.service.namespace, self.service.name, self.others)
 
-    def _send(self, expression: str, grid: Grid, most_seconds: float, most: int, *, as_form: bool = False) -> Rows:
+    def _send(self, expression: str, grid: Grid, most_seconds: float, most: int) -> Rows:
         seconds = max(0.1, min(most_seconds, self.ends - time.monotonic()))
         given = {
             "query": expression, "start": str(grid.start), "end": str(grid.end), "step": str(grid.step),
@@ -92,7 +93,7 @@ class Source:
         }  # fmt: skip
         document = self.kubernetes.ask_service(
             self.endpoint.namespace, self.endpoint.proxied, "/api/v1/query_range", given, seconds=seconds,
-            as_form=as_form,
+            as_form=len(expression) > LONGEST_IN_URL,
         )  # fmt: skip
         return list(document["data"]["result"])
 

@@ -99,7 +99,7 @@ def _prometheus(prometheus: Any, pool: ThreadPoolExecutor, queries: list[str], e
 
     def ask(query: str) -> int:
         given = {"query": query, "start": span["from"], "end": span["to"], "step": 300}
-        return len(prometheus.post("/api/v1/query_range", data=given).json()["data"]["result"])
+        return len(prometheus.get("/api/v1/query_range", params=given).json()["data"]["result"])
 
     began = time.perf_counter()
     found = list(pool.map(ask, queries))

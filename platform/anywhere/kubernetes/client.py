@@ -10,7 +10,7 @@ from anywhere.kubernetes import exec as commands
 from anywhere.kubernetes.access import never_cancelled
 from anywhere.kubernetes.connection import Call
 from anywhere.kubernetes.discovery import Discovery
-from anywhere.kubernetes.errors import BadResponse, GatewayError, NotFound
+from anywhere.kubernetes.errors import BadResponse, GatewayError, NotFound, Unreachable
 from anywhere.kubernetes.gateway import MANAGER, MERGE_PATCH, Lines, Object, Objects, Ran, Ref, Token, Version
 from anywhere.kubernetes.kinds import resource_of
 from anywhere.kubernetes.responses import Answer, check_status, decode, error_of
@@ -24,6 +24,7 @@ CALL_SECONDS = 30.0
 LIST_SECONDS = 60.0
 MAX_WAIT_SECONDS = 10.0
 MAX_ATTEMPTS = 5
+FORM_ATTEMPTS = 3
 MAX_LINE = 1000
 MAX_SERVICE_BYTES = 4 * 1024 * 1024  # of an answer of a service in the cluster
 HEALTH_PATHS = ("/readyz", "/livez", "/healthz")
@@ -240,8 +241,21 @@ class KubernetesClient:
         headers = {"Accept": "application/json", "Accept-Encoding": "identity", **self._headers()}
         call = Call(seconds, self.cancelled, max_bytes)
         if as_form:
-            return decode(self._send("POST", target, headers | {"Content-Type": FORM}, dict(query), call).body)
+            return decode(self._post_form(target, headers | {"Content-Type": FORM}, dict(query), call).body)
         return decode(self._send("GET", target + ("?" + urlencode(query) if query else ""), headers, None, call).body)
+
+    def _post_form(self, target: str, headers: Mapping[str, str], form: dict[str, str], call: Call) -> Answer:
+        """Return the answer to a query that is sent as a form; one that is cut off is requested again.
+
+        The API server's proxy now and then cuts off the answer to a request with a body (golang/go#40747).
+        """
+        for _ in range(FORM_ATTEMPTS - 1):
+            try:
+                return self._send("POST", target, headers, form, call)
+            except Unreachable as error:
+                if not error.outcome_unknown:
+                    raise
+        return self._send("POST", target, headers, form, call)
 
     def version(self) -> Version:
         """Return the server's version."""

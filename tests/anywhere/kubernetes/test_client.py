@@ -11,6 +11,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
@@ -248,6 +249,23 @@ def test_a_write_cut_off_before_its_answer_is_of_unknown_outcome_and_not_sent_ag
         _api(server).create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a"}})
     assert caught.value.outcome_unknown
     assert server.connections == 1
+
+
+@pytest.mark.parametrize(("cuts", "is_answered"), [(2, True), (3, False)])
+def test_a_query_of_a_service_whose_answer_is_cut_off_is_sent_three_times(
+    serve: Serve, cuts: int, is_answered: bool
+) -> None:
+    def speak(conversation: Conversation) -> None:
+        conversation.hear()
+        if conversation.number <= cuts:
+            conversation.sock.sendall(b'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n{"a":\r\n')
+        else:
+            conversation.answer("200 OK", b'{"a": 1}')
+
+    server = serve(speak)
+    with nullcontext() if is_answered else pytest.raises(Unreachable):
+        assert _api(server).ask_service("shop", "http:p:80", "/query", {"q": "up"}, as_form=True) == {"a": 1}
+    assert server.connections == 3
 
 
 def test_an_answer_that_stops_half_way_is_an_error(serve: Serve) -> None:
