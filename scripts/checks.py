@@ -42,7 +42,7 @@ LIMITS = {
 CLEANUP = 180  # seconds for a check that took too long to end by itself
 TESTS_FAILED, NOTHING_COLLECTED = 1, 5  # codes of pytest; with any other one not all tests were run
 FAILED = re.compile(r"^(?:FAILED|ERROR) ([^\s:]+\.py)\S*")  # a line of pytest's short summary
-TOLD = 120  # lines of a failed check told again at the end
+TAIL_LINES = 120  # lines of a failed check told again at the end
 AGAIN = ("test", "cluster")  # groups that share the machine with others
 FEW = 3  # files that may be run again: more of them failing is no accident
 INTERRUPTED = 130  # what a shell says of a command that Ctrl-C ended
@@ -152,7 +152,7 @@ class Outcome:
     code: int
     last: str
     seconds: float
-    said: Sequence[str] = ()
+    output: Sequence[str] = ()
     failed: Sequence[str] = ()
 
     def __str__(self) -> str:
@@ -183,7 +183,7 @@ def main(arguments: Sequence[str]) -> int:
         outcomes = [alone(outcome) if 0 < len(outcome.failed) <= FEW else outcome for outcome in outcomes]
     for outcome in outcomes:
         if outcome.code != 0:
-            print(f"\n── What {outcome.check.title} said:", *outcome.said, sep="\n")
+            print(f"\n── What {outcome.check.title} said:", *outcome.output, sep="\n")
     print("", *outcomes, sep="\n")
     if interrupted.is_set():
         return INTERRUPTED
@@ -204,7 +204,7 @@ def interrupt(*_: object) -> None:
 
 def alone(before: Outcome) -> Outcome:
     """Run the files of failed tests again, nothing beside them; the closing line tells of both runs."""
-    print(f"\n── What {before.check.title} said:", *before.said, sep="\n")
+    print(f"\n── What {before.check.title} said:", *before.output, sep="\n")
     marks = before.check.command[len(PYTEST) :]
     marks = marks[marks.index("-m") :] if "-m" in marks else ()
     again = run(replace(before.check, title=f"{before.check.title}, again", command=[*PYTEST, *before.failed, *marks]))
@@ -234,7 +234,7 @@ def run(check: Check, prefix: str = "") -> Outcome:
         start_new_session=True,  # Ctrl-C reaches it once, by `interrupt`
     )
     running.add(process)
-    said: list[str] = []
+    output: list[str] = []
     limit = 60 * check.minutes
     over = [
         threading.Timer(limit, process.send_signal, [signal.SIGINT]),  # it still cleans up and says where it stood
@@ -246,19 +246,21 @@ def run(check: Check, prefix: str = "") -> Outcome:
     assert process.stdout is not None
     for line in process.stdout:
         print(prefix + line, end="", flush=True)
-        said.append(line.rstrip())
+        output.append(line.rstrip())
     code = process.wait()
     running.discard(process)
     seconds = time.monotonic() - started
     for timer in over:
         timer.cancel()
     if seconds >= limit:
-        return Outcome(check, code or 1, f"not done within {check.minutes:.0f} min", seconds, said[-TOLD:])
-    last = "no test was found" if code == NOTHING_COLLECTED else next((text for text in reversed(said) if text), "")
+        return Outcome(check, code or 1, f"not done within {check.minutes:.0f} min", seconds, output[-TAIL_LINES:])
+    last = "no test was found" if code == NOTHING_COLLECTED else next((text for text in reversed(output) if text), "")
     if code == 0:
         return Outcome(check, code, last.strip(), seconds)
-    files = dict.fromkeys(match[1] for text in said if (match := FAILED.match(text)))
-    return Outcome(check, code, last.strip(), seconds, said[-TOLD:], list(files) if code == TESTS_FAILED else ())
+    files = dict.fromkeys(match[1] for text in output if (match := FAILED.match(text)))
+    return Outcome(
+        check, code, last.strip(), seconds, output[-TAIL_LINES:], list(files) if code == TESTS_FAILED else ()
+    )
 
 
 if __name__ == "__main__":

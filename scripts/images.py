@@ -43,7 +43,7 @@ class Image:
     tags: tuple[str, ...]
 
 
-class Unreachable(Exception):
+class RegistryUnreachable(Exception):
     """A registry did not answer what it was asked."""
 
 
@@ -58,8 +58,8 @@ def listed(path: Path = LIST) -> list[Image]:
 
 def newer(tag: str, tags: Iterable[str]) -> list[str]:
     """Return the tags of the same shape that are newer than this one, the newest first."""
-    shape, mine = re.sub(r"\d+", "0", tag), _numbers(tag)
-    alike = [other for other in tags if re.sub(r"\d+", "0", other) == shape and _numbers(other) > mine]
+    shape, own = re.sub(r"\d+", "0", tag), _numbers(tag)
+    alike = [other for other in tags if re.sub(r"\d+", "0", other) == shape and _numbers(other) > own]
     return sorted(alike, key=_numbers, reverse=True)
 
 
@@ -100,13 +100,13 @@ class Registry:
                 )
             answer.raise_for_status()
         except httpx.HTTPError as exc:
-            raise Unreachable(f"{self.address}: {exc}") from exc
+            raise RegistryUnreachable(f"{self.address}: {exc}") from exc
         return answer
 
     def _token(self, challenge: str, repository: str) -> str:
-        said = dict(re.findall(r'(\w+)="([^"]*)"', challenge))
-        wanted = {"service": said.get("service", ""), "scope": f"repository:{repository}:pull"}
-        answer = self.client.get(said.get("realm", ""), params=wanted)
+        parameters = dict(re.findall(r'(\w+)="([^"]*)"', challenge))
+        wanted = {"service": parameters.get("service", ""), "scope": f"repository:{repository}:pull"}
+        answer = self.client.get(parameters.get("realm", ""), params=wanted)
         answer.raise_for_status()
         body = answer.json()
         return str(body.get("token") or body.get("access_token") or "")
@@ -129,7 +129,7 @@ def main(arguments: Sequence[str]) -> int:
                         print(f"{name}:{tag} {registry.digest(image.repository, tag)}")
                     continue
                 found = newer(image.tags[0], registry.tags(image.repository))
-            except Unreachable as exc:
+            except RegistryUnreachable as exc:
                 missed = True
                 print(f"{name}: not asked: {exc}", file=sys.stderr)
                 continue

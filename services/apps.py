@@ -24,4 +24,4 @@ class ServicesConfig(AppConfig):
             uninstall,
             volumes,
         )
-        from services.selectors import observations, received_alerts, rule_observations  # noqa: F401
+        from services.selectors import health_observations, received_alerts, rule_observations  # noqa: F401

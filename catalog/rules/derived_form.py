@@ -68,7 +68,7 @@ _WANTED = (
 def schema_of(values: Mapping[str, Any]) -> dict[str, Any]:
     """Return a schema read off the values: their names and defaults. It forbids nothing, as Helm does not.
 
-    A default is a hint for the form, not a type: a chart whose limit is 1 takes 500m, too. `doubts` has what differs.
+    A default is a hint for the form, not a type: a chart whose limit is 1 takes 500m, too. See `type_warnings`.
     """
     below = {key: _node(value, 1) for key, value in values.items()}
     return {"$schema": "http://json-schema.org/draft-07/schema#", "type": "object", "properties": below}

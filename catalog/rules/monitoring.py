@@ -56,5 +56,5 @@ def _check(expressions: Iterable[tuple[str, str]]) -> None:
     for title, expression in expressions:
         try:
             promql.check(expression, "$namespace")
-        except promql.Refused as refusal:
+        except promql.ExpressionRefused as refusal:
             raise _Wrong(f"{title}: {refusal}") from None

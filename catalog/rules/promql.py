@@ -26,13 +26,13 @@ _TOKEN = re.compile(
 _KEYWORDS = frozenset(("and", "or", "unless", "atan2", "bool", "offset", "inf", "nan"))
 
 
-class Refused(ValueError):
+class ExpressionRefused(ValueError):
     """The expression is not PromQL, is too large, or may read what is not the service's own."""
 
 
 @lru_cache(maxsize=4096)  # pages and alert rules send the same ones again and again
 def check(expression: str, namespace: str, release: str = "") -> None:
-    """Return when every selector has `namespace="…"` with exactly this value; Refused says why not.
+    """Return when every selector has `namespace="…"` with exactly this value; ExpressionRefused says why not.
 
     With a release, every selector must also name pods or volume claims of that release.
     """
@@ -40,11 +40,11 @@ def check(expression: str, namespace: str, release: str = "") -> None:
     try:
         tree = parse(expression)
     except ValueError as exc:
-        raise Refused(f"This is not PromQL: {str(exc)[:300]}.") from exc
+        raise ExpressionRefused(f"This is not PromQL: {str(exc)[:300]}.") from exc
 
     def visit(node: Expr) -> None:
         if isinstance(node, Call) and node.func.name in CROSS_NAMESPACE:
-            raise Refused(f"{node.func.name}() reads other namespaces.")
+            raise ExpressionRefused(f"{node.func.name}() reads other namespaces.")
 
     walk(tree, pre_visit=visit)
     for selector in _selectors(tree):
@@ -82,12 +82,12 @@ def _quoted(value: str) -> str:
 
 
 def metrics(expression: str) -> set[str]:
-    """Return the names of the metrics that an expression reads; Refused when it is not PromQL."""
+    """Return the names of the metrics that an expression reads; ExpressionRefused when it is not PromQL."""
     _check_size(expression)
     try:
         return {selector.name or "" for selector in _selectors(parse(expression))}
     except ValueError as exc:
-        raise Refused(f"This is not PromQL: {str(exc)[:300]}.") from exc
+        raise ExpressionRefused(f"This is not PromQL: {str(exc)[:300]}.") from exc
 
 
 def confine(expression: str, namespace: str) -> str:
@@ -114,9 +114,9 @@ def _check_selector(selector: VectorSelector, namespace: str, release: str) -> N
     if matchers.or_matchers or not any(
         one.op == MatchOp.Equal and one.name == "namespace" and one.value == namespace for one in matchers.matchers
     ):
-        raise Refused(f'{name} needs namespace="$namespace".')
+        raise ExpressionRefused(f'{name} needs namespace="$namespace".')
     if release and not any(_names_release(one, release) for one in matchers.matchers):
-        raise Refused(f'{name} needs pod=~"$release-…", for other organizations use this namespace too.')
+        raise ExpressionRefused(f'{name} needs pod=~"$release-…", for other organizations use this namespace too.')
 
 
 def _names_release(matcher: Matcher, release: str) -> bool:
@@ -142,13 +142,13 @@ def _has_alternatives(pattern: str) -> bool:
 
 def _check_size(expression: str) -> None:
     if len(expression) > MAX_LENGTH:
-        raise Refused(f"The expression has more than {MAX_LENGTH} characters.")
+        raise ExpressionRefused(f"The expression has more than {MAX_LENGTH} characters.")
     bare = _STRING.sub('""', expression)
     if any(sign in bare for sign in "'`#\\"):
-        raise Refused("Use double quotes; comments and other escapes are not supported.")
+        raise ExpressionRefused("Use double quotes; comments and other escapes are not supported.")
     depth = deepest = 0
     for sign in bare:
         depth += (sign in "([{") - (sign in ")]}")
         deepest = max(deepest, depth)
     if deepest > MAX_DEPTH or sum(bare.count(sign) for sign in "+-*/%^") > MAX_OPERATORS:
-        raise Refused("The expression is too deep.")
+        raise ExpressionRefused("The expression is too deep.")

@@ -191,7 +191,7 @@ class _Round:
         text = f"count({' or '.join(promql.sources(rule.expression))})"
         try:
             fence.check(text, service.namespace, service.name, self.others.get(service.namespace, ()))
-        except promql.Refused:  # too long to ask: it counts as there
+        except promql.ExpressionRefused:  # too long to ask: it counts as there
             return "vector(1)"
         return text
 

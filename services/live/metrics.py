@@ -108,7 +108,7 @@ def _ask(
         found: Iterable[Answered] = ()
         if source and queries:
             found = source.ask_together(queries, grid) or pool.map(
-                lambda asked: source.ask(asked[0], asked[1], grid), queries
+                lambda pair: source.ask(pair[0], pair[1], grid), queries
             )
         answers = iter(found)
         return usage.result(), [list(islice(answers, len(panel.queries))) for panel in panels]

@@ -64,7 +64,7 @@ class Source:
             for row in rows:
                 found[int(row["metric"].pop(LABEL))].append(row)
             return [_answered(each, grid) for each in found] if len(rows) <= MOST_TOGETHER else None
-        except (promql.Refused, GatewayError, KeyError, TypeError, ValueError):
+        except (promql.ExpressionRefused, GatewayError, KeyError, TypeError, ValueError):
             return None
 
     def ask(self, query: Query, of_package: bool, grid: Grid) -> Answered:
@@ -72,7 +72,7 @@ class Source:
         try:
             self._check(query, of_package)
             return _answered(self._send(query.expression, grid, QUERY_SECONDS, MOST_SERIES), grid)
-        except promql.Refused as refusal:
+        except promql.ExpressionRefused as refusal:
             return Answered(problem=f"This query is not sent: {refusal}")
         except (Invalid, TooLarge) as error:
             return Answered(problem=f"Prometheus refused this query: {redact.text(error.detail, limit=300)}")
@@ -99,5 +99,5 @@ class Source:
 
 
 def _answered(rows: Rows, grid: Grid) -> Answered:
-    found = tuple((row["metric"], grid.lay(row["values"])) for row in rows[:MOST_SERIES])
+    found = tuple((row["metric"], grid.align(row["values"])) for row in rows[:MOST_SERIES])
     return Answered(found, problem=f"Only {MOST_SERIES} series are shown." if len(rows) > MOST_SERIES else "")

@@ -16,7 +16,7 @@ from anywhere.helm.errors import InvalidChart
 from anywhere.helm.gateway import Release
 from anywhere.kubernetes.errors import Conflict, Stopped
 from anywhere.kubernetes.gateway import Object, Ref
-from anywhere.operations.errors import Cancelled, OperationFailed, TryAgainLater
+from anywhere.operations.errors import Cancelled, OperationFailed
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.errors import service_uninstalled
@@ -185,7 +185,7 @@ def ensure_namespace(run: Run, gateways: Gateways, cluster: Cluster, namespace: 
             return  # created by another client meanwhile
         run.log(f"Created the namespace {namespace}.", step="namespace")
     elif (found.get("metadata") or {}).get("deletionTimestamp"):
-        raise TryAgainLater(f"The namespace {namespace} is being deleted.", 5)
+        raise failures.namespace_terminating(namespace)
 
 
 def _save_applied_state(run: Run, service: Service, release: Release, found: Mapping[str, Any]) -> Revision:

@@ -319,6 +319,11 @@ def foreign_helm_working(seconds: float) -> TryAgainLater:
     return TryAgainLater("Another Helm client is working on this release.", seconds)
 
 
+def namespace_terminating(namespace: str) -> TryAgainLater:
+    """Return the reason to requeue until a namespace can be created again."""
+    return TryAgainLater(f"The namespace {namespace} is being deleted.", 5)
+
+
 def stateful_set_terminating(name: str) -> TryAgainLater:
     """Return the reason to requeue until a StatefulSet can be created again."""
     return TryAgainLater(f"The former StatefulSet {name} is still being deleted.", 5)

@@ -24,8 +24,8 @@ from anywhere.lib.log_context import ContextPool
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.models import Version
-from catalog.rules.doubts import doubts
 from catalog.rules.misspelt import misspelt
+from catalog.rules.type_warnings import type_warnings
 from services.models import Service
 from services.operations import (
     binding_copies,
@@ -130,7 +130,7 @@ def _remarks(wanted: DesiredRelease, objects: Sequence[Object], upgrade: bool = 
     """Return what is worth saying of a release whatever its cluster is."""
     version = wanted.version
     found = [] if upgrade else domains.findings(version.definition, wanted.merged)
-    if unusual := list(doubts(version.schema, wanted.merged)):
+    if unusual := list(type_warnings(version.schema, wanted.merged)):
         found.append(preflight_findings.values_unusual(unusual))
     if unknown := misspelt(version.schema, version.values, wanted.values):
         found.append(preflight_findings.values_unknown(unknown))
@@ -173,17 +173,17 @@ def findings_for_stack(
     there = namespaces.find(cluster, gateways.kubernetes, namespace)
     space = namespaces.inspect(cluster, gateways.kubernetes, namespace, there)
     facts = replace(_facts(cluster, space, namespace), unbound=sorted(unbound - promised))
-    asked = []
+    requested = []
     for title, wanted, objects in parts:
         answers = _dry_run_answers(gateways.kubernetes, objects, wanted, space)
         taken_by = _name_conflict(cluster, gateways, wanted, None, answers)
         requires = wanted.version.definition.get("requires") or {}
-        asked.append(Part(title, objects, requires, taken_by, answers, wanted.release))
+        requested.append(Part(title, objects, requires, taken_by, answers, wanted.release))
     too_large = [found for _, wanted, objects in parts for found in _record_size_findings(wanted, objects)]
     bound = [found for _, wanted, _ in parts for found in binding_copies.findings(cluster, gateways, wanted)]
-    answers = [answer for part in asked for answer in part.answers]
+    answers = [answer for part in requested for answer in part.answers]
     found = fresh_inventory.assess(
-        cluster, gateways.kubernetes, facts, lambda known: rules.assess_together(asked, known)
+        cluster, gateways.kubernetes, facts, lambda known: rules.assess_together(requested, known)
     )
     found = _with_manifest(cluster, namespace, found, admission.missing_rights(answers))
     together = [obj for _, _, objects in parts for obj in objects]
@@ -233,9 +233,9 @@ def _missing_binding_secrets(
     cluster: Cluster, gateways: Gateways, objects: Sequence[Object], wanted: DesiredRelease
 ) -> list[str]:
     """Return the Secrets that bind the release to other services, are mounted, and will not be in the namespace."""
-    asked = bound_names(wanted.merged) & demands.mounted_secrets(objects)
+    requested = bound_names(wanted.merged) & demands.mounted_secrets(objects)
     try:
-        return binding_copies.missing_secrets(cluster, gateways, wanted, sorted(asked))
+        return binding_copies.missing_secrets(cluster, gateways, wanted, sorted(requested))
     except Forbidden:
         return []
 
@@ -264,28 +264,31 @@ def preflight(run: Run) -> None:
     With `any_namespace`, a cluster of which one namespace may be used is asked about that one.
     With `parts`, the members of a stack, the answer is about all of them together.
     """
-    asked = run.input
-    parts = [(part.get("title", ""), _desired_release(run, asked, part)) for part in asked.get("parts") or [asked]]
-    clusters = Cluster.objects.filter(pk__in=asked["clusters"]).order_by("name")
+    requested = run.input
+    parts = [
+        (part.get("title", ""), _desired_release(run, requested, part))
+        for part in requested.get("parts") or [requested]
+    ]
+    clusters = Cluster.objects.filter(pk__in=requested["clusters"]).order_by("name")
     with run.step("check"), ContextPool(CLUSTERS_AT_ONCE) as pool:
         run.result = {
-            "clusters": list(pool.map(lambda c: _cluster_result(run, c, _for_cluster(asked, c, parts)), clusters))
+            "clusters": list(pool.map(lambda c: _cluster_result(run, c, _for_cluster(requested, c, parts)), clusters))
         }
 
 
-def _for_cluster(asked: Mapping[str, Any], cluster: Cluster, parts: Parts) -> Parts:
-    if not asked.get("any_namespace") or cluster.access_mode != "namespace":
+def _for_cluster(requested: Mapping[str, Any], cluster: Cluster, parts: Parts) -> Parts:
+    if not requested.get("any_namespace") or cluster.access_mode != "namespace":
         return parts
     return [(title, replace(wanted, namespace=cluster.namespace)) for title, wanted in parts]
 
 
-def _desired_release(run: Run, asked: Mapping[str, Any], part: Mapping[str, Any]) -> DesiredRelease:
+def _desired_release(run: Run, requested: Mapping[str, Any], part: Mapping[str, Any]) -> DesiredRelease:
     version = Version.objects.select_related("package").get(pk=part["version"])
     secrets = {**part.get("secrets", {})}
     made = desired_release.generate_missing(version, part["plan"], part["values"], secrets)
     run.secrets |= {str(s) for s in (*secrets.values(), *made.values())}
     return desired_release.build(
-        name=part["name"], namespace=asked["namespace"], version=version, plan=part["plan"],
+        name=part["name"], namespace=requested["namespace"], version=version, plan=part["plan"],
         values=part["values"], secrets={**secrets, **made},
     )  # fmt: skip
 

@@ -43,8 +43,7 @@ def _evaluate() -> None:
     from anywhere.alerts import portal  # noqa: F401
     from anywhere.alerts.operations import evaluate, outbox
     from anywhere.clusters import observations as clusters  # noqa: F401
-    from services.selectors import observations as services  # noqa: F401
-    from services.selectors import received_alerts, rule_observations  # noqa: F401
+    from services.selectors import health_observations, received_alerts, rule_observations  # noqa: F401
 
     if evaluate.evaluate():
         for channel in outbox.channels_with_due_notices():

@@ -1,14 +1,20 @@
-"""The folder `platform` is a source root and hides nothing."""
+"""The layout of the code: `platform` is a source root that hides nothing, and a name means one thing."""
 
 from __future__ import annotations
 
+import ast
 import platform
 import re
 import subprocess
 import tomllib
+from collections import defaultdict
+from pathlib import Path
 
 import pytest
 from django.conf import settings
+
+SOURCES = ("platform", "catalog", "metering", "rollouts", "services", "support", "scripts", "helm-charts")
+FRAMEWORK_CLASSES = {"Meta", "Command"}  # Django finds these by name
 
 
 def test_the_source_root_is_no_package_and_python_s_own_module_is_found():
@@ -40,3 +46,34 @@ def test_nothing_that_git_ignores_is_kept_in_it():
         pytest.skip("this is no clone")
     assert listed.stderr == ""
     assert listed.stdout.splitlines() == []
+
+
+@pytest.fixture(scope="module")
+def python_nodes() -> list[tuple[Path, ast.AST]]:
+    """Return (file, node) of all Python code but tests and migrations."""
+    paths = [path.relative_to(settings.ROOT) for name in SOURCES for path in (settings.ROOT / name).rglob("*.py")]
+    own = [path for path in paths if not {"migrations", "build"} & set(path.parts)]
+    return [(path, node) for path in own for node in ast.walk(ast.parse((settings.ROOT / path).read_text()))]
+
+
+def test_no_two_classes_have_one_name(python_nodes):
+    files = defaultdict(list)
+    for path, node in python_nodes:
+        if isinstance(node, ast.ClassDef) and node.name not in FRAMEWORK_CLASSES:
+            files[node.name].append(str(path))
+    assert {name: paths for name, paths in files.items() if len(paths) > 1} == {}
+
+
+def test_nothing_in_python_is_called_said(python_nodes):
+    """Call it what it is: a message, the output, corrections."""
+    names = {
+        (str(path), getattr(node, key, None)) for path, node in python_nodes for key in ("id", "arg", "attr", "name")
+    }
+    assert [(path, name) for path, name in names if "said" in str(name).lower().split("_")] == []
+
+
+def test_nothing_in_the_browser_app_is_called_said():
+    comment_or_text = re.compile(r"""/\*.*?\*/|//[^\n]*|'[^'\n]*'|"[^"\n]*\"""", re.S)
+    identifier = re.compile(r"\bsaid(?=[A-Z]|\s*[=:,;.?()}\]\[])|Said(?![a-z])")
+    paths = [path for path in (settings.ROOT / "frontend" / "src").rglob("*.ts*") if ".test." not in path.name]
+    assert [path.name for path in paths if identifier.search(comment_or_text.sub("", path.read_text()))] == []

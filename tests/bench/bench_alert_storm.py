@@ -82,7 +82,7 @@ def _fail(organization: Any) -> None:
 def _round() -> None:
     """Do what beat has workers do."""
     from anywhere.alerts.operations import evaluate, outbox
-    from services.selectors import observations  # noqa: F401  (registers the source)
+    from services.selectors import health_observations  # noqa: F401  (registers the source)
 
     if evaluate.evaluate():
         for channel in outbox.channels_with_due_notices():

@@ -13,8 +13,8 @@ from catalog import bundled, cache, reading, selectors
 from catalog.actions import publish_archive, publish_bundled, publish_bundled_stacks
 from catalog.errors import ChartDamaged, InvalidPackage, PackageNameTaken, VersionExists
 from catalog.models import Archive, Package, Version
-from catalog.rules.doubts import doubts
 from catalog.rules.packing import digest
+from catalog.rules.type_warnings import type_warnings
 from catalog.rules.validation import problems
 from catalog.search import search
 from tests.catalog.archives import CHART, DEPLOYMENT, chart
@@ -189,7 +189,7 @@ def test_the_defaults_of_a_chart_without_a_schema_are_hints(provider):
     version = publish_archive(provider, chart({"values.yaml": values}))
     given = {"limits": {"cpu": "250m"}, "image": {"tag": "1.5.2"}, "probe": None, "args": {"a": 1}, "more": [1]}
     assert problems(version.schema, given) == []
-    assert list(doubts(version.schema, {"replicaCount": "two"})) == [("replicaCount", "a number")]
+    assert list(type_warnings(version.schema, {"replicaCount": "two"})) == [("replicaCount", "a number")]
     assert "x-form" not in version.schema["properties"]["limits"]["properties"]["cpu"]
     assert version.schema["x-all-values"] is True
 

@@ -77,7 +77,7 @@ def test_a_registry_is_asked_with_a_token_and_to_its_last_page(images: ModuleTyp
         here = images.Registry(registry, client)
         assert here.tags("library/postgres") == ["18.6", "18", "latest", "18.10-alpine", "18.10", "19.1", "9.6"]
         assert here.digest("library/postgres", "18.6") == "sha256:abc"
-        with pytest.raises(images.Unreachable):
+        with pytest.raises(images.RegistryUnreachable):
             here.digest("library/postgres", "1.0")
 
 

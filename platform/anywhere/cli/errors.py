@@ -60,7 +60,7 @@ def server_unreachable(server: str, cause: Exception, exit_code: int) -> CliErro
 
 def logs_incomplete(server: str) -> CliError:
     """Return the error of logs whose stream breaks again and again."""
-    return CliError("The logs are not complete", f"The connection to {server} ended before they did. Try again.")
+    return CliError("The logs are not complete", f"The connection to {server} ended before they did. Retry.")
 
 
 def server_moved(address: str) -> CliError:

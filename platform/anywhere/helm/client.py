@@ -51,7 +51,7 @@ class HelmClient:
         self.access = access
         self.kubernetes = kubernetes
         self.cancelled = cancelled or (lambda: False)
-        self._room: Path | None = None
+        self._private_dir: Path | None = None
         self._waiting: dict[tuple[str, ...], Popen[bytes]] = {}
         self._held: dict[tuple[str, ...], HeldHelm] = {}
         self._staged: dict[Path, Path] = {}  # by the chart whose place they keep for a waiting Helm
@@ -64,18 +64,18 @@ class HelmClient:
         while self._waiting:
             process.discard(self._waiting.popitem()[1])
         self._discard_held()
-        if self._room is not None:
-            private_dirs.remove(self._room)
-            self._room = None
+        if self._private_dir is not None:
+            private_dirs.remove(self._private_dir)
+            self._private_dir = None
 
     # how helm is run
 
     @property
     def private_dir(self) -> Path:
         """Return the private directory of this gateway, made when first needed."""
-        if self._room is None:
-            self._room = private_dirs.make(Path(settings.RUN_DIR))
-        return self._room
+        if self._private_dir is None:
+            self._private_dir = private_dirs.make(Path(settings.RUN_DIR))
+        return self._private_dir
 
     def _command(self, *, online: bool, seconds: float = READ_SECONDS, secrets: Sequence[str] = ()) -> HelmCommand:
         directory = self.private_dir

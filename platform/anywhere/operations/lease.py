@@ -140,8 +140,8 @@ def correct_times_after_clock_change() -> int:
 
 def release(operation: Operation) -> bool:
     """End the lease now, so that another worker can acquire it; return whether this worker still held it."""
-    mine = Operation.objects.filter(pk=operation.pk, epoch=operation.epoch, state__in=HELD)
-    return bool(mine.update(lease_expires_at=Now()))
+    own = Operation.objects.filter(pk=operation.pk, epoch=operation.epoch, state__in=HELD)
+    return bool(own.update(lease_expires_at=Now()))
 
 
 def requeue(operation: Operation, state: State, after_seconds: float) -> bool:
@@ -243,23 +243,23 @@ class Heartbeat:
 
     def _renew(self) -> bool:
         lease = timedelta(seconds=settings.OPERATION_LEASE_SECONDS)
-        mine = Operation.objects.filter(pk=self.operation_id, epoch=self.epoch, state__in=HELD).exclude(lease_owner="")
+        own = Operation.objects.filter(pk=self.operation_id, epoch=self.epoch, state__in=HELD).exclude(lease_owner="")
         left = timedelta(seconds=self.finish_by - time.monotonic())
-        return bool(mine.update(lease_expires_at=Now() + lease, deadline_at=Now() + left))
+        return bool(own.update(lease_expires_at=Now() + lease, deadline_at=Now() + left))
 
 
 def check_cancelled(heartbeats: Iterable[Heartbeat]) -> None:
     """Set what became of operations since: cancelled, or taken by another worker. One statement asks for all."""
-    asked = [heartbeat for heartbeat in heartbeats if not (heartbeat.cancelled.is_set() or heartbeat.lost.is_set())]
-    if not asked:
+    pending = [heartbeat for heartbeat in heartbeats if not (heartbeat.cancelled.is_set() or heartbeat.lost.is_set())]
+    if not pending:
         return
-    rows = Operation.objects.filter(pk__in=[heartbeat.operation_id for heartbeat in asked])
+    rows = Operation.objects.filter(pk__in=[heartbeat.operation_id for heartbeat in pending])
     try:
         known = {pk: (epoch, at) for pk, epoch, at in rows.values_list("pk", "epoch", "cancel_requested_at")}
     except (DatabaseError, InterfaceError):
         logger.warning("operation.cancellation_unknown")
         return
-    for heartbeat in asked:
+    for heartbeat in pending:
         epoch, requested_at = known.get(heartbeat.operation_id, (None, None))
         if epoch != heartbeat.epoch:
             heartbeat.lost.set()

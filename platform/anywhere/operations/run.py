@@ -15,6 +15,7 @@ from django.utils.module_loading import import_string
 
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.lib import redact
+from anywhere.lib.times import format_time
 from anywhere.operations import ended, errors, event_writer, pubsub
 from anywhere.operations.errors import Cancelled, CheckAgain, LeaseLost, OperationFailed, WaitFor
 from anywhere.operations.lease import Heartbeat
@@ -23,7 +24,7 @@ from anywhere.operations.rules.steps import step as step_of
 
 
 def _now() -> str:
-    return datetime.now(UTC).isoformat().replace("+00:00", "Z")
+    return format_time(datetime.now(UTC))
 
 
 HandlerFunction = Callable[["Run"], None]
@@ -251,8 +252,8 @@ class Run:
 
     def _write(self, **fields: Any) -> None:
         self.raise_if_lost()
-        mine = Operation.objects.filter(pk=self.operation.pk, epoch=self.operation.epoch)
-        if not mine.update(**fields):
+        own = Operation.objects.filter(pk=self.operation.pk, epoch=self.operation.epoch)
+        if not own.update(**fields):
             raise LeaseLost(str(self.operation.pk))
 
     def _append(

@@ -165,8 +165,8 @@ def _suspend(run: Run, wait: WaitFor | CheckAgain) -> str:
         raise LeaseLost(str(operation.pk))
     other = wait if isinstance(wait, WaitFor) else None
     over = other is not None and not Operation.objects.filter(pk=other.operation_id, state__in=ACTIVE).exists()
-    asked = Operation.objects.filter(pk=operation.pk, cancel_requested_at__isnull=False).exists()
-    if over or (asked and not (other and other.stopping)):
+    is_cancel_requested = Operation.objects.filter(pk=operation.pk, cancel_requested_at__isnull=False).exists()
+    if over or (is_cancel_requested and not (other and other.stopping)):
         resume(operation.pk)
     return "waiting"
 

@@ -95,7 +95,7 @@ def _checked(rule: Rule, lasts: str, place: ServiceScope, *, confine: bool = Fal
         fence.check(expression, place.namespace, place.name, place.others)
         metrics = promql.metrics(expression)
         seconds = 0.0 if re.fullmatch(r"0[a-z]*", lasts) else parse_duration(lasts).total_seconds()
-    except promql.Refused as refusal:
+    except promql.ExpressionRefused as refusal:
         return replace(rule, problem=str(refusal))
     except ValueError:
         return replace(rule, problem=f"{lasts[:40]} is no duration.")

@@ -33,7 +33,7 @@ class Grid:
         """Return all times."""
         return list(range(self.start, self.end + 1, self.step))
 
-    def lay(self, points: Iterable[Sequence[Any]]) -> Values:
+    def align(self, points: Iterable[Sequence[Any]]) -> Values:
         """Return a value for each time of [time, "value"] pairs, None where there is none or no finite number."""
         values: Values = [None] * ((self.end - self.start) // self.step + 1)
         for moment, text in points:

@@ -39,7 +39,7 @@ def test_bundled_expressions_are_taken_also_in_a_shared_namespace():
     ],
 )  # fmt: skip
 def test_whatever_may_read_another_namespace_is_refused(expression):
-    with pytest.raises(promql.Refused):
+    with pytest.raises(promql.ExpressionRefused):
         promql.check(expression, "shop")
 
 
@@ -53,14 +53,14 @@ def test_whatever_may_read_another_namespace_is_refused(expression):
 def test_where_organizations_share_a_namespace_a_selector_names_the_release(matcher):
     expression = f'up{{namespace="shop", {matcher}}}' if matcher else OWN
     promql.check(expression, "shop")
-    with pytest.raises(promql.Refused):
+    with pytest.raises(promql.ExpressionRefused):
         promql.check(expression, "shop", "web")
 
 
 def test_long_and_deep_expressions_are_refused_at_once():
     began = time.process_time()
     for expression in (f"{OWN} + " * 300 + OWN, "-" * 300 + OWN, "(" * 300 + OWN + ")" * 300, OWN + " " * 3000):
-        with pytest.raises(promql.Refused):
+        with pytest.raises(promql.ExpressionRefused):
             promql.check(expression, "shop")
     assert time.process_time() - began < 0.5
 
@@ -89,7 +89,7 @@ def test_what_is_confined_never_reads_another_namespace(written):
     try:
         made = promql.confine(written, "shop")
         promql.check(made, "shop")
-    except promql.Refused:
+    except promql.ExpressionRefused:
         return
     assert made == 'up{namespace="shop", namespace="bank"}'  # which no series has
 

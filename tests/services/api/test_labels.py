@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from anywhere.accounts.models import AuditEntry
 from services.models import Service
-from services.selectors.observations import services as observed
+from services.selectors.health_observations import services as observed
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db

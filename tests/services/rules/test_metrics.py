@@ -29,7 +29,7 @@ def test_an_hour_has_a_point_each_thirty_seconds():
 def test_gaps_are_null():
     grid = Grid(300, 450, 30)
     points = [[300, "1"], [330.2, "2.5"], [420, "NaN"], [450, "+Inf"], [480, "7"], [270, "7"]]
-    assert grid.lay(points) == [1.0, 2.5, None, None, None, None]
+    assert grid.align(points) == [1.0, 2.5, None, None, None, None]
 
 
 def workload(kind, name, *pods):

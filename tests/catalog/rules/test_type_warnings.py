@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from catalog.rules.derived_form import schema_of
-from catalog.rules.doubts import doubts
+from catalog.rules.type_warnings import type_warnings
 from catalog.rules.validation import problems
 
 VALUES = {
@@ -31,9 +31,9 @@ VALUES = {
 )
 def test_values_of_another_kind_are_told_and_taken(given, told):
     schema = schema_of(VALUES)
-    assert sorted(doubts(schema, given)) == told
+    assert sorted(type_warnings(schema, given)) == told
     assert problems(schema, given) == []
 
 
 def test_a_type_that_the_chart_states_is_no_guess():
-    assert list(doubts({"properties": {"a": {"type": "integer", "default": 1}}}, {"a": "x"})) == []
+    assert list(type_warnings({"properties": {"a": {"type": "integer", "default": 1}}}, {"a": "x"})) == []

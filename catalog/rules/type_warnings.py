@@ -1,4 +1,4 @@
-"""Values that differ in kind from the chart's own where its schema does not say what it takes: told, never refused."""
+"""Values of another type than the chart's default, where its schema names none: reported, never refused."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from catalog.rules.values import find, path_of
 _TYPED = ("type", "$ref", "enum", "const", "anyOf", "oneOf", "allOf")
 
 
-def doubts(schema: Mapping[str, Any], values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def type_warnings(schema: Mapping[str, Any], values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield (path, what the chart's own value is) of each value of another kind.
 
     Nothing fits everywhere, since Helm removes a default by it, an empty default tells nothing, and templates write
-    numbers, texts and switches alike: only groups and lists, and words where a number or a switch stands, are told.
+    numbers, texts and switches alike: only groups and lists, and words where a number or a switch stands, are reported.
     """
     for keys, node in properties(schema):
         if not keys or not isinstance(node, Mapping) or "default" not in node or any(key in node for key in _TYPED):
