@@ -47,6 +47,7 @@ STEPS = (
     ("binding", "Publish the address"),
 )
 DEADLINE_SECONDS = 30 * 60
+UNUSED_OF_VERSION = ("values_yaml", "readme", "icon", "release_notes", "reach", "corrections", "corrected", "published")
 
 
 def apply_desired_state(run: Run) -> None:
@@ -75,7 +76,7 @@ def _apply(run: Run, service: Service) -> None:
             rights.keep_waiting(run, gateways.kubernetes)
         with binding_copies.ensured_for_preflight(run, gateways, service):
             rendered = None if is_checked else _preflight(run, service, wanted, gateways, newest)
-        with run.step("namespace"):
+        with run.step("namespace", defer_end=True):
             ensure_namespace(run, gateways, service.cluster, service.namespace)
             binding_copies.ensure(run, gateways, service, "namespace")
         try:
@@ -84,7 +85,7 @@ def _apply(run: Run, service: Service) -> None:
             manifest = gateways.helm.manifest(service.name, service.namespace, release.revision)
             if updated := binding_copies.update(gateways, service):
                 run.log(f"Brought its binding up to date in {', '.join(updated)}.", step="apply")
-            with run.step("settle"):
+            with run.step("settle", defer_end=True):
                 if run.operation.kind == "retry" and not run.checkpoint.get("started_again"):
                     run.save_checkpoint(started_again=True)
                     seen = read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False)
@@ -92,7 +93,7 @@ def _apply(run: Run, service: Service) -> None:
                 settle(run, gateways, service, manifest)
             for one in guided_scaling.rounds_after_settle(run):
                 guided_scaling.run_commands_after(run, gateways, service, one)
-            with run.step("binding"):
+            with run.step("binding", defer_end=True):
                 found = binding.read(service, gateways, manifest, release.revision)
                 if _save_applied_state(run, service, release, found).number > 1:
                     binding_copies.delete_unused(gateways, service)
@@ -136,7 +137,8 @@ def _run_rounds_before_apply(
 
 def _load_service(run: Run) -> Service:
     related = ("cluster", "version", "package", "organization")
-    return Service.objects.select_related(*related).get(pk=str(run.operation.subject_id))
+    rows = Service.objects.select_related(*related).defer(*(f"version__{name}" for name in UNUSED_OF_VERSION))
+    return rows.get(pk=str(run.operation.subject_id))
 
 
 def _is_checked(run: Run, newest: Release | None) -> bool:
@@ -151,7 +153,7 @@ def _preflight(
     run: Run, service: Service, wanted: DesiredRelease, gateways: Gateways, newest: Release | None
 ) -> list[Object]:
     """Return the objects that were rendered and fit."""
-    with run.step("preflight"):
+    with run.step("preflight", defer_end=True):
         request, upgrade = helm_request(run, service, wanted), newest is not None
         if upgrade:
             gateways.helm.warm_up(request)

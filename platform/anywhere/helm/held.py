@@ -24,8 +24,9 @@ POLL_SECONDS = 0.25
 FILE_ANNOTATION = "postrenderer.helm.sh/postrender-filename"  # Helm adds it for the post-renderer and removes it again
 
 # Its arguments: the file for the manifests, the pipe that says that they are there, and the one that the word comes by.
+# Helm takes its output only when it has ended without an error.
 _HOLD = """\
-cat > "$1" && echo rendered > "/dev/fd/$2" && read -r word < "/dev/fd/$3" && [ "$word" = apply ] && exec cat "$1"
+tee "$1" && echo rendered > "/dev/fd/$2" && read -r word < "/dev/fd/$3" && [ "$word" = apply ]
 """
 
 

@@ -17,6 +17,7 @@ import signal
 import subprocess
 import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, BinaryIO
@@ -83,7 +84,7 @@ def start(
     pass_fds: Sequence[int] = (),
 ) -> subprocess.Popen[bytes]:
     """Return a program that was started; it is given to `run` or to `discard`."""
-    return _guarded(
+    process = _guarded(
         argv,
         limits,
         stdin=subprocess.PIPE if has_input else subprocess.DEVNULL,
@@ -95,6 +96,10 @@ def start(
         pass_fds=tuple(pass_fds),
         start_new_session=True,
     )
+    # The threads of a Go program wake hundreds of times; as a batch job they do not interrupt the portal's each time.
+    with suppress(OSError):
+        os.sched_setscheduler(process.pid, os.SCHED_BATCH, os.sched_param(0))
+    return process
 
 
 def discard(process: subprocess.Popen[bytes]) -> None:

@@ -1,9 +1,9 @@
-"""Writes an event of an operation and the fields it changes: one statement, fenced by the epoch."""
+"""Writes events of an operation and the fields they change: one statement, fenced by the epoch."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django.db import connection
@@ -16,10 +16,10 @@ EVENT_COLUMNS = ("id", "seq", "event", "step", "level", "message", "data")
 EVENT_VALUES = "(%s::uuid, %s::int, %s, %s, %s, %s, %s::jsonb)"
 
 
-def append_event(
-    row: OperationEvent, operation: Operation, fields: Mapping[str, Any], *, durable: bool = False
+def append_events(
+    rows: Sequence[OperationEvent], operation: Operation, fields: Mapping[str, Any], *, durable: bool = False
 ) -> bool:
-    """Return whether the operation is still of this epoch; only then are event and fields written.
+    """Return whether the operation is still of this epoch; only then are events and fields written.
 
     Unless it is `durable` the commit is asynchronous: after a crash of the database server the last events may be
     missing, and a step that was done is done again. Data that must be durable is written by synchronous transactions,
@@ -35,14 +35,15 @@ def append_event(
     values += [operation.pk, operation.epoch]
     is_waited_for = durable or connection.in_atomic_block
     unwaited = "" if is_waited_for else ", set_config('synchronous_commit', 'off', true)"
-    values += [row.pk, row.seq, row.event, row.step, row.level, row.message, json.dumps(row.data)]
+    for row in rows:
+        values += [row.pk, row.seq, row.event, row.step, row.level, row.message, json.dumps(row.data)]
     columns = ", ".join(EVENT_COLUMNS)
     with connection.cursor() as cursor:
         cursor.execute(
             f"WITH held AS ({held}) INSERT INTO {events} (operation_id, {columns}) "  # noqa: S608 - names of ours alone
             f"SELECT one.operation, {', '.join(f'event.{name}' for name in EVENT_COLUMNS)} "
             f"FROM (SELECT id AS operation{unwaited} FROM held) AS one "
-            f"CROSS JOIN (VALUES {EVENT_VALUES}) AS event ({columns})",
+            f"CROSS JOIN (VALUES {', '.join([EVENT_VALUES] * len(rows))}) AS event ({columns})",
             values,
         )
         return bool(cursor.rowcount)

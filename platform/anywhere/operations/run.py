@@ -57,6 +57,7 @@ class Run:
         self.left_behind = ""  # what a cancel at this moment would leave behind, as a sentence
         self._verifying = operation.state == State.VERIFYING
         self._unwritten: dict[str, Any] = {}  # fields that are written with the next event
+        self._deferred: list[OperationEvent] = []  # events that are, too
         known = {step["name"]: step for step in operation.steps}
         self.steps = operation.steps  # its own, and those that turned out to be needed
         if not all(name in known for name, _ in handler.steps):
@@ -136,8 +137,12 @@ class Run:
     # steps and events
 
     @contextmanager
-    def step(self, name: str) -> Iterator[None]:
-        """Run one named step; its state is published live, and its end is written whatever happens inside."""
+    def step(self, name: str, *, defer_end: bool = False) -> Iterator[None]:
+        """Run one named step; its state is published live, and its end is written whatever happens inside.
+
+        With `defer_end` its success is written together with the next event. That saves a statement where another step
+        or the end of the operation follows at once.
+        """
         self.raise_if_cancelled()
         if self._verifying and not self.handler.verifies:
             self.confirm()
@@ -160,7 +165,7 @@ class Run:
             self._end_step_after_error(step, exc)
             raise
         else:
-            self._end_step(step, "done")
+            self._end_step(step, "done", defer=defer_end)
 
     def _end_step_after_error(self, step: dict[str, Any], exc: Exception) -> None:
         """Write how a step ended that raised an error; raise LeaseLost when the lost lease caused it."""
@@ -226,14 +231,15 @@ class Run:
             self.operation.state = State.RUNNING
             self._append("state", data={"state": "running"}, also={"state": State.RUNNING})
 
-    def _publish_step(self, step: dict[str, Any]) -> None:
-        self._append("step", step=step["name"], message=step["detail"], data=step, also={"steps": self.steps})
+    def _publish_step(self, step: dict[str, Any], *, defer: bool = False) -> None:
+        also = {"steps": self.steps}
+        self._append("step", step=step["name"], message=step["detail"], data=step, also=also, defer=defer)
 
-    def _end_step(self, step: dict[str, Any], state: str, detail: str | None = None) -> None:
+    def _end_step(self, step: dict[str, Any], state: str, detail: str | None = None, *, defer: bool = False) -> None:
         step.update(state=state, finished_at=_now(), manifest="")
         if detail is not None:
             step["detail"] = redact.text(detail, self.secrets, 500)
-        self._publish_step(step)
+        self._publish_step(step, defer=defer)
 
     # writing
 
@@ -265,6 +271,7 @@ class Run:
         data: Mapping[str, Any] | None = None,
         also: Mapping[str, Any] | None = None,
         durable: bool = False,
+        defer: bool = False,
     ) -> None:
         self._seq += 1
         row = OperationEvent(
@@ -277,10 +284,14 @@ class Run:
             data=redact.data(dict(data or {}), self.secrets),
         )
         self.raise_if_lost()
-        fields = {**self._unwritten, **(also or {})}
-        if not event_writer.append_event(row, self.operation, fields, durable=durable):
+        self._unwritten.update(also or {})
+        self._deferred.append(row)
+        if defer:
+            return
+        if not event_writer.append_events(self._deferred, self.operation, self._unwritten, durable=durable):
             raise LeaseLost(str(self.operation.pk))
         self._unwritten.clear()
+        self._deferred.clear()
         transaction.on_commit(lambda: publish_event(row))
 
     def finish(self, state: State, error: Mapping[str, Any] | None = None) -> None:

@@ -151,7 +151,7 @@ def _requeue(run: Run, detail: str, after: float | None = None) -> str:
     pause = max(after or 0, backoff.seconds(operation.attempt))
     run.log(f"{detail} Trying again in {pause:.0f} s.", level="warning")
     if lease.requeue(operation, state, pause):
-        logger.info("operation.put_back", extra={"operation": str(operation.pk), "seconds": pause})
+        logger.info("operation.requeued", extra={"operation": str(operation.pk), "seconds": pause})
     return state.value
 
 

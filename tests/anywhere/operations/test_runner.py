@@ -145,6 +145,26 @@ def test_what_a_lost_worker_left_is_verified_first(kind):
     assert states == ["verifying", "running"]
 
 
+@pytest.mark.parametrize("failure", [None, Unreachable("No route."), Forbidden("No.")])
+def test_the_deferred_end_of_a_step_is_written_with_whatever_follows(kind, failure):
+    def stored():
+        return list(operation.events.filter(step="first").values_list("data__state", flat=True))
+
+    def work(run):
+        with run.step("first", defer_end=True):
+            pass
+        before.extend(stored())
+        if failure:
+            raise failure
+
+    operation, before = asked(kind(work), a_service()), []
+    runner.run(str(operation.pk))
+    operation.refresh_from_db()
+    assert (before, stored(), operation.steps[0]["state"]) == (["running"], ["running", "done"], "done")
+    numbers = list(operation.events.values_list("seq", flat=True))
+    assert numbers == list(range(1, len(numbers) + 1))
+
+
 def test_the_heartbeat_keeps_a_long_operation(kind, settings, in_thread):
     settings.OPERATION_LEASE_SECONDS, settings.OPERATION_HEARTBEAT_SECONDS = 2, 0.3
     go_on = threading.Event()
