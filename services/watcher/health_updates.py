@@ -46,6 +46,11 @@ class HealthUpdate:
     objects: Mapping[str, Any] | None = None  # None: unchanged
     fix: Mapping[str, str] | None = None
 
+    @property
+    def is_urgent(self) -> bool:
+        """Return whether open pages should show it at once: the verdict has changed, and not to healthy."""
+        return self.verdict_changed and self.verdict != "healthy"
+
 
 def evaluate(
     cache: ObjectCache,

@@ -6,6 +6,7 @@ import asyncio
 import logging
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Any, TypeVar
 from uuid import UUID
@@ -42,6 +43,7 @@ class Watcher:
         self.stamps: dict[UUID, str] = {}
         self._services = ""
         self._updates: dict[UUID, HealthUpdate] = {}
+        self._urgent = asyncio.Event()
         self._cache_entries: dict[UUID, tuple[Manifest, str]] = {}
         self._events: list[ServiceEvent] = []
         self._reachability: dict[UUID, Reachability] = {}
@@ -61,6 +63,8 @@ class Watcher:
             if update.objects is None:
                 update.objects = waiting.objects
         self._updates[update.service] = update
+        if update.is_urgent:
+            self._urgent.set()
         if manifest is not None:
             self._cache_entries[update.service] = (manifest, digest)
 
@@ -160,7 +164,9 @@ class Watcher:
 
     async def _keep_writing(self) -> None:
         while True:
-            await asyncio.sleep(self.intervals.write)
+            with suppress(TimeoutError):
+                await asyncio.wait_for(self._urgent.wait(), self.intervals.write)
+            self._urgent.clear()
             try:
                 await self._write()
                 await self._do_periodic_work()

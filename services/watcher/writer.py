@@ -20,7 +20,7 @@ from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.health.sentences import without_empty_reason
 from anywhere.kubernetes.release_health.event_causes import count_of, seen_at
 from anywhere.lib import redact
-from anywhere.operations import beacons
+from anywhere.operations import beacons, changes
 from services.models import Service, ServiceState, Sighting
 from services.watcher.health_updates import HealthUpdate
 
@@ -101,9 +101,11 @@ def write_health(updates: Sequence[HealthUpdate]) -> None:
                     template=kinds,
                     page_size=200,
                 )
-        changes = [f for f in updates if f.verdict_changed]
-        known = set(Service.objects.filter(pk__in=[f.service for f in changes]).values_list("pk", flat=True))
-        Sighting.objects.bulk_create([_sighting(f) for f in changes if f.service in known])
+        changed = [f for f in updates if f.verdict_changed]
+        known = set(Service.objects.filter(pk__in=[f.service for f in changed]).values_list("pk", flat=True))
+        Sighting.objects.bulk_create([_sighting(f) for f in changed if f.service in known])
+    if any(update.is_urgent for update in updates):
+        changes.hurry()
 
 
 def _sighting(update: HealthUpdate) -> Sighting:

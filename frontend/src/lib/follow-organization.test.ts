@@ -8,7 +8,7 @@ const changed = (services: string[]): Changes => ({ ...allChanged, everything: f
 beforeEach(() => vi.useFakeTimers())
 afterEach(() => vi.useRealTimers())
 
-test('what changes all the time is read every two seconds, and delays nothing else', async () => {
+test('what changes all the time is read every two seconds after a burst, and delays nothing else', async () => {
   const client = new QueryClient({ defaultOptions: { queries: { staleTime: Number.POSITIVE_INFINITY } } })
   const read = { list: 0, mine: 0 }
   const ask = (queryKey: string[], name: keyof typeof read) =>
@@ -23,11 +23,16 @@ test('what changes all the time is read every two seconds, and delays nothing el
     await vi.advanceTimersByTimeAsync(200)
   }
   expect(read.mine).toBe(1)
-  expect(read.list).toBe(3)
+  expect(read.list).toBe(1 + 3 + 1)
 
-  reader.take(changed(['mine']))
-  await vi.advanceTimersByTimeAsync(150)
-  expect(read.mine).toBe(2)
+  // The list waits for its turn meanwhile.
+  for (const count of [2, 3, 4]) {
+    reader.take(changed(['other']))
+    reader.take(changed(['mine']))
+    await vi.advanceTimersByTimeAsync(50)
+    expect(read.mine).toBe(count)
+  }
+  expect(read.list).toBe(6)
   reader.stop()
   for (const end of ends) end()
 })

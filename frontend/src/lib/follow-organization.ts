@@ -6,9 +6,11 @@ import { allChanged, type Changes, isOld, readChanges } from './changes'
 import { type LineState, useEventStream } from './sse'
 
 /** Changes that come within this many milliseconds are read once. */
-const gather = 100
+const gather = 30
 /** While much happens in an organization, the same answer is read again this often at most. */
 const apart = 2_000
+/** After a quiet time so many reads do not wait for that: a crash comes as several changes within a second. */
+const burst = 3
 /**
  * What no event tells, such as health nobody watches any more, is seen this late at most; without a line, everything.
  */
@@ -24,18 +26,25 @@ export interface Reader {
 /** Has each answer that a change made old read again. One that changes all the time delays no other. */
 export function createReader(queryClient: QueryClient, org: string): Reader {
   const waiting = new Set<string>()
-  const readAt = new Map<string, number>()
+  /** When each answer will have its whole burst again. */
+  const restedAt = new Map<string, number>()
   let timer: ReturnType<typeof setTimeout> | undefined
-  const left = (hash: string) => (readAt.get(hash) ?? 0) + apart - Date.now()
+  let timerAt = 0
+  const left = (hash: string) => (restedAt.get(hash) ?? 0) - (burst - 1) * apart - Date.now()
   const later = () => {
-    if (waiting.size > 0) timer ??= setTimeout(read, Math.max(gather, Math.min(...[...waiting].map(left))))
+    if (waiting.size === 0) return
+    const delay = Math.max(gather, Math.min(...[...waiting].map(left)))
+    if (timer !== undefined && timerAt <= Date.now() + delay) return
+    clearTimeout(timer)
+    timerAt = Date.now() + delay
+    timer = setTimeout(read, delay)
   }
   const read = () => {
     timer = undefined
     const due = new Set([...waiting].filter((hash) => left(hash) <= 0))
     for (const hash of due) {
       waiting.delete(hash)
-      readAt.set(hash, Date.now())
+      restedAt.set(hash, Math.max(restedAt.get(hash) ?? 0, Date.now()) + apart)
     }
     void queryClient.invalidateQueries({ predicate: ({ queryHash }) => due.has(queryHash) })
     later()

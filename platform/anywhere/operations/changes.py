@@ -11,6 +11,7 @@ from uuid import UUID
 from django.db import connection
 from django.db.models.functions import Now
 
+from anywhere.operations import pubsub
 from anywhere.operations.models import RowChange
 
 RETENTION = timedelta(minutes=10)
@@ -18,6 +19,7 @@ KINDS = {
     "service": "services", "operation": "operations", "stack": "stacks", "cluster": "clusters", "alert": "alerts",
     "event": "events", "rollout": "rollouts", "support": "support",
 }  # fmt: skip
+URGENT_CHANNEL = "aw:changes"  # a message here has the changes read at once
 MAX_ROWS = 500  # listed by id; with more, `everything` is set
 _MOMENT_PATTERN = re.compile(r"([0-9]{1,18})\.([0-9]{1,12})")
 
@@ -75,6 +77,11 @@ def announce(kind: str, rows: Collection[tuple[UUID, UUID]]) -> None:
             " FROM unnest(%s::uuid[], %s::uuid[]) AS changed (organization, subject)",
             [kind, list(organizations), list(subjects)],
         )
+
+
+def hurry() -> None:
+    """Have the event streams send what was committed now, instead of after their next poll."""
+    pubsub.publish(URGENT_CHANNEL, {})
 
 
 def since(moment: Moment, organizations: Collection[UUID]) -> list[RowChange]:

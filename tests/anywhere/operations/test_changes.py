@@ -12,16 +12,18 @@ import pytest
 from asgiref.sync import sync_to_async
 from django.db import connection, connections, transaction
 from django.test import AsyncClient
+from django.utils import timezone
 
 from anywhere.accounts.actions import create_token
 from anywhere.accounts.models import Membership
 from anywhere.clusters.models import Cluster
-from anywhere.operations import changes
+from anywhere.operations import changes, pubsub
 from anywhere.operations.api import changes as live
 from anywhere.operations.models import Operation, RowChange
 from services.models import Service, Stack
 from services.watcher import writer
 from services.watcher.health_updates import HealthUpdate
+from services.watcher.writer import write_health
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -178,6 +180,19 @@ async def test_a_reader_hears_of_each_change_once_and_goes_on_after_a_lost_line(
     again = await listen(token, reader.last_id)
     assert (await again.next())["services"] == [str(service.pk)]
     await again.parts.aclose()
+
+
+@pytest.mark.usefixtures("_database")
+async def test_a_failure_that_the_watcher_writes_does_not_wait_for_the_next_poll(acme, token, monkeypatch):
+    monkeypatch.setattr(live, "POLL_SECONDS", 3600)
+    service, now = await sync_to_async(factories.service)(acme), timezone.now()
+    reader = await listen(token)
+    assert (await reader.next())["everything"] is True
+    while not pubsub.client().pubsub_numsub(changes.URGENT_CHANNEL)[0][1]:
+        await asyncio.sleep(0.01)
+    await sync_to_async(write_health)([HealthUpdate(service.pk, "failed", "container.exited", "", now, now, True)])
+    assert (await reader.next())["services"] == [str(service.pk)]
+    await reader.parts.aclose()
 
 
 @pytest.mark.usefixtures("_database")

@@ -1,6 +1,6 @@
 """A live stream of the changes in an organization: ids of services, operations, stacks, clusters and alerts.
 
-The database is polled once a second for all streams of the process, and not at all without a listener.
+The database is polled four times a second for all streams of the process, and not at all without a listener.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ import json
 import logging
 import time
 from collections.abc import AsyncGenerator, AsyncIterator, Callable
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from typing import ParamSpec, TypeVar
 from uuid import UUID
 
@@ -30,7 +30,7 @@ from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.lib.errors import AppError
 from anywhere.operations import changes
 from anywhere.operations.api.serializers import OperationMessageOut
-from anywhere.operations.api.stream import as_stream, page_or_stream, who
+from anywhere.operations.api.stream import as_stream, hub, page_or_stream, who
 from anywhere.operations.changes import Changes, Moment
 from anywhere.operations.models import RowChange
 
@@ -86,12 +86,16 @@ class ChangePoller:
             self._listeners.discard(listener)
 
     async def _poll_while_listened(self) -> None:
-        while self._listeners:
-            await asyncio.sleep(POLL_SECONDS)
-            try:
-                await self._poll()
-            except (DatabaseError, InterfaceError) as error:
-                logger.warning("changes.database_away", extra={"error": type(error).__name__})
+        while self._listeners:  # one may have come while the channel was left
+            async with hub().listening(changes.URGENT_CHANNEL) as urgent:
+                while self._listeners:
+                    with suppress(TimeoutError):
+                        await asyncio.wait_for(urgent.wait(), POLL_SECONDS)
+                    urgent.clear()
+                    try:
+                        await self._poll()
+                    except (DatabaseError, InterfaceError) as error:
+                        logger.warning("changes.database_away", extra={"error": type(error).__name__})
         self.until = None
         self._delivered.clear()
 

@@ -93,7 +93,8 @@ class Hub:
 _hubs: dict[asyncio.AbstractEventLoop, Hub] = {}
 
 
-def _hub() -> Hub:
+def hub() -> Hub:
+    """Return the hub of the running event loop."""
     return _hubs.setdefault(asyncio.get_running_loop(), Hub())
 
 
@@ -209,7 +210,7 @@ def as_stream(parts: AsyncGenerator[bytes]) -> StreamingHttpResponse:
 async def _event_stream(request: HttpRequest, operation_id: str, after: int) -> AsyncGenerator[bytes]:
     yield b"retry: 1000\n\n"
     checked = kept = time.monotonic()
-    async with _hub().listening(pubsub.channel(operation_id)) as woken:
+    async with hub().listening(pubsub.channel(operation_id)) as woken:
         while True:
             woken.clear()
             rows, over = await in_thread(operation_id, after)
@@ -220,7 +221,7 @@ async def _event_stream(request: HttpRequest, operation_id: str, after: int) -> 
             if over and not rows:
                 yield b"event: end\ndata: {}\n\n"
                 return
-            if rows:
+            if over or len(rows) == selectors.MAX_EVENTS:
                 continue
             try:
                 await asyncio.wait_for(woken.wait(), POLL_SECONDS)
