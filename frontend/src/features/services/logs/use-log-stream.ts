@@ -24,16 +24,26 @@ export interface LogStream extends News {
   readOn: () => void
 }
 
-/** Events are drawn together once a frame. */
-function useRedraw(): () => void {
+/** More new lines than several screens hold are a flood, which is drawn at most once in so many milliseconds. */
+const flood = { lines: 500, apart: 400 }
+
+/** Events are drawn together once a frame; a flood less often, as each draw replaces all lines and nobody reads them. */
+function useRedraw(): (newLines?: number) => void {
   const [, redraw] = useReducer((count: number) => count + 1, 0)
   const frame = useRef(0)
+  const drawn = useRef({ at: -flood.apart, linesSince: 0 })
   useEffect(() => () => cancelAnimationFrame(frame.current), [])
-  return useCallback(() => {
-    frame.current ||= requestAnimationFrame(() => {
-      frame.current = 0
+  return useCallback((newLines = 0) => {
+    drawn.current.linesSince += newLines
+    const draw = () => {
+      const now = performance.now()
+      const waits = drawn.current.linesSince > flood.lines && now - drawn.current.at < flood.apart
+      frame.current = waits ? requestAnimationFrame(draw) : 0
+      if (waits) return
+      drawn.current = { at: now, linesSince: 0 }
       redraw()
-    })
+    }
+    frame.current ||= requestAnimationFrame(draw)
   }, [])
 }
 
@@ -68,7 +78,7 @@ export function useLogStream(
       const batch = readData<LineBatch>(data)
       if (batch) buffer.add(batch)
       if (isFollowing) buffer.trim()
-      redraw()
+      redraw(batch?.lines.length)
     } else if (event === 'containers') {
       setContainers(readData<{ containers: LogContainer[] }>(data)?.containers ?? [])
       notify({ isOpen: true, problem: null })
