@@ -29,7 +29,8 @@ BENCHES = (
 
 def main(names: list[str]) -> int:
     """Return 0 when every goal was met."""
-    logging.getLogger("httpx2").setLevel(logging.WARNING)  # results are printed, not each request
+    for talkative in ("httpx2", "mail.log"):
+        logging.getLogger(talkative).setLevel(logging.WARNING)  # results are printed, not each request
     embedded.start_servers()
     met = True
     for name in names or BENCHES:

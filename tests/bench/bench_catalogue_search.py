@@ -1,9 +1,9 @@
 """The catalogue at 10 000 and 100 000 packages: a search with a typing error, and its first page.
 
-Figures are processor time, of the portal and of its connection's process in PostgreSQL together: unlike the time that
-passes, it does not grow with what else the machine does. The peer is `helm search repo` on an index of 10 000 packages.
-The packages are generated, as repositories list them: each has a word of its own and shares others, and one in ten has
-the name of a package of another repository.
+Figures are the time that passes; the processor time of the portal and of its connection's process in PostgreSQL is
+noted beside it, as it does not grow with what else the machine does. The peer is `helm search repo` on an index of
+10 000 packages. The packages are generated, as repositories list them: each has a word of its own and shares others,
+and one in ten has the name of a package of another repository.
 """
 
 from __future__ import annotations
@@ -24,6 +24,7 @@ SIZES, SEARCHES, PAGES = (10_000, 100_000), 100, 20
 REPOSITORIES = 30
 PACKAGES = "/api/v1/catalog/packages/?grouped=true&limit=20"
 SEARCH_MS, PAGE_MS = 30.0, 60.0
+FOUND = 90  # a mistyped word may be nearer to another package than to its own
 SYLLABLES = ("ba", "ce", "di", "fo", "gu", "ka", "le", "mi", "no", "pu", "ra", "se", "ti", "vo", "xu", "ze")
 SHARED = ("database", "queue", "cache", "metrics", "files", "graph", "search", "stream")
 
@@ -70,8 +71,9 @@ def _measure() -> Iterator[Result]:
             spent, answer = _timed(client, database, f"{PACKAGES}&q={wrong}")
             took.append(spent)
             right += name in [row["name"] for row in answer["results"][:10]]
-        found = f"{right} of {SEARCHES} found among the first ten; peer: helm search repo"
+        found = "peer: helm search repo"
         yield _result(f"search with a typing error in {size} packages, p95", took, SEARCH_MS, helm, found)
+        yield Result("  found among the first ten", right, None, f"of {SEARCHES}", f"≥ {FOUND}", right >= FOUND)
         cache.clear()
         first, _ = _timed(client, database, PACKAGES)
         pages = [_timed(client, database, PACKAGES)[0] for _ in range(PAGES)]
@@ -89,8 +91,8 @@ def _mistyped(word: str, chance: random.Random) -> str:
 def _result(name: str, took: list[tuple[float, float, float]], goal: float, peer: float | None, note: str) -> Result:
     """Return the result of requests that each took (processor time, that of the database in it, time that passed)."""
     whole, database, passed = (percentile([one[part] for one in took], 0.95) for part in range(3))
-    note = f"{note}; in the database {database:.1f} ms, passed {passed:.0f} ms"
-    return Result(name, whole, peer, "ms", f"≤ {goal:g} ms", whole <= goal, note)
+    note = f"{note}; processor time {whole:.1f} ms, of which in the database {database:.1f} ms"
+    return Result(name, passed, peer, "ms", f"≤ {goal:g} ms", passed <= goal, note)
 
 
 def _timed(client: Any, database: Path, address: str) -> tuple[tuple[float, float, float], Any]:
