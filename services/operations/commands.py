@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
@@ -84,13 +83,13 @@ def _remaining_pods(run: Run, kubernetes: KubernetesGateway, namespace: str, tas
 
 
 def _wait_for_pods(run: Run, kubernetes: KubernetesGateway, namespace: str, task: Task) -> list[str]:
-    end = time.monotonic() + READY_SECONDS
+    end = run.clock.now() + READY_SECONDS
     while True:
         there = [
             (p["metadata"]["name"], is_condition_true(p, "Ready"))
             for p in pods_of(kubernetes, namespace, task.workload)
         ]
-        if (chosen := choose(task, there)) or time.monotonic() > end:
+        if (chosen := choose(task, there)) or run.clock.now() > end:
             if not chosen and task.on != "joining":
                 raise failures.no_pod_ready(task.workload, task.title)
             return chosen
@@ -193,13 +192,13 @@ def _is_pod_running(kubernetes: KubernetesGateway, namespace: str, task: Task, p
 
 def _wait_until_running(run: Run, kubernetes: KubernetesGateway, namespace: str, task: Task, pod: str) -> str:
     """Return the container once it runs; TryAgainLater when it does not for long."""
-    end = time.monotonic() + READY_SECONDS
+    end = run.clock.now() + READY_SECONDS
     while True:
         found = kubernetes.find(Ref("v1", "Pod", pod, namespace))
         container = container_of(found or {}, task.container)
         if found is not None and is_running(found, container):
             return container
-        if time.monotonic() > end:
+        if run.clock.now() > end:
             raise failures.pod_not_running(pod, task.title)
         run.detail(task.step, f"Waiting for {pod} to run")
         run.sleep(1)
@@ -207,11 +206,11 @@ def _wait_until_running(run: Run, kubernetes: KubernetesGateway, namespace: str,
 
 def _progress_reporter(run: Run, step: str, pod: str) -> Callable[[str], None]:
     """Return what shows the last line beside the step, not more often than one can read."""
-    shown = [0.0]
+    shown = [float("-inf")]
 
     def show(line: str) -> None:
-        if time.monotonic() - shown[0] >= PROGRESS_SECONDS:
-            shown[0] = time.monotonic()
+        if run.clock.now() - shown[0] >= PROGRESS_SECONDS:
+            shown[0] = run.clock.now()
             run.detail(step, f"{pod}: {redact.text(line, run.secrets, 300)}")
 
     return show

@@ -6,7 +6,6 @@ another worker goes on where a lost one was, and another operation does what a f
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -192,7 +191,7 @@ def run_commands_before(run: Run, gateways: Gateways, namespace: str, one: Round
 def wait_for_pods_to_leave(run: Run, gateways: Gateways, namespace: str, one: Round) -> None:
     """Return when no pod that leaves is there any more."""
     step = f"{one.name}-settle"
-    end = time.monotonic() + POD_DELETION_SECONDS
+    end = run.clock.now() + POD_DELETION_SECONDS
     while True:
         there = [p for name in one.leaving if (p := gateways.kubernetes.find(Ref("v1", "Pod", name, namespace)))]
         if not there:
@@ -200,7 +199,7 @@ def wait_for_pods_to_leave(run: Run, gateways: Gateways, namespace: str, one: Ro
             return
         names = ", ".join(p["metadata"]["name"] for p in there)
         grace = max(int(p["metadata"].get("deletionGracePeriodSeconds") or 0) for p in there)
-        if time.monotonic() > end + grace:
+        if run.clock.now() > end + grace:
             raise failures.pod_not_deleted(names, run.operation.kind, RETRY)
         run.detail(step, f"{names} is ending")
         run.sleep(0.5)
@@ -234,8 +233,8 @@ def _delete_claims(run: Run, gateways: Gateways, service: Service, one: Round) -
             run.log(f"Deleted the volume {ref.name}: its data had been moved before.", step=step)
         else:
             run.log(f"The volume {ref.name} was recreated meanwhile, so it is kept.", level="warning", step=step)
-    end = time.monotonic() + CLAIM_DELETION_SECONDS
-    while [ref for ref in refs if gateways.kubernetes.find(ref) is not None] and time.monotonic() < end:
+    end = run.clock.now() + CLAIM_DELETION_SECONDS
+    while [ref for ref in refs if gateways.kubernetes.find(ref) is not None] and run.clock.now() < end:
         run.sleep(0.5)
 
 

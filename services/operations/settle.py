@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
@@ -41,7 +40,7 @@ def settle(
     Jobs are waited for as long as others; one that still works then has begun well, and may take hours. `until` is
     what has to hold beside their health.
     """
-    namespace, end = service.namespace, time.monotonic() + TIMEOUT_SECONDS
+    namespace, end = service.namespace, run.clock.now() + TIMEOUT_SECONDS
     pause, blamed, blamed_since = MIN_POLL_SECONDS, "", 0.0
     while True:
         run.raise_if_cancelled()
@@ -58,11 +57,11 @@ def settle(
         if why is None:
             blamed = ""
         elif why.code != blamed:
-            blamed, blamed_since = why.code, time.monotonic()
-        elif time.monotonic() - blamed_since >= CONFIRM_SECONDS_BY_CAUSE.get(why.code, CONFIRM_SECONDS):
+            blamed, blamed_since = why.code, run.clock.now()
+        elif run.clock.now() - blamed_since >= CONFIRM_SECONDS_BY_CAUSE.get(why.code, CONFIRM_SECONDS):
             log_tail = [redact.text(line, run.secrets, 400) for line in _log_tail(gateways, why, namespace)]
             raise failures.unhealthy(why, log_tail, run.operation.kind)
-        if time.monotonic() > end:
+        if run.clock.now() > end:
             if not seen.missing and waits_for_work(seen.objects, seen.pods, seen.claims, seen.events, now):
                 return seen
             missing = [f"{ref.kind} {ref.name}" for ref in seen.missing[:3]]

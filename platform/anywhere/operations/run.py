@@ -17,6 +17,7 @@ from anywhere.kubernetes.errors import GatewayError
 from anywhere.lib import redact
 from anywhere.lib.times import format_time
 from anywhere.operations import ended, errors, event_writer, pubsub
+from anywhere.operations.clock import Clock
 from anywhere.operations.errors import Cancelled, CheckAgain, LeaseLost, OperationFailed, WaitFor
 from anywhere.operations.lease import Heartbeat
 from anywhere.operations.models import Operation, OperationEvent, State
@@ -51,8 +52,8 @@ class Handler:
 class Run:
     """One worker's hold on one operation. Every write is fenced: after the lease is lost it raises LeaseLost."""
 
-    def __init__(self, operation: Operation, handler: Handler, heartbeat: Heartbeat) -> None:
-        self.operation, self.handler, self._heartbeat = operation, handler, heartbeat
+    def __init__(self, operation: Operation, handler: Handler, heartbeat: Heartbeat, clock: Clock) -> None:
+        self.operation, self.handler, self._heartbeat, self.clock = operation, handler, heartbeat, clock
         self.secrets: set[str] = set()
         self.result: Any = None
         self.left_behind = ""  # what a cancel at this moment would leave behind, as a sentence
@@ -114,7 +115,7 @@ class Run:
 
     def sleep(self, seconds: float) -> None:
         """Sleep, but return at once when cancellation is requested."""
-        self._heartbeat.cancelled.wait(seconds)
+        self.clock.wait(self._heartbeat.cancelled, seconds)
         self.raise_if_cancelled()
 
     def seconds_left(self) -> float:

@@ -11,6 +11,7 @@ from anywhere.kubernetes.errors import GatewayError, Stopped
 from anywhere.lib.errors import AppError
 from anywhere.operations import access, errors, lease, registry
 from anywhere.operations.actions import enqueue, enqueue_dependents, resume, superseded_error
+from anywhere.operations.clock import Clock
 from anywhere.operations.errors import (
     Cancelled,
     CheckAgain,
@@ -29,8 +30,11 @@ RECHECK_SECONDS = 15.0  # how often a suspended operation checks whether the oth
 MAX_UNKNOWN_OUTCOMES = 3  # how often an outcome may stay unknown before it counts as a failure
 
 
-def run(operation_id: str) -> str:
-    """Run the operation if its lease is available; return the state it was left in, or "not_owner"."""
+def run(operation_id: str, clock: Clock | None = None) -> str:
+    """Run the operation if its lease is available; return the state it was left in, or "not_owner".
+
+    `clock` is the one by which its handler waits. Lease and deadline always go by real time.
+    """
     kind = Operation.objects.filter(pk=operation_id).values_list("kind", flat=True).first()
     if kind is None:
         return "gone"
@@ -41,7 +45,7 @@ def run(operation_id: str) -> str:
     heartbeat = lease.Heartbeat(operation)
     heartbeat.start()
     try:
-        state = _execute(Run(operation, handler, heartbeat))
+        state = _execute(Run(operation, handler, heartbeat, clock or Clock()))
     except LeaseLost:
         logger.warning("operation.lease_lost", extra={"operation": operation_id, "epoch": operation.epoch})
         _release_lease(operation)

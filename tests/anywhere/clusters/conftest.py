@@ -12,6 +12,7 @@ from anywhere.operations import runner
 from anywhere.operations.models import Operation
 from tests.anywhere.clusters.kubeconfigs import text
 from tests.support import factories
+from tests.support.clock import SkippingClock
 from tests.support.fakes import FAKES, FakeCluster
 
 SERVER = "https://10.20.30.40:6443"
@@ -57,7 +58,7 @@ def carry_out() -> Callable[[Any], Operation]:
 
     def run(operation: Any) -> Operation:
         key = operation["id"] if isinstance(operation, dict) else str(operation.pk)
-        runner.run(key)
+        runner.run(key, SkippingClock())
         return Operation.objects.get(pk=key)
 
     return run

@@ -23,6 +23,7 @@ from services.actions import service_requests
 from services.models import Service
 from tests.catalog.archives import chart
 from tests.support import factories, fakes
+from tests.support.clock import SkippingClock
 
 SERVER = "https://192.0.2.10:6443"
 CHART = 'apiVersion: v2\nname: store\nversion: 1.0.0\nappVersion: "2.1"\ndescription: Keeps things.\n'
@@ -210,7 +211,7 @@ class World:
 
 def work(operation: Operation) -> str:
     """Return the state a worker left the operation in."""
-    return runner.run(str(operation.pk))
+    return runner.run(str(operation.pk), SkippingClock())
 
 
 def work_until_killed(operation: Operation) -> None:

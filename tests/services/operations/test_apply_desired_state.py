@@ -15,13 +15,13 @@ from anywhere.helm import gateway as h
 from anywhere.helm.errors import HelmFailed, InvalidChart, ReleaseBusy
 from anywhere.kubernetes.errors import Forbidden, Invalid, QuotaExceeded, TimedOut, Unreachable
 from anywhere.operations import actions as operations
+from anywhere.operations import runner
 from anywhere.operations.models import Operation, OperationEvent
 from catalog.models import Archive
 from services.actions import service_requests
 from services.errors import CannotScale, ChangeRefused, ClusterNotConnected
 from services.models import Revision, Service, Sighting
 from services.operations import failures
-from services.operations import settle as settling
 from tests.services.operations.conftest import Killed, World, due, finish, work, work_until_killed
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -440,7 +440,8 @@ def test_a_change_that_does_not_settle_is_a_failed_revision_to_go_back_from(worl
     world.cell.logs["db", "db-0"] = ["no such file"]
     operation = world.change(service, values={"replicas": 2})
     Operation.objects.filter(pk=operation.pk).update(deadline_at=timezone.now() + timedelta(seconds=2))
-    assert finish(operation).error["code"] == "operation.deadline_passed"
+    runner.run(str(operation.pk))  # a deadline goes by real time
+    assert Operation.objects.get(pk=operation.pk).error["code"] == "operation.deadline_passed"
     rows = Revision.objects.filter(service=service).order_by("number").values_list("number", "status")
     assert list(rows) == [(1, "superseded"), (2, "failed")]
     world.cell.becomes_ready = True
@@ -526,23 +527,21 @@ def test_a_version_that_came_to_run_late_counts_also_when_a_later_change_fails(w
         service_requests.request_rollback(service, world.owner, 1)
 
 
-def test_a_change_that_is_not_ready_in_time_offers_the_way_back(world, monkeypatch):
+def test_a_change_that_is_not_ready_in_time_offers_the_way_back(world):
     service = world.installed()
     world.cell.becomes_ready = False
-    monkeypatch.setattr(settling, "TIMEOUT_SECONDS", 0.5)
     ended = finish(world.change(service, values={"replicas": 2}))
     assert ended.error["code"] == "settle.too_slow"
     assert "rollback" in [way["action"] for way in ended.error["next"]]
 
 
 @pytest.mark.parametrize(("pods_at_work", "state"), [(1, "succeeded"), (0, "failed")])
-def test_a_job_may_work_longer_than_an_install_is_waited_for(world, monkeypatch, pods_at_work, state):
+def test_a_job_may_work_longer_than_an_install_is_waited_for(world, pods_at_work, state):
     job = {
         "apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "db", "namespace": "db"}, "spec": {},
         "status": {"active": 1, "ready": pods_at_work},
     }  # fmt: skip
     world.cell.render, world.cell.becomes_ready = lambda _: [job], False
-    monkeypatch.setattr(settling, "TIMEOUT_SECONDS", 0.5)
     _, operation = world.install()
     assert finish(operation).state == state
 

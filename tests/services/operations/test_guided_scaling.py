@@ -17,7 +17,7 @@ from catalog.models import Version
 from practice.simulated import STDERR, STDOUT, Pretended
 from services.actions import service_requests
 from services.models import Revision, Service
-from services.operations import commands, desired_release, guided_scaling
+from services.operations import desired_release, guided_scaling
 from tests.catalog.archives import chart
 from tests.services.operations import conftest
 from tests.services.operations.conftest import Cell, Killed, World, due, finish, work, work_until_killed
@@ -389,8 +389,7 @@ def test_a_node_that_never_worked_is_taken_away_without_its_commands(ring):
     assert OperationEvent.objects.filter(operation=operation, message__startswith="ring-2 ").exists()
 
 
-def test_a_node_that_worked_once_is_not_taken_away_while_it_is_down(ring, monkeypatch):
-    monkeypatch.setattr(commands, "READY_SECONDS", 0.1)
+def test_a_node_that_worked_once_is_not_taken_away_while_it_is_down(ring):
     service = installed(ring, 3)
     ring.cell.objects["v1", "Pod", "ring", "ring-2"]["status"] = {"phase": "Pending"}
     operation = scale(ring, service, 2)

@@ -13,7 +13,6 @@ from anywhere.operations.models import Operation
 from services.actions import service_requests
 from services.errors import RestartRefused, ServiceUninstalled
 from services.models import Service
-from services.operations import settle
 from services.rules.restarts import KUBECTL_ANNOTATION, OWN_ANNOTATION, template_annotations
 from tests.services.operations.conftest import Cell, Killed, World, finish, render, work_until_killed
 from tests.services.operations.test_deletions import OTHER_RELEASE, replace_owner
@@ -62,10 +61,8 @@ class RollingCell(Cell):
 
 
 @pytest.fixture
-def cell(monkeypatch: pytest.MonkeyPatch) -> RollingCell:
-    """Return the cluster in memory, which is asked again without a pause."""
-    monkeypatch.setattr(settle, "MAX_POLL_SECONDS", 0)
-    monkeypatch.setattr(settle, "MIN_POLL_SECONDS", 0)
+def cell() -> RollingCell:
+    """Return the cluster in memory."""
     return RollingCell()
 
 
@@ -112,10 +109,9 @@ def test_a_pod_that_is_not_ready_goes_first(world):
     assert world.cell.created == ["db-0", "db-2", "db-1"]
 
 
-def test_a_new_pod_that_does_not_start_keeps_the_others_running(world, monkeypatch):
+def test_a_new_pod_that_does_not_start_keeps_the_others_running(world):
     service = installed(world, updateStrategy=ON_DELETE)
     world.cell.new_pods_start = False
-    monkeypatch.setattr(settle, "TIMEOUT_SECONDS", 0)
     error = restart(world, service).error
     assert (error["code"], error["next"][0]["action"]) == ("settle.too_slow", "restart")
     assert "db-0" not in world.cell.created and "db-1" not in world.cell.created

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -131,14 +130,14 @@ def _make_account(run: Run, cluster: Cluster) -> None:
 def _wait_for_agent(run: Run, access: ClusterAccess) -> None:
     """Return when the agent is connected, which kubectl may have created just now; AgentAway when it does not come."""
     run.extend_deadline(AGENT_SECONDS, "agent")
-    ends = time.monotonic() + AGENT_SECONDS
+    ends = run.clock.now() + AGENT_SECONDS
     while True:
         try:
             with run.connect(access) as gateways:
                 gateways.kubernetes.version()
             return
         except AgentAway:
-            if time.monotonic() > ends:
+            if run.clock.now() > ends:
                 raise
         run.detail("connect", "Waiting for the agent to connect")
         run.sleep(1)
@@ -218,14 +217,14 @@ def _issue_token(run: Run, kubernetes: KubernetesGateway, found: Establishment, 
 def _renewed(run: Run, kubernetes: KubernetesGateway, found: Establishment, given: str) -> AccountToken:
     """Return a longer token of our account, asked for with the given one, which is kept only if it has no end."""
     expires_at = str(run.input.get("expires_at") or "")
-    ends = time.monotonic() + SETTLE_SECONDS
+    ends = run.clock.now() + SETTLE_SECONDS
     while True:
         token = account.issue_own_token(kubernetes, (found.namespace, found.service_account))
         if token is not None:
             return token
         if not expires_at:
             return AccountToken(given, "")
-        if time.monotonic() > ends:
+        if run.clock.now() > ends:
             raise failures.token_not_renewed(found.service_account)
         run.sleep(0.5)
 
@@ -235,19 +234,19 @@ def _verify(run: Run, cluster: Cluster, found: Establishment, given: ClusterAcce
     access = replace(given, client_certificate=None, client_key=None, token=found.secret["token"])
     only_namespace = None if found.plan.mode == "cluster" else found.plan.namespace
     wanted = [*rules.NAMESPACED, *rules.CLUSTER_WIDE]
-    ends = time.monotonic() + SETTLE_SECONDS
+    ends = run.clock.now() + SETTLE_SECONDS
     while True:
         try:
             with run.connect(access) as gateways:
                 lacking = account.missing_rules(gateways.kubernetes, wanted, only_namespace)
         except Unauthorized as error:
-            if time.monotonic() > ends:
+            if run.clock.now() > ends:
                 raise failures.connection_failure(error, access.server) from error
         else:
             vital = [rule for rule in lacking if rules.is_required(rule)]
             if not vital:
                 break
-            if time.monotonic() > ends:
+            if run.clock.now() > ends:
                 raise failures.permissions_missing(only_namespace or "", vital)
         run.sleep(0.5)
     found.limits = rules.limits(found.plan.mode, found.plan.namespace, lacking) + found.limits
