@@ -10,7 +10,7 @@ SETTINGS := DATABASE_URL=$${DATABASE_URL:-postgresql://anywhere@127.0.0.1/anywhe
 	ANYWHERE_SECRET_KEY=$${ANYWHERE_SECRET_KEY:-only-to-read-the-code}
 
 .DEFAULT_GOAL := help
-.PHONY: help run test unit browser frontend-test cluster-test faults-test charts-test package-test portal-test tools lint types arch bench schema lock image
+.PHONY: help run test long-test unit cluster-test faults-test charts-test package-test portal-test tools lint types bench schema lock image
 
 help: ## List the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-14s %s\n", $$1, $$2}'
@@ -21,12 +21,16 @@ run: ## Start Anywhere on this machine (ANYWHERE_PORT, ANYWHERE_HOME, ANYWHERE_A
 tools: ## Put everything for the tests in place, Chromium and the browser app apart
 	@$(PYTHON) scripts/bootstrap tools
 
-test: ## Run every test that needs no cluster: Python, browser app, browser
+test: ## Run the tests of Python, charts and browser app, and the main paths through a whole portal; no cluster
 	@$(PYTHON) scripts/bootstrap test
 	@$(PY) scripts/checks.py test
 
-unit: tools ## Run the Python tests alone
-	$(PY) -m pytest --ignore=tests/cluster --ignore=tests/browser --ignore=tests/bench --ignore=tests/package
+long-test: ## Run the other tests without a cluster: every command and page with a whole portal, killed processes, upgrades
+	@$(PYTHON) scripts/bootstrap test
+	@$(PY) scripts/checks.py long
+
+unit: tools ## Run the Python tests of `make test` alone
+	$(PY) -m pytest --ignore=tests/cluster --ignore=tests/browser --ignore=tests/bench --ignore=tests/package -m "not long"
 
 cluster-test: tools ## Run tests/cluster against the cluster that KUBECONFIG names
 	@$(PY) scripts/checks.py cluster

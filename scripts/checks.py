@@ -24,6 +24,7 @@ PYTEST = (sys.executable, "-m", "pytest", "-q")
 PORTALS = os.environ.get("ANYWHERE_TEST_PORTALS", "1")  # processes, each with a portal, for the tests on a cluster
 QUICK = "not slow and not portal"
 APART = ("cluster", "browser", "bench", "package")  # folders of tests that `make test` does not run with the others
+CONTRACTS = ("tests/anywhere/launcher/test_upgrade.py", "tests/api/test_description.py")  # of the long ones
 TIMES = "--durations=15"
 STACKS = "tests/cluster/path/test_bundled_stacks.py"
 LIFE = "tests/cluster/path/test_life.py"
@@ -43,7 +44,7 @@ CLEANUP = 180  # seconds for a check that took too long to end by itself
 TESTS_FAILED, NOTHING_COLLECTED = 1, 5  # codes of pytest; with any other one not all tests were run
 FAILED = re.compile(r"^(?:FAILED|ERROR) ([^\s:]+\.py)\S*")  # a line of pytest's short summary
 TAIL_LINES = 120  # lines of a failed check told again at the end
-AGAIN = ("test", "cluster")  # groups that share the machine with others
+AGAIN = ("test", "long", "contracts", "cluster")  # groups that share the machine with others
 FEW = 3  # files that may be run again: more of them failing is no accident
 INTERRUPTED = 130  # what a shell says of a command that Ctrl-C ended
 
@@ -89,17 +90,25 @@ def suite(chart: str, minutes: int) -> Check:
     return Check(chart, [*PYTEST, *names, TIMES], CHARTS, minutes=minutes)
 
 
+def python_tests(marks: str) -> Check:
+    """Return the check of the Python tests with these marks that need neither a cluster nor a browser."""
+    apart = (f"--ignore=tests/{folder}" for folder in APART)
+    return Check("Python tests", [*PYTEST, *spread(WORKERS), *apart, "-m", marks], "tests", lane="python")
+
+
+def browser_tests(marks: str) -> Check:
+    """Return the check of the tests in Chromium with these marks."""
+    return Check("Browser tests", [*PYTEST, "tests/browser", "-m", marks], "tests/browser", lane="browser")
+
+
 CHECKS = {
     "test": [
-        Check(
-            "Python tests",
-            [*PYTEST, *spread(WORKERS), *(f"--ignore=tests/{folder}" for folder in APART)],
-            "tests",
-            lane="python",
-        ),
+        python_tests("not long"),
         Check("Browser app's tests", ["npm", "test"], "frontend/package.json", "frontend", lane="browser"),
-        Check("Browser tests", [*PYTEST, "tests/browser"], "tests/browser", lane="browser"),
+        browser_tests("not long"),
     ],
+    "long": [python_tests("long"), browser_tests("long")],
+    "contracts": [Check("Released clients and data, the API's description", [*PYTEST, *CONTRACTS], "tests")],
     "cluster": [
         Check(
             "Portal on a cluster",

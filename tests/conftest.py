@@ -37,8 +37,12 @@ def _read_static_files_once(self: WhiteNoise, root: str, prefix: str) -> None:
 WhiteNoise.update_files_dictionary = _read_static_files_once
 
 
+@pytest.hookimpl(tryfirst=True)  # before -m chooses by the marks
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Put the tests of alerts last: a portal tells of nothing in its first two minutes."""
+    """Mark what needs a whole portal as long, and put alerts last: a portal sends none in its first two minutes."""
+    for item in items:
+        if "portal" in getattr(item, "fixturenames", ()) and not item.get_closest_marker("smoke"):
+            item.add_marker(pytest.mark.long)
     items.sort(key=lambda item: item.path.name == "test_alerts.py")
 
 

@@ -6,9 +6,12 @@ import subprocess
 import sys
 
 import httpx2 as httpx
+import pytest
 
 from anywhere.launcher.places import ROOT
 from tests.support.portal import EMAIL, PASSWORD, running_portal
+
+pytestmark = pytest.mark.long
 
 SECONDS = 90  # for all addresses; what is not reached by then is left for another day
 # They would end the token that the run uses, or connect to clusters.

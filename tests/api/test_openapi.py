@@ -9,6 +9,7 @@ import schemathesis
 import yaml
 from django.conf import settings
 from django.core.cache import cache
+from django.core.wsgi import get_wsgi_application
 from drf_spectacular.generators import SchemaGenerator
 from hypothesis import HealthCheck, given
 from hypothesis import settings as hypothesis_settings
@@ -20,7 +21,6 @@ from schemathesis.specs.openapi.checks import (
 )
 
 from anywhere.accounts.actions import create_token
-from anywhere.web.wsgi import application
 from tests.api.cases import CASES
 
 load_all_checks()
@@ -50,7 +50,7 @@ def test_every_address_is_in_the_document_with_its_own_name():
 
 
 schema = schemathesis.openapi.from_dict(yaml.load(DOCUMENT.read_text(), yaml.CSafeLoader))
-schema.app = application
+schema.app = get_wsgi_application()
 
 
 @pytest.fixture(autouse=True)
@@ -96,6 +96,7 @@ OPERATIONS = [found.ok() for found in schema.get_all_operations()]
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("operation", OPERATIONS, ids=[operation.label for operation in OPERATIONS])
+@pytest.mark.long
 def test_whatever_is_sent_the_answer_is_as_documented(operation, world, token):
     @given(case=operation.as_strategy())
     @hypothesis_settings(max_examples=5, deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))

@@ -11,6 +11,8 @@ from playwright.sync_api import expect
 
 from tests.support.browser import Seat, wait_for
 
+pytestmark = pytest.mark.smoke
+
 PATIENT = 60_000
 
 

@@ -6,9 +6,12 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser import Seat
+
+pytestmark = pytest.mark.smoke
 
 SECONDS = 1000
 PATIENT = 60 * SECONDS

@@ -87,6 +87,7 @@ def test_a_page_opens_in_a_tab_of_its_own_and_ends_with_the_service(
     expect(late.get_by_text("The service notes is uninstalled.")).to_be_visible(timeout=PATIENT)
 
 
+@pytest.mark.smoke
 def test_a_page_reaches_neither_another_page_nor_the_portal(sit: Callable[..., Seat], api: Any) -> None:
     org = api.organization("apart")
     cluster = api.practice(org, "apart")

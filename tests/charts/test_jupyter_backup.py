@@ -27,6 +27,8 @@ FOLDER, SECRET = "team", "not-to-be-told-0001"
 # The tests may run as a user who reads everything.
 SCAN = """
 import os
+
+pytestmark = pytest.mark.long
 scan = os.scandir
 def refusing(path):
     if str(path) == "FOLDER":

@@ -13,6 +13,8 @@ import pytest
 
 from tests.charts.chart import ROOT
 
+pytestmark = pytest.mark.long
+
 SCRIPT = ROOT / "kafka/files/start.sh"
 FOLDERS = ("/tmp/", "/etc/kafka", "/var/lib/kafka", "/opt/kafka")  # /tmp/ first: the new places lie there
 NOBODY_KNOWS = "kafka-1.nowhere.invalid:9093"

@@ -6,8 +6,12 @@ import json
 import stat
 from pathlib import Path
 
+import pytest
+
 from anywhere.cli.errors import cluster_needed
 from tests.support.command_line import CommandLine
+
+pytestmark = pytest.mark.smoke
 
 
 def test_the_token_is_kept_where_only_its_owner_reads(aw: CommandLine):

@@ -22,6 +22,8 @@ from anywhere.launcher.places import ROOT
 from anywhere.launcher.run import PREPARATION
 from tests.support.portal import EMAIL, OF_THE_TEST_RUN, Portal, free_ports
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture(scope="module")
 def portal() -> Iterator[Portal]:

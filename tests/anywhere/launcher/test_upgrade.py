@@ -21,6 +21,8 @@ import pytest
 from anywhere.launcher.places import ROOT
 from tests.support.portal import Portal, free_ports
 
+pytestmark = pytest.mark.long
+
 RELEASED = "9e4c5da"  # format version 1
 
 
