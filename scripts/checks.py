@@ -33,7 +33,7 @@ OUTAGES = "tests/cluster/path/test_outages.py"
 CHARTS = "tests/cluster/charts"
 # Those that stacks and bindings stand on; the images of the others take longer to make than all tests of these.
 BASIC_CHARTS = ("postgresql", "valkey", "kafka", "object-store")
-FAULTS = ("tests/cluster/path", "tests/cluster/test_watcher.py")
+FAULTS = ("tests/cluster/path", "tests/cluster/test_stacks.py", "tests/cluster/test_watcher.py")
 # Of each chart's suite, in minutes: what it may take on two cores for three nodes.
 LIMITS = {
     "cassandra": 90, "jupyter": 40, "kafka": 90, "model-server": 45, "object-store": 60, "postgresql": 75, "spark": 75,

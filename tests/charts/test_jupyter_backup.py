@@ -22,13 +22,13 @@ import pytest
 
 from tests.charts.chart import ROOT
 
+pytestmark = pytest.mark.long
+
 FILES = ROOT / "jupyter/files"
 FOLDER, SECRET = "team", "not-to-be-told-0001"
 # The tests may run as a user who reads everything.
 SCAN = """
 import os
-
-pytestmark = pytest.mark.long
 scan = os.scandir
 def refusing(path):
     if str(path) == "FOLDER":

@@ -107,6 +107,13 @@ class Portal:
         """Return the ids of the processes whose command line matches, the oldest first."""
         return sorted(pid for pid, command in self.processes().items() if re.search(pattern, command))
 
+    def is_ready(self) -> bool:
+        """Return whether it answers and says that it is ready."""
+        try:
+            return httpx.get(f"{self.address}/readyz").is_success
+        except httpx.TransportError:
+            return False
+
     def token(self) -> str:
         """Return an API token of the administrator."""
         answer = httpx.post(f"{self.address}/api/v1/auth/tokens/", json={"email": EMAIL, "password": PASSWORD})

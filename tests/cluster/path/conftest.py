@@ -40,9 +40,9 @@ def portal() -> Iterator[Portal]:
         yield started
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def fresh() -> Iterator[Portal]:
-    """Return a portal that knows no cluster, for a test that registers the one the others have registered in theirs."""
+    """Return a portal that knows no cluster, for tests that connect one; all but a file's last remove it again."""
     with running_portal(is_first_start=True) as started:
         yield started
 

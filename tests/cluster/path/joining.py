@@ -13,6 +13,7 @@ from typing import Any
 
 import yaml
 
+from anywhere.clusters.rules.access import account_name
 from anywhere.launcher.options import GATE
 from tests.charts.chart import find_helm
 from tests.support.command_line import CommandLine
@@ -113,3 +114,11 @@ def is_connected(aw: CommandLine, cluster: str) -> bool:
 def arrivals(portal: Portal) -> int:
     """Return how often an agent has connected to the portal's gate."""
     return (portal.home / "logs" / "gate.log").read_text().count("agent.connected")
+
+
+def account_of(portal: Portal, kubeconfig: str) -> str:
+    """Return the name of the service account that a portal makes when this kubeconfig is uploaded."""
+    with portal.client() as owner:
+        [organization] = owner.get("/api/v1/organizations/").json()["results"]
+    server = yaml.safe_load(Path(kubeconfig).read_text())["clusters"][0]["cluster"]["server"]
+    return account_name(organization["id"], server)

@@ -12,7 +12,7 @@ import pytest
 import yaml
 from playwright.sync_api import Page, expect
 
-from tests.cluster.path.joining import run, signed_in_by_program
+from tests.cluster.path.joining import account_of, run, signed_in_by_program
 from tests.support.browser import chromium, seat, sign_in
 from tests.support.portal import Portal
 
@@ -94,17 +94,16 @@ def test_a_credential_is_replaced_after_the_account_was_deleted(
     accounts = ("-n", "anywhere-system", "get", "serviceaccounts", "-o", "json", "--ignore-not-found")
     source = Path(kubeconfig).read_text()
 
-    def ours() -> set[str]:
+    def names() -> set[str]:
         return {
             each["metadata"]["name"] for each in json.loads(kubectl(*accounts, check=False) or "{}").get("items", [])
         }
 
-    before = ours()
     with chromium() as browser, seat(browser, fresh.address) as taken:
         page = taken.open("/")
         sign_in(page)
         register(page, source, "home")
-        [account] = ours() - before
+        account = account_of(fresh, kubeconfig)
         cluster = page.url
         kubectl("-n", "anywhere-system", "delete", "serviceaccount", account)
         page.get_by_role("button", name="Check now").click()
@@ -120,13 +119,13 @@ def test_a_credential_is_replaced_after_the_account_was_deleted(
         expect(page.get_by_role("heading", level=1)).to_have_text("home has a new credential", timeout=MINUTE)
         page.goto(cluster)
         expect(page.get_by_role("main")).to_contain_text("Reachable since", timeout=MINUTE)
-        assert account in ours()
+        assert account in names()
         assert "client-key-data" not in page.content()
 
         choose(page, "Remove")
         page.get_by_role("dialog").get_by_role("button", name="Remove").click()
         expect(page.get_by_role("heading", level=1)).to_have_text("home is removed", timeout=MINUTE)
-        assert ours() == before
+        assert account not in names()
         assert taken.troubles == []
 
 

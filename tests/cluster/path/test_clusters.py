@@ -11,6 +11,7 @@ import pytest
 import yaml
 
 from tests.cluster.path.chaos import eventually
+from tests.cluster.path.joining import account_of
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
 
@@ -56,10 +57,10 @@ def test_the_context_is_chosen_and_the_cluster_read_and_removed(
     assert [c["name"] for c in seen["ingress_classes"]] == ["standard"]
     assert seen["metrics_api"] is True and seen["snapshots"] is False and seen["unseen"] == []
 
-    account = ("-n", "anywhere-system", "get", "serviceaccounts", "-o", "name")
-    made = set(kubectl(*account).split())
+    account = ("-n", "anywhere-system", "get", "serviceaccount", account_of(command.portal, kubeconfig))
+    assert kubectl(*account)
     assert json.loads(command.run("clusters", "remove", "home", "--json"))["state"] == "succeeded"
-    eventually(lambda: len(set(kubectl(*account, check=False).split())) < len(made), "our account is gone", 30)
+    eventually(lambda: not kubectl(*account, "--ignore-not-found"), "our account is gone", 30)
     assert command.json("clusters", "list") == []
 
 

@@ -31,6 +31,7 @@ def assert_gone(kubectl: Kubectl, name: str) -> None:
     eventually(lambda: kinds(kubectl, name) in ([], [f"configmap/{name}-prepared"]), "everything is gone", 60)
 
 
+@pytest.mark.slow
 def test_a_shop_with_hooks_an_own_kind_and_a_subchart(
     package: Any, aw: CommandLine, api: Api, kubectl: Kubectl, kubeconfig: str, name: str
 ) -> None:

@@ -27,7 +27,7 @@ export interface LogStream extends News {
 /** More new lines than several screens hold are a flood, which is drawn at most once in so many milliseconds. */
 const flood = { lines: 500, apart: 400 }
 
-/** Events are drawn together once a frame; a flood less often, as each draw replaces all lines and nobody reads them. */
+/** Events are drawn together once a frame; a flood less often, as each draw replaces every line on the screen. */
 function useRedraw(): (newLines?: number) => void {
   const [, redraw] = useReducer((count: number) => count + 1, 0)
   const frame = useRef(0)
