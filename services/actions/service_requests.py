@@ -11,7 +11,7 @@ from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.operations import actions as operations
-from anywhere.operations.models import Operation
+from anywhere.operations.models import ACTIVE, Operation
 from catalog.models import Version
 from services import errors
 from services.actions.label_requests import check_labels
@@ -220,7 +220,9 @@ def request_restart(service: Service, user: User) -> Operation:
     row = _lock_present(service)
     if not row.is_installed:
         raise errors.service_not_installed(row.name)
-    if row.revisions.order_by("-number").values_list("status", flat=True).first() == "failed":
+    is_busy = row.operation is not None and row.operation.state in ACTIVE  # refused below, with that reason
+    newest = row.revisions.order_by("-number").values_list("status", flat=True).first()
+    if not is_busy and (row.applied_generation < row.generation or newest == "failed"):
         raise errors.restart_refused(row.name)
     return start_operation(row, user, "restart", "Restart", supersede=False)
 

@@ -82,23 +82,37 @@ def _restart_workload(run: Run, gateways: Gateways, service: Service, planned: d
     ref, step = Ref(planned["api_version"], planned["kind"], planned["name"], planned["namespace"]), planned["step"]
     live = gateways.kubernetes.get(ref)
     ownership.check_object(gateways, service, live, run.operation.kind)
+    seconds = TIMEOUT_SECONDS * max(1, len(planned["pods"]))  # its controller replaces all pods within one wait
+    if restarts.rolls_past_broken_pods(live):
+        _replace(run, gateways, service, live, _broken_pods(gateways, live, planned), step, seconds)
     patch = restarts.template_patch({planned["annotation"]: format_time(run.operation.created_at, numeric_offset=True)})
     gateways.kubernetes.patch(ref, {"metadata": {"uid": live["metadata"]["uid"]}, **patch})
     if pod_owner(ref.kind).name != ref.kind:  # a new ReplicaSet replaces all pods, whatever the strategy
-        settle(run, gateways, service, [live], step)
+        settle(run, gateways, service, [live], step, seconds=seconds)
         return
-    pods = read_live_objects(gateways.kubernetes, [live], ref.namespace, events=False).pods
-    # Pods that are not ready serve nobody, and a rollout would wait for them for ever.
-    due = [pod for pod in restarts.remaining_pods(pods, planned["pods"]) if not is_condition_true(pod, "Ready")]
+    due = _broken_pods(gateways, live, planned)  # they serve nobody, and a rollout would wait for them for ever
     while True:
-        for pod in due:
-            if delete_pod(gateways, service, pod):
-                run.log(f"Deleted the pod {pod['metadata']['name']}; a new one takes its place.", step=step)
-            else:
-                run.sleep(0.5)
-        seen = settle(run, gateways, service, [live], step, until=_has_all_pods)
+        seen = _replace(run, gateways, service, live, due, step, seconds)
         if not (due := restarts.remaining_pods(seen.pods, planned["pods"])[:1]):
             return
+
+
+def _broken_pods(gateways: Gateways, live: Object, planned: dict[str, Any]) -> list[Object]:
+    """Return the pods of a workload that are not replaced yet and not ready."""
+    pods = read_live_objects(gateways.kubernetes, [live], planned["namespace"], events=False).pods
+    return [pod for pod in restarts.remaining_pods(pods, planned["pods"]) if not is_condition_true(pod, "Ready")]
+
+
+def _replace(
+    run: Run, gateways: Gateways, service: Service, live: Object, pods: list[Object], step: str, seconds: int
+) -> LiveObjects:
+    """Delete these pods of a workload, and return what is seen once all its pods are ready."""
+    for pod in pods:
+        if delete_pod(gateways, service, pod):
+            run.log(f"Deleted the pod {pod['metadata']['name']}; a new one takes its place.", step=step)
+        else:
+            run.sleep(0.5)
+    return settle(run, gateways, service, [live], step, until=_has_all_pods, seconds=seconds)
 
 
 def _has_all_pods(seen: LiveObjects) -> bool:

@@ -34,13 +34,14 @@ def settle(
     step: str = "settle",
     *,
     until: Callable[[LiveObjects], bool] = lambda seen: True,
+    seconds: int = TIMEOUT_SECONDS,
 ) -> LiveObjects:
     """Return what is seen once everything works; raise OperationFailed with the one cause when it will not.
 
     Jobs are waited for as long as others; one that still works then has begun well, and may take hours. `until` is
     what has to hold beside their health.
     """
-    namespace, end = service.namespace, run.clock.now() + TIMEOUT_SECONDS
+    namespace, end = service.namespace, run.clock.now() + seconds
     pause, blamed, blamed_since = MIN_POLL_SECONDS, "", 0.0
     while True:
         run.raise_if_cancelled()
@@ -65,7 +66,7 @@ def settle(
             if not seen.missing and waits_for_work(seen.objects, seen.pods, seen.claims, seen.events, now):
                 return seen
             missing = [f"{ref.kind} {ref.name}" for ref in seen.missing[:3]]
-            raise failures.not_ready_in_time(health.reason, missing, TIMEOUT_SECONDS // 60, run.operation.kind)
+            raise failures.not_ready_in_time(health.reason, missing, seconds // 60, run.operation.kind)
         run.sleep(pause)
         pause = min(pause * BACKOFF_FACTOR, MAX_POLL_SECONDS)
 

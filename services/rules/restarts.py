@@ -45,3 +45,8 @@ def remaining_pods(pods: Sequence[Object], old_uids: Collection[str]) -> list[Ob
     """Return the pods from before the restart that are not being deleted, the highest ordinal first."""
     found = [p for p in pods if p["metadata"]["uid"] in old_uids and not p["metadata"].get("deletionTimestamp")]
     return sorted(found, key=lambda pod: (len(pod["metadata"]["name"]), pod["metadata"]["name"]), reverse=True)
+
+
+def rolls_past_broken_pods(workload: Mapping[str, Any]) -> bool:
+    """Return whether its controller may take a ready pod away while another is not ready, which can cost the quorum."""
+    return (workload.get("spec") or {}).get("podManagementPolicy") == "Parallel"

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 import pytest
@@ -13,8 +13,10 @@ from anywhere.operations.models import Operation
 from services.actions import service_requests
 from services.errors import RestartRefused, ServiceUninstalled
 from services.models import Service
+from services.operations import settle
 from services.rules.restarts import KUBECTL_ANNOTATION, OWN_ANNOTATION, template_annotations
 from tests.services.operations.conftest import Cell, Killed, World, finish, render, work_until_killed
+from tests.services.operations.test_apply_release import failing_hook
 from tests.services.operations.test_deletions import OTHER_RELEASE, replace_owner
 from tests.services.operations.test_guided_scaling import running
 
@@ -117,6 +119,27 @@ def test_a_new_pod_that_does_not_start_keeps_the_others_running(world):
     assert "db-0" not in world.cell.created and "db-1" not in world.cell.created
 
 
+def test_a_parallel_set_is_not_rolled_while_a_pod_is_not_ready(world):
+    service = installed(world, podManagementPolicy="Parallel")
+    world.cell.objects["v1", "Pod", "db", "db-0"]["status"] = {"phase": "Running"}
+    world.cell.new_pods_start = False
+    assert restart(world, service).error["code"] == "settle.too_slow"
+    assert (world.cell.created, annotations(world)) == (["db-0"], set())
+    world.cell.new_pods_start = True
+    assert restart(world, service).state == "succeeded"
+
+
+def test_a_rollout_has_ten_minutes_for_each_pod(world, monkeypatch):
+    service = installed(world)
+    health, looks = settle.service_health, iter(range(int(900 / settle.MAX_POLL_SECONDS)))
+
+    def ready_after_a_quarter_of_an_hour(*seen):
+        return health(*seen) if next(looks, None) is None else replace(health(*seen), verdict="progressing")
+
+    monkeypatch.setattr(settle, "service_health", ready_after_a_quarter_of_an_hour)
+    assert restart(world, service).state == "succeeded"
+
+
 def test_a_worker_killed_at_any_call_replaces_each_pod_once(world):
     service = installed(world, updateStrategy=ON_DELETE)
     before = len(world.cell.calls)
@@ -174,3 +197,14 @@ def test_a_restart_does_not_hide_an_apply_that_has_not_worked(world):
         service_requests.request_restart(service, world.owner)
     finish(service_requests.request_retry(service, world.owner))
     assert restart(world, service).state == "succeeded"
+
+
+def test_a_restart_does_not_hide_a_change_that_helm_refused(world, monkeypatch):
+    service = installed(world)
+    failing_hook(world, monkeypatch)
+    failed = finish(world.change(service, values={"replicas": 4}))
+    with pytest.raises(RestartRefused):
+        service_requests.request_restart(service, world.owner)
+    service.refresh_from_db()
+    assert (service.operation, failed.state) == (failed, "failed")
+    assert not Operation.objects.filter(kind="restart").exists()
