@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
 from uuid import UUID
 
 from django.db.models import Q, QuerySet
 
 from anywhere.accounts import access
-from anywhere.accounts.models import Membership, User
+from anywhere.accounts.models import Membership, Organization, User
 from anywhere.lib.api.faults import InvalidRequest
 from anywhere.lib.errors import NotFoundFault
 from anywhere.operations.models import Operation
@@ -74,10 +75,19 @@ def visible_packages(user: User | None) -> QuerySet[Package]:
         return Package.objects.none()
     reviewed = Q(listing=Listing.REQUESTED, is_offered=True) if user.is_staff else Q(pk__in=())
     own = Membership.objects.filter(user=user).values("organization")
-    shared = Q(pk__in=PackageShare.objects.filter(organization__in=own).values("package"))
-    services = Q(pk__in=Package.objects.filter(services__organization__in=own).values("pk"))
-    stacks = Q(pk__in=Package.objects.filter(stacks__organization__in=own).values("pk"))
-    return Package.objects.filter(found_by(Q(provider__organization__in=own), shared, services | stacks) | reviewed)
+    return Package.objects.filter(_found_in(own) | reviewed)
+
+
+def packages_of(organization: Organization) -> QuerySet[Package]:
+    """Return the packages that every member of an organization finds."""
+    return Package.objects.filter(_found_in([organization.pk]))
+
+
+def _found_in(organizations: Iterable[Any]) -> Q:
+    shared = Q(pk__in=PackageShare.objects.filter(organization__in=organizations).values("package"))
+    services = Q(pk__in=Package.objects.filter(services__organization__in=organizations).values("pk"))
+    stacks = Q(pk__in=Package.objects.filter(stacks__organization__in=organizations).values("pk"))
+    return found_by(Q(provider__organization__in=organizations), shared, services | stacks)
 
 
 def get_package(user: User | None, reference: str) -> Package:

@@ -14,7 +14,7 @@ from anywhere.lib.errors import AppError
 from catalog import access, actions, bundled, cache, errors, references
 from catalog.models import ListedVersion, Package, PackageKind, Provider, Version
 from catalog.models.packages import INSTALLABLE
-from catalog.repositories import fetching
+from catalog.repositories import fetching, verification
 from catalog.rules import archive, documents
 from catalog.rules.packing import pack
 
@@ -36,7 +36,7 @@ def version_of(
     A package of that name may be found by others, so its new version is not listed: nobody is offered it as an upgrade.
     Raise ChartIncomplete when the chart has subcharts, which Helm does not keep, and the catalogue does not have it.
     """
-    if found := _known(actor, name, number, files, subcharts):
+    if found := _known(organization, name, number, files, subcharts):
         return found
     if subcharts:
         raise errors.chart_incomplete(name, number, list(subcharts))
@@ -50,21 +50,32 @@ def version_of(
 
 
 def _known(
-    actor: User | None, name: str, number: str, files: Mapping[str, bytes], subcharts: Sequence[str]
+    organization: Organization, name: str, number: str, files: Mapping[str, bytes], subcharts: Sequence[str]
 ) -> Version | None:
-    """Return the version that the actor may install and that gives the same objects, or None.
+    """Return the version that the organization may install and that gives the same objects, or None.
 
     Versions that repositories only list are fetched when none of the others fits.
     """
-    packages = access.visible_packages(actor).filter(kind=PackageKind.PACKAGE, name=name)
+    packages = access.packages_of(organization).filter(kind=PackageKind.PACKAGE, name=name)
     is_number = Q(version=number) | Q(version__startswith=f"{number}+")
     rows = Version.objects.filter(is_number, package__in=packages, state__in=INSTALLABLE).select_related("package")
     values = documents.load_values(files["values.yaml"], "values.yaml")
     for row in chain(rows.order_by("-position")[:MAX_COMPARED], _fetch_listed(packages, name, is_number)):
+        if not _is_verified(row):
+            continue
         has_values = bool(subcharts) or row.values == values  # Helm adds the values of subcharts to those it keeps
         if has_values and _templates(archive.scan(cache.fetch(row.digest).read_bytes()).files) == _templates(files):
             return row
     return None
+
+
+def _is_verified(version: Version) -> bool:
+    """Return whether the key of its repository, if there is one, has verified the version."""
+    try:
+        verification.check_verified(version)
+    except AppError:
+        return False
+    return True
 
 
 def _fetch_listed(packages: QuerySet[Package], name: str, is_number: Q) -> Iterator[Version]:

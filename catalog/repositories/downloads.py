@@ -13,6 +13,7 @@ from catalog.repositories.sources import OCI, absolute, client_of, registry_of
 from catalog.rules.archive import MAX_PACKED
 
 MAX_SIGNATURE = 1024 * 1024
+NOT_THERE = (403, 404, 410)  # S3 answers 403 for a missing file to those who may not list the bucket
 
 
 def download(repository: Repository, version: ListedVersion) -> bytes:
@@ -38,6 +39,8 @@ def _from_index(repository: Repository, version: ListedVersion) -> bytes:
         raise errors.no_signature(str(version))  # cosign signs what is in registries
     place = urlsplit(url)
     with client.get(urlunsplit(place._replace(path=f"{place.path}.prov")), limit=MAX_SIGNATURE) as answer:
+        if answer.status not in (200, *NOT_THERE):
+            raise errors.repository_status(answer.url, answer.status)
         signature = answer.read_all() if answer.status == 200 else None
     signatures.check_provenance(str(version), posixpath.basename(place.path), data, signature, key)
     return data

@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from catalog.models import Package
-from catalog.repositories import fetching
+from catalog.repositories import fetching, verification
 from catalog.repositories.errors import WrongSignature, no_signature, wrong_signature
 from tests.catalog.repositories.test_refreshing import at, refresh
 
@@ -66,3 +66,19 @@ def test_only_charts_signed_with_the_key_are_installed(charts, repository, signe
         fetching.fetch(found, "1.2.0")
     assert forged.value.detail.startswith(wrong_signature(f"{found.name} 1.1.0", "").detail)
     assert unsigned.value.detail == no_signature(f"{found.name} 1.2.0").detail
+
+
+def test_a_signature_that_cannot_be_read_now_is_not_recorded_as_missing(charts, repository, signer, monkeypatch):
+    charts.publish(at("1.0.0"))
+    refresh(row := repository(charts.url))
+    version = fetching.fetch(Package.objects.get(), "1.0.0")
+    row.verification_key = signer[1]
+    answer = charts.answer
+    monkeypatch.setattr(charts, "answer", lambda asked: (503, {}, b"") if ".prov" in asked.path else answer(asked))
+    verification.verify_fetched(row)
+    version.refresh_from_db()
+    assert (version.key_digest, version.signature_refusal) == ("", "")
+    monkeypatch.undo()
+    verification.verify_fetched(row)
+    version.refresh_from_db()
+    assert version.signature_refusal

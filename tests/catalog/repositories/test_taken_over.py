@@ -6,9 +6,11 @@ import pytest
 
 from catalog import taken_over
 from catalog.models import Package, Repository, Version
+from catalog.repositories import actions, fetching
 from catalog.rules import archive
 from tests.catalog.archives import CHART, chart
 from tests.catalog.repositories.test_refreshing import refresh
+from tests.catalog.repositories.test_verification import KEY, pem
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db
@@ -47,3 +49,22 @@ def test_repositories_of_other_organizations_are_not_fetched_from(charts, reposi
     refresh(row := repository(charts.url))
     assert not adopt(row, chart(), [], is_member=False).package.provider.is_repository
     assert not Package.objects.get(provider=row.provider).versions.exists()
+
+
+def test_a_chart_of_another_organization_of_the_same_person_is_not_taken(charts, repository):
+    charts.publish(chart())
+    refresh(row := repository(charts.url))
+    owner, organization = factories.user(), factories.organization()
+    for each in (organization, row.organization):
+        each.memberships.create(user=owner, role=30)
+    version = taken_over.version_of(organization, owner, "web", "1.0.0", archive.scan(chart()).files, [], {})
+    assert version.package.provider.organization == organization
+
+
+def test_a_version_that_the_key_refuses_is_not_taken(charts, repository):
+    charts.publish(chart())
+    refresh(row := repository(charts.url))
+    fetching.fetch(Package.objects.get(), "1.0.0")
+    actions.change(row, factories.user(), verification_key=pem(KEY))
+    refresh(row)
+    assert not adopt(row, chart(), []).package.provider.is_repository
