@@ -19,6 +19,7 @@ from anywhere.accounts.models import Membership
 from anywhere.clusters.models import Cluster
 from anywhere.operations import changes, pubsub
 from anywhere.operations.api import changes as live
+from anywhere.operations.api import stream
 from anywhere.operations.models import Operation, RowChange
 from services.models import Service, Stack
 from services.watcher import writer
@@ -192,6 +193,26 @@ async def test_a_failure_that_the_watcher_writes_does_not_wait_for_the_next_poll
         await asyncio.sleep(0.01)
     await sync_to_async(write_health)([HealthUpdate(service.pk, "failed", "container.exited", "", now, now, True)])
     assert (await reader.next())["services"] == [str(service.pk)]
+    await reader.parts.aclose()
+
+
+@pytest.mark.usefixtures("_database")
+async def test_the_urgent_channel_is_subscribed_again_after_its_connection_was_lost(acme, token, monkeypatch):
+    monkeypatch.setattr(stream, "RECONNECT_SECONDS", 0)
+    reader = await listen(token)
+    assert (await reader.next())["everything"] is True
+
+    async def subscribed() -> None:
+        while not pubsub.client().pubsub_numsub(changes.URGENT_CHANNEL)[0][1]:
+            await asyncio.sleep(0.01)
+
+    await asyncio.wait_for(subscribed(), 30)
+    lost, stream.hub()._pubsub = stream.hub()._pubsub, None
+    stream.hub()._reader.cancel()
+    await lost.unsubscribe()
+    await lost.aclose()
+    await asyncio.sleep(0.05)
+    await asyncio.wait_for(subscribed(), 30)
     await reader.parts.aclose()
 
 

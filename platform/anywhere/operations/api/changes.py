@@ -92,6 +92,7 @@ class ChangePoller:
                     with suppress(TimeoutError):
                         await asyncio.wait_for(urgent.wait(), POLL_SECONDS)
                     urgent.clear()
+                    await hub().reconnect()
                     try:
                         await self._poll()
                     except (DatabaseError, InterfaceError) as error:

@@ -34,6 +34,8 @@ Endpoint = Callable[..., Coroutine[Any, Any, Any]]
 POLL_SECONDS = 2.0  # without a signal the rows are read this often
 KEEPALIVE_SECONDS = 10.0
 RECHECK_SECONDS = 5.0
+RECONNECT_SECONDS = 5.0
+SUBSCRIBE_SECONDS = 2.0  # a Redis that does not answer must not hold a stream up
 
 
 class Hub:
@@ -43,6 +45,7 @@ class Hub:
         self._listeners: dict[str, set[asyncio.Event]] = {}
         self._pubsub: Any = None
         self._reader: asyncio.Task[None] | None = None
+        self._connected_at = 0.0
 
     @asynccontextmanager
     async def listening(self, channel: str) -> AsyncIterator[asyncio.Event]:
@@ -64,17 +67,23 @@ class Hub:
                     except (RedisError, OSError):
                         self._pubsub = None
 
+    async def reconnect(self) -> None:
+        """Subscribe to all channels again when the connection was lost; at most every RECONNECT_SECONDS."""
+        if self._pubsub is None and self._listeners and time.monotonic() - self._connected_at >= RECONNECT_SECONDS:
+            await self._subscribe(next(iter(self._listeners)))
+
     async def _subscribe(self, channel: str) -> None:
         if not settings.REDIS_URL:
             return
         try:
             if self._pubsub is None:
+                self._connected_at = time.monotonic()
                 client = redis.asyncio.Redis.from_url(settings.REDIS_URL, socket_connect_timeout=1)
                 self._pubsub = client.pubsub(ignore_subscribe_messages=True)
-                await self._pubsub.subscribe(*self._listeners)
+                await asyncio.wait_for(self._pubsub.subscribe(*self._listeners), SUBSCRIBE_SECONDS)
                 self._reader = asyncio.create_task(self._read(self._pubsub))
             else:
-                await self._pubsub.subscribe(channel)
+                await asyncio.wait_for(self._pubsub.subscribe(channel), SUBSCRIBE_SECONDS)
         except (RedisError, OSError):
             self._pubsub = None
 
