@@ -14,8 +14,8 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from anywhere.kubernetes import kinds
-from anywhere.kubernetes.errors import Conflict, GatewayError, NotFound
-from anywhere.kubernetes.gateway import KubernetesGateway, Object
+from anywhere.kubernetes.errors import Conflict, Forbidden, GatewayError, NotFound
+from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.lib.log_context import ContextPool
 from catalog.rules.requests import autoscaler_minimums, minimum_replicas
 from services.operations.volume_expansion import HELM_FIELD_MANAGER
@@ -45,7 +45,7 @@ def questions(objects: Sequence[Object], release: str, upgrade: bool = False) ->
         hook = ((obj.get("metadata") or {}).get("annotations") or {}).get("helm.sh/hook")
         if hook and not HOOK_EVENTS[upgrade] & {event.strip() for event in hook.split(",")}:
             continue
-        yield Question(obj, is_transient=bool(hook))
+        yield Question(obj, is_transient=bool(hook), needs_owner=not upgrade)
         count = minimum_replicas(obj, kinds.pod_count(obj), least)
         if pod := _pod_from_workload(obj, accounts):
             yield Question(pod, count, demands.name_of(obj), is_transient=bool(hook))
@@ -85,7 +85,17 @@ def _ask(
         if not is_object_error(error):
             raise
         return replace(answer, code=error.code, detail=error.detail)
-    return replace(answer, stored=stored, is_there=bool(stored["metadata"].get("resourceVersion")))
+    is_there = bool(stored["metadata"].get("resourceVersion"))
+    live = _live_object(kubernetes, sent) if is_there and question.needs_owner else None
+    return replace(answer, stored=stored, is_there=is_there, live=live)
+
+
+def _live_object(kubernetes: KubernetesGateway, obj: Object) -> Object | None:
+    """Return the object as it is now: a dry run in Helm's name drops the annotations that name its release."""
+    try:
+        return kubernetes.find(Ref.of(obj))
+    except Forbidden:
+        return None
 
 
 def _of_unknown_kind(

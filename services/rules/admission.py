@@ -35,12 +35,14 @@ class Question:
     """An object to ask about, of which there will be `count`.
 
     `part_of` names the workload whose controller makes it ("": the chart does); hooks are transient.
+    `needs_owner`: if it exists, it is read to learn which release owns it.
     """
 
     obj: Object
     count: int = 1
     part_of: str = ""
     is_transient: bool = False
+    needs_owner: bool = False
 
 
 @dataclass(frozen=True)
@@ -57,6 +59,7 @@ class DryRunResult:
     is_namespaced: bool = True
     code: str = ""
     detail: str = ""
+    live: Object | None = None
 
     @property
     def kind(self) -> str:
@@ -126,7 +129,7 @@ def foreign(answers: Iterable[DryRunResult], release: str, namespace: str) -> li
     for answer in answers:
         if answer.stored is None or not answer.is_there or answer.question.part_of:
             continue
-        owner = _owner(answer.stored)
+        owner = _owner(answer.live or answer.stored)
         if owner and owner != (release, namespace):
             others.append(f"{answer.kind} {answer.name} of {owner[0]}")
         elif not owner and answer.kind != "CustomResourceDefinition":  # one in crds/ is left as it is

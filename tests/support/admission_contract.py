@@ -9,6 +9,7 @@ import pytest
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object, Ref
 from services.operations.dry_run import DryRunNamespace, ask, questions
+from services.rules.admission import foreign
 from services.rules.preflight import Facts, assess
 
 PAUSE = "registry.k8s.io/pause:3.10.1"
@@ -141,3 +142,13 @@ class AdmissionContract:
         gateways.kubernetes.create({"apiVersion": "v1", "kind": "Secret", "metadata": meta})
         found = against(gateways, store(), DryRunNamespace(namespace))
         assert found == {"preflight.object_exists": "Secret store of other."}
+
+    @pytest.mark.parametrize(("owner", "levels"), [("store", []), ("other", ["error"])])
+    def test_the_owner_of_what_helm_has_applied_is_known(
+        self, gateways: Gateways, namespace: str, owner: str, levels: list[str]
+    ) -> None:
+        notes = {"meta.helm.sh/release-name": owner, "meta.helm.sh/release-namespace": namespace}
+        meta = {"name": "store", "namespace": namespace, "annotations": notes}
+        gateways.kubernetes.apply({"apiVersion": "v1", "kind": "Secret", "metadata": meta}, field_manager="helm")
+        answers = ask(gateways.kubernetes, list(questions(store(), "store")), DryRunNamespace(namespace))
+        assert [one.level for one in foreign(answers, "store", namespace)] == levels
