@@ -92,6 +92,8 @@ def _describe(client: Client, service: dict[str, Any], show: bool) -> None:
         output.out.print(Text(f"{key}: {value}"), soft_wrap=True)
     if answer["credential_keys"] and not show:
         output.out.print("Credentials: run again with --show.")
+    if answer.get("is_found") and not answer["credential_keys"]:
+        output.out.print("No login was found in what the chart installed. If it needs one, set it in its values.")
     if answer["port_forward"]:
         command = f"anywhere connect {service['name']}"
         output.out.print(Text(f"On this machine: {command} --forward, or {command} --exec CLIENT"), soft_wrap=True)

@@ -217,6 +217,8 @@ def watch(client: Client, operation: dict[str, Any], timeout: float) -> dict[str
                     operation["workloads"] = event["data"]["workloads"]
                 elif event["event"] in ("state", "done"):
                     operation["state"] = event["data"]["state"]
+                elif event["event"] == "log" and event["level"] == "warning" and not options.json:
+                    err.print(Text(f"Warning: {event['message']}", "yellow"))
                 show(event)
         return dict(client.operation(operation["id"]))
     except KeyboardInterrupt:
