@@ -60,7 +60,7 @@ function Plans({ item }: { item: Package }): ReactElement {
     <section className="card">
       <header>
         <h2>Plans</h2>
-        <span className="faint small">You can move to a bigger plan later.</span>
+        {item.plans.length > 1 && <span className="faint small">You can move to a bigger plan later.</span>}
       </header>
       <table className="flat">
         <thead>

@@ -107,8 +107,10 @@ function Ready({ connection, service }: { connection: Connection; service: Servi
                 <b>Found automatically</b>
               </p>
               <p className="dim">
-                This chart does not say how to connect. Address and login were found by rules in what it installed, so
-                check them before you rely on them.
+                This chart does not say how to connect.{' '}
+                {connection.credential_keys.length > 0
+                  ? 'Address and login were found by rules in what it installed: check them before you use them.'
+                  : 'Rules found its address, but no login. If it needs one, set it in its values.'}
               </p>
             </div>
           </section>

@@ -23,7 +23,7 @@ export function PlanBlock({
   return (
     <fieldset className="block">
       <legend>Plan</legend>
-      <p className="lead">You can move to a bigger plan later.</p>
+      {plans.length > 1 && <p className="lead">You can move to a bigger plan later.</p>}
       <div className="plans">
         {plans.map((plan) => (
           <label key={plan.name} className="opt">

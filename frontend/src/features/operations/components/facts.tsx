@@ -55,7 +55,7 @@ function StackSeen({ id }: { id: string }): ReactElement {
   // A service whose turn has not come is not seen yet; nothing is wrong with it.
   const verdict = gone ? 'suspended' : seen === 'unknown' && isActive(stack?.operation) ? 'progressing' : seen
   const text = gone
-    ? 'Uninstalled: nothing of it runs.'
+    ? 'Nothing of it runs.'
     : present.length === 0
       ? 'Nothing of it runs yet.'
       : `${healthy} of ${present.length} services healthy. ${verdict === seen ? (stack?.health.reason ?? '') : ''}`
@@ -63,7 +63,7 @@ function StackSeen({ id }: { id: string }): ReactElement {
     <div className={`seen v-${verdict}`}>
       <h2>Current state</h2>
       <p className="big" role="status">
-        <Verdict verdict={verdict} />
+        <Verdict verdict={verdict}>{gone ? 'Uninstalled' : undefined}</Verdict>
       </p>
       <p className="small break">
         <TextWithTimes text={stack ? text : ''} />
@@ -82,7 +82,7 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
   const over = isFinal(operation.state)
   const seen =
     service?.state === 'uninstalled'
-      ? { verdict: 'suspended' as const, text: 'Uninstalled: nothing of it runs.' }
+      ? { verdict: 'suspended' as const, text: 'Nothing of it runs.' }
       : service && (over || !working)
         ? { verdict: service.health.verdict, text: service.health.reason }
         : (working ?? { verdict: 'unknown' as const, text: isService ? 'Nothing is seen yet.' : '' })
@@ -109,7 +109,7 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
         <div className={`seen v-${seen.verdict}`}>
           <h2>Current state</h2>
           <p className="big" role="status">
-            <Verdict verdict={seen.verdict} />
+            <Verdict verdict={seen.verdict}>{service?.state === 'uninstalled' ? 'Uninstalled' : undefined}</Verdict>
           </p>
           <p className="small break">
             <TextWithTimes text={seen.text} />
