@@ -5,7 +5,9 @@ from __future__ import annotations
 import asyncio
 import logging
 import random
+import time
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Any, Protocol
 from uuid import UUID
@@ -253,11 +255,13 @@ class ClusterWatch:
             await Follower(stream, source, self, self.namespace).run()
 
     async def _keep_evaluating(self, tasks: asyncio.TaskGroup, stream: ClusterStream) -> None:
+        rechecked = time.monotonic()
         while True:
-            try:
+            with suppress(TimeoutError):
                 await asyncio.wait_for(self.changed.wait(), self.intervals.recheck_interval)
                 await asyncio.sleep(self.intervals.batch_delay)
-            except TimeoutError:
+            if time.monotonic() - rechecked >= self.intervals.recheck_interval:  # also where changes never pause
+                rechecked = time.monotonic()
                 self.cache.dirty |= {
                     service for service, shown in self.shown.items() if shown.verdict not in ("healthy", "suspended")
                 }

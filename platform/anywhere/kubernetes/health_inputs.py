@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any
 
+from anywhere.kubernetes.health.pods import restarted_without_probe
 from anywhere.kubernetes.objects import is_running_and_ready
 from anywhere.lib import pod_resources
 
@@ -189,9 +190,9 @@ def _container_state(state: Any) -> Kept:
     return kept
 
 
-def _container_status(one: Mapping[str, Any], is_ready: bool) -> Kept:
+def _container_status(one: Mapping[str, Any], with_states: bool) -> Kept:
     kept = pick(one, "name", "ready", "restartCount", "started")
-    if is_ready:
+    if not with_states:
         return kept
     return kept | {
         "image": one.get("image"),
@@ -231,9 +232,10 @@ def pod(obj: Mapping[str, Any]) -> Kept:
     kept = pick(status, "phase", "reason", "startTime") | {"conditions": conditions}
     if status.get("message"):
         kept["message"] = _cut_message(status["message"])
+    doubtful = restarted_without_probe(obj)
     for name in ("initContainerStatuses", "containerStatuses"):
         if status.get(name) and not (is_ready and name.startswith("init")):
-            kept[name] = [_container_status(one, is_ready) for one in status[name]]
+            kept[name] = [_container_status(one, not is_ready or one in doubtful) for one in status[name]]
     return _trimmed("Pod", "v1", obj, kept_spec, kept)
 
 

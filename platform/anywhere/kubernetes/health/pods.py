@@ -36,6 +36,7 @@ CONNECT = {
 }
 RECENT = 600.0
 TOLERATED_RESTARTS = 2
+STAYS_UP = 10.0  # seconds after a crash until a container without a readiness probe counts as ready
 
 _IMAGE_REASONS = frozenset(
     {
@@ -66,6 +67,21 @@ def pod(obj: Raw, now: datetime | None = None) -> Health:
     if phase in ("Pending", "Running"):
         return Health(PROGRESSING, "pod.starting", f"{phrase(obj).capitalize()}.")
     return Health(UNKNOWN, "pod.unknown", "The cluster does not say how the pod is; its node may be gone.")
+
+
+def restarted_without_probe(obj: Raw) -> list[Raw]:
+    """Return the statuses of containers that crashed before and, lacking a probe, are ready at each start."""
+    probed = {text_at(one, "name") for one in mappings_at(obj, "spec", "containers") if one.get("readinessProbe")}
+    unprobed = [one for one in _statuses(obj, "containerStatuses") if text_at(one, "name") not in probed]
+    return [one for one in unprobed if number_at(one, "lastState", "terminated", "exitCode")]
+
+
+def just_restarted(obj: Raw, now: datetime | None) -> str:
+    """Return the name of a container that may be ready only between two crashes, or ""."""
+    for status in restarted_without_probe(obj):
+        if abs(elapsed(now, parse_time(value_at(status, "state", "running", "startedAt")))) < STAYS_UP:
+            return text_at(status, "name")
+    return ""
 
 
 def phrase(obj: Raw) -> str:

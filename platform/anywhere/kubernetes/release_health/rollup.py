@@ -8,6 +8,7 @@ from typing import Any
 
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.health import jobs, storage, workloads
+from anywhere.kubernetes.health.pods import just_restarted
 from anywhere.kubernetes.health.sentences import join_names, plural, sentence, shorten
 from anywhere.kubernetes.health.verdicts import (
     DEGRADED,
@@ -66,6 +67,9 @@ def service_health(
         return _with_cause(
             rolled, found, _is_serving(objects, pods), elapsed(now, progressing_since), progressing_since
         )
+    if rolled.verdict == HEALTHY and (name := next(filter(None, (just_restarted(pod, now) for pod in pods)), "")):
+        reason = f"Container {name} was restarted after a crash; waiting until it stays up."
+        return Health(PROGRESSING, "container.restarted", reason)
     late = now is not None and progressing_since is not None and elapsed(now, progressing_since) > BUDGET_SECONDS
     if rolled.verdict == PROGRESSING and late and not _only_jobs_work(objects, healths):
         minutes = int(elapsed(now, progressing_since) // 60)

@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
+from anywhere.kubernetes import health_inputs
 from anywhere.kubernetes.health import ORDER, Cause, Health
 from anywhere.kubernetes.kinds import assess
 from anywhere.kubernetes.release_health import cause, service_health
@@ -62,6 +63,13 @@ def test_a_service_has_the_health_its_case_says(path: Path) -> None:
     )
     assert found.verdict == path.stem.split("_")[0], found
     _check(found, case, found.reason)
+
+
+@pytest.mark.parametrize("path", [path for path in OF_SERVICES if "crash" in path.stem], ids=_name)
+def test_what_the_watcher_keeps_of_crashed_pods_gives_the_same_verdict(path: Path) -> None:
+    case = _load(path)
+    found = service_health(case["objects"], [health_inputs.pod(one) for one in case["pods"]], now=case["now"])
+    assert found.verdict == service_health(case["objects"], case["pods"], now=case["now"]).verdict
 
 
 @pytest.mark.parametrize("path", OF_CAUSES, ids=_name)
