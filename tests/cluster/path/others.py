@@ -110,7 +110,7 @@ class Rabbit(Client):
         login = (self.login["User"], self.login["Password"])
         body = {"durable": True} if method == "PUT" else None
         address = f"http://127.0.0.1:{self.port}/api/queues/%2F/{TEXT}"
-        answer = httpx.request(method, address, auth=login, json=body, timeout=30)
+        answer = httpx.request(method, address, auth=login, json=body, timeout=120)  # on a busy machine
         answer.raise_for_status()
         return answer
 

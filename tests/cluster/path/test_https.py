@@ -35,9 +35,11 @@ def port(kubectl: Kubectl, kubeconfig: str, name: str, tmp_path: Path) -> Iterat
         "--providers.kubernetesingress", f"--providers.kubernetesingress.ingressclass={name}",
         "--providers.kubernetesingress.ingressendpoint.ip=127.0.0.1",
     ]  # fmt: skip
-    with traefik(kubeconfig, tmp_path, *options):
-        yield number
-    kubectl("delete", "ingressclass", name)
+    try:
+        with traefik(kubeconfig, tmp_path, *options):
+            yield number
+    finally:
+        kubectl("delete", "ingressclass", name)
 
 
 def install(aw: CommandLine, api: Api, name: str) -> None:
