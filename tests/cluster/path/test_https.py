@@ -22,7 +22,7 @@ Kubectl = Callable[..., str]
 
 
 @pytest.fixture
-def port(kubectl: Kubectl, kubeconfig: str, name: str, tmp_path: Path) -> Iterator[int]:
+def port(aw: CommandLine, kubectl: Kubectl, kubeconfig: str, name: str, tmp_path: Path) -> Iterator[int]:
     """Return the port at which Traefik answers by https for the Ingresses of a class named as the service."""
     number = free_ports()
     made = {
@@ -40,6 +40,8 @@ def port(kubectl: Kubectl, kubeconfig: str, name: str, tmp_path: Path) -> Iterat
             yield number
     finally:
         kubectl("delete", "ingressclass", name)
+        # The portal would take it for the monitoring of its cluster in later tests.
+        aw.run("services", "uninstall", name, "--delete-data", "--confirm", name, "--wait", code=None)
 
 
 def install(aw: CommandLine, api: Api, name: str) -> None:
