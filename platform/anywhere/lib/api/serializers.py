@@ -10,6 +10,8 @@ from rest_framework import serializers
 from anywhere.lib.api.faults import UnknownField
 
 NOT_TEXT = "This has to be text, in quotes."
+NOT_A_FLAG = "This has to be true or false."
+LENIENT_FLAGS = {"allow_insecure_tls", "delete_data", "force", "forget"}  # released taking 0 and 1 too
 
 
 def _path(serializer: serializers.BaseSerializer[Any], name: str) -> str:
@@ -22,9 +24,13 @@ def _path(serializer: serializers.BaseSerializer[Any], name: str) -> str:
 
 
 def _wrong_type(field: serializers.Field[Any, Any, Any, Any], value: Any) -> str:
-    """Return what is wrong with a number for text, or true for a number, which the framework would take; else ""."""
+    """Return what is wrong with a value of another type that the framework would take, such as 1 for text; else ""."""
     if isinstance(field, serializers.ListField) and isinstance(value, list):
         return next(filter(None, (_wrong_type(field.child, item) for item in value)), "")
+    if isinstance(field, serializers.DictField) and isinstance(value, Mapping):
+        return next(filter(None, (_wrong_type(field.child, item) for item in value.values())), "")
+    if isinstance(field, serializers.BooleanField) and field.field_name not in LENIENT_FLAGS:
+        return NOT_A_FLAG if type(value) in (int, float) else ""
     if isinstance(field, serializers.CharField) and isinstance(value, int | float):
         return NOT_TEXT
     if isinstance(field, serializers.IntegerField | serializers.FloatField) and isinstance(value, bool):

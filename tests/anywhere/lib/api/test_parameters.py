@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import pytest
 import yaml
+from rest_framework import serializers
 
-from anywhere.lib.api.serializers import NOT_TEXT
+from anywhere.lib.api.serializers import NOT_A_FLAG, NOT_TEXT, In
 from anywhere.operations.models import OperationEvent
 from tests.support import factories
 
@@ -113,6 +114,16 @@ def test_a_story_is_read_in_pages(client):
 def test_a_number_is_no_name(client, body, field):
     answer = client.post(f"{API}organizations/", body)
     assert (answer.status_code, answer.json()["fields"]) == (400, {field: [NOT_TEXT]})
+
+
+def test_a_number_is_no_flag_and_no_label_but_released_flags_take_it():
+    class Body(In):
+        verified = serializers.BooleanField()
+        force = serializers.BooleanField()
+        labels = serializers.DictField(child=serializers.CharField())
+
+    body = Body(data={"verified": 0, "force": 1, "labels": {"team": 0}})
+    assert not body.is_valid() and body.errors == {"verified": [NOT_A_FLAG], "labels": [NOT_TEXT]}
 
 
 def test_the_portal_serves_its_own_description(client):
