@@ -28,6 +28,9 @@ spec:
     metadata: {labels: {app: "{{ .Release.Name }}"}}
     spec:
       terminationGracePeriodSeconds: 1
+      tolerations:  # the default of Kubernetes, which a cluster for tests may have shortened
+        - {key: node.kubernetes.io/unreachable, effect: NoExecute, operator: Exists, tolerationSeconds: 300}
+        - {key: node.kubernetes.io/not-ready, effect: NoExecute, operator: Exists, tolerationSeconds: 300}
       affinity:
         nodeAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -47,6 +50,8 @@ def test_a_node_that_is_off_is_told_once(
         publish(told.api, chart({"service.yaml": SERVICE, "main.yaml": template}, "a: 1\n", tmp_path, "prefers"))
         for number in range(SERVICES):
             told.aw.json("install", "prefers", f"s{number}", "--cluster", "real", "--namespace", name, "--wait")
+        places = kubectl("-n", name, "get", "pods", "-o", "jsonpath={.items[*].spec.nodeName}")
+        assert places.split() == [node] * SERVICES
         with off("node", node):
             time.sleep(OFF_SECONDS)
             assert _told(told) == [("opened", f"Node {node} of real does not answer")]
