@@ -14,7 +14,7 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.health.workloads import counts
 from anywhere.kubernetes.kinds import ROLLED_OUT, pod_owner
-from anywhere.kubernetes.objects import is_condition_true
+from anywhere.kubernetes.objects import Raw, is_condition_true
 from anywhere.lib.times import format_time
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
@@ -97,14 +97,14 @@ def _restart_workload(run: Run, gateways: Gateways, service: Service, planned: d
             return
 
 
-def _broken_pods(gateways: Gateways, live: Object, planned: dict[str, Any]) -> list[Object]:
+def _broken_pods(gateways: Gateways, live: Object, planned: dict[str, Any]) -> list[Raw]:
     """Return the pods of a workload that are not replaced yet and not ready."""
     pods = read_live_objects(gateways.kubernetes, [live], planned["namespace"], events=False).pods
     return [pod for pod in restarts.remaining_pods(pods, planned["pods"]) if not is_condition_true(pod, "Ready")]
 
 
 def _replace(
-    run: Run, gateways: Gateways, service: Service, live: Object, pods: list[Object], step: str, seconds: int
+    run: Run, gateways: Gateways, service: Service, live: Object, pods: list[Raw], step: str, seconds: int
 ) -> LiveObjects:
     """Delete these pods of a workload, and return what is seen once all its pods are ready."""
     for pod in pods:
