@@ -106,7 +106,7 @@ def _broken_pods(gateways: Gateways, live: Object, planned: dict[str, Any]) -> l
 def _replace(
     run: Run, gateways: Gateways, service: Service, live: Object, pods: list[Raw], step: str, seconds: int
 ) -> LiveObjects:
-    """Delete these pods of a workload, and return what is seen once all its pods are ready."""
+    """Delete these pods of a workload, and return its live objects once all its pods are ready."""
     for pod in pods:
         if delete_pod(gateways, service, pod):
             run.log(f"Deleted the pod {pod['metadata']['name']}; a new one takes its place.", step=step)
