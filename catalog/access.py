@@ -11,6 +11,7 @@ from django.db.models import Q, QuerySet
 from anywhere.accounts import access
 from anywhere.accounts.models import Membership, Organization, User
 from anywhere.lib.api.faults import InvalidRequest
+from anywhere.lib.compiled import Parameter, compiled
 from anywhere.lib.errors import NotFoundFault
 from anywhere.operations.models import Operation
 from catalog import errors, references
@@ -71,9 +72,11 @@ def visible_packages(user: User | None) -> QuerySet[Package]:
 
     An administrator of the portal also opens those that wait for an approval.
     """
-    if user is None:
-        return Package.objects.none()
-    reviewed = Q(listing=Listing.REQUESTED, is_offered=True) if user.is_staff else Q(pk__in=())
+    return Package.objects.none() if user is None else _visible_packages(user.pk, is_staff=user.is_staff)
+
+
+def _visible_packages(user: UUID | Parameter, *, is_staff: bool) -> QuerySet[Package]:
+    reviewed = Q(listing=Listing.REQUESTED, is_offered=True) if is_staff else Q(pk__in=())
     own = Membership.objects.filter(user=user).values("organization")
     return Package.objects.filter(_found_in(own) | reviewed)
 
@@ -95,11 +98,26 @@ def get_package(user: User | None, reference: str) -> Package:
 
     Raise NotFoundFault, which names it, or AmbiguousPackage, which lists what the name may mean.
     """
-    return _only(visible_packages(user), reference)
+    provider, _, name = reference.rpartition("/")
+    named = _visible_named(user.pk, provider, name, is_staff=user.is_staff, any_provider=not provider) if user else ()
+    return _single(references.meant_by(reference, named), reference)
+
+
+@compiled
+def _visible_named(
+    user: Parameter, provider: Parameter, name: Parameter, *, is_staff: bool, any_provider: bool
+) -> QuerySet[Package]:
+    rows = _visible_packages(user, is_staff=is_staff).filter(name=name)
+    rows = rows if any_provider else rows.filter(provider__slug=provider)
+    return references.by_nearness(rows.select_related("provider__organization", "latest"))
 
 
 def _only(rows: QuerySet[Package], reference: str) -> Package:
-    found = references.find(rows.select_related("provider__organization", "latest"), [reference])[reference]
+    found = references.find(rows.select_related("provider__organization", "latest"), [reference])
+    return _single(found[reference], reference)
+
+
+def _single(found: list[Package], reference: str) -> Package:
     if not found:
         raise errors.package_not_found(reference)
     if len(found) > 1:

@@ -20,17 +20,24 @@ def find(rows: QuerySet[Package], references: Iterable[str], home: Provider | No
     the only one of a repository.
     """
     requested = set(references)
+    packages = list(by_nearness(rows.filter(named("", requested)), home))
+    return {reference: meant_by(reference, packages) for reference in requested}
+
+
+def by_nearness(rows: QuerySet[Package], home: Provider | None = None) -> QuerySet[Package]:
+    """Return the packages in the order in which a name alone means them."""
     nearness = Case(
         *([When(provider=home, then=Value(0))] if home else []),
         When(provider__slug=PORTAL, then=Value(1)),
         When(provider__is_repository=False, then=Value(2)),
         default=Value(3),
     )
-    found = (
-        rows.filter(named("", requested)).select_related("provider").annotate(nearness=nearness).order_by("nearness")
-    )
-    packages = list(found)
-    return {reference: _nearest([row for row in packages if _fits(row, reference)]) for reference in requested}
+    return rows.select_related("provider").annotate(nearness=nearness).order_by("nearness")
+
+
+def meant_by(reference: str, packages: Iterable[Package]) -> list[Package]:
+    """Return those of the packages, which are ordered `by_nearness`, that the reference may mean."""
+    return _nearest([row for row in packages if _fits(row, reference)])
 
 
 def charts(names: Iterable[str], home: Provider | None = None) -> dict[str, Package]:

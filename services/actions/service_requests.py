@@ -29,6 +29,7 @@ from services.models import Service, ServiceState
 from services.rules import names, procedures
 from services.rules.refused_apply import RETRY_OPTIONS
 from services.selectors import bindings, effective_values, free_names, service_details
+from services.selectors.service_row import service_row
 
 
 def request_install(
@@ -106,7 +107,7 @@ def start_operation(
         changes=changes,
         is_first=kind == "install",
     )
-    Service.objects.filter(pk=service.pk).update(operation=operation)
+    service_row(service.pk).update(operation=operation.pk)
     service.operation = operation
     detail = {"summary": summary, "cluster": service.cluster.name, "operation": str(operation.pk)}
     write_audit(service.organization, user, f"service.{kind}", ("service", service.pk, service.name), detail)

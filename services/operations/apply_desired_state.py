@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from django.db.models import QuerySet
 from django.db.models.functions import Greatest
 
 from anywhere.clusters.connection import access_of
@@ -16,6 +17,7 @@ from anywhere.helm.errors import InvalidChart
 from anywhere.helm.gateway import Release
 from anywhere.kubernetes.errors import Conflict, Stopped
 from anywhere.kubernetes.gateway import Object, Ref
+from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations.errors import Cancelled, OperationFailed
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
@@ -136,9 +138,15 @@ def _run_rounds_before_apply(
 
 
 def _load_service(run: Run) -> Service:
+    (service,) = _services(run.operation.subject_id)
+    return service
+
+
+@compiled
+def _services(service: Parameter) -> QuerySet[Service]:
     related = ("cluster", "version", "package", "organization")
     rows = Service.objects.select_related(*related).defer(*(f"version__{name}" for name in UNUSED_OF_VERSION))
-    return rows.get(pk=str(run.operation.subject_id))
+    return rows.filter(pk=service)
 
 
 def _is_checked(run: Run, newest: Release | None) -> bool:
@@ -208,17 +216,21 @@ def _save_failed_revision(run: Run, service: Service) -> None:
             save_revision(run, service, status="failed")
 
 
+@compiled
+def _revision_numbers(service: Parameter) -> QuerySet[Revision, int]:
+    return Revision.objects.filter(service=service).order_by("-number").values_list("number", flat=True)
+
+
 def save_revision(run: Run, service: Service, status: str = "current") -> Revision:
     """Return the revision row of this operation, current or failed; the one that was current is superseded."""
-    earlier = Revision.objects.filter(service=service)
-    last = earlier.order_by("-number").values_list("number", flat=True).first()
-    existing = earlier.filter(operation=run.operation).first() if last else None
+    last = _revision_numbers(service.pk).first()
+    existing = Revision.objects.filter(service=service, operation=run.operation).first() if last else None
     if existing:
         existing.status = status
         existing.save(update_fields=["status"])
         return existing
     if last:
-        earlier.filter(status="current").update(status="superseded")
+        Revision.objects.filter(service=service, status="current").update(status="superseded")
     revision = Revision(
         service=service,
         number=(last or 0) + 1,

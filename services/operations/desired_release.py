@@ -21,6 +21,7 @@ from catalog.rules.schema import generated_secrets
 from catalog.rules.values import find, insert_secrets, overlay
 from services.models import Service
 from services.selectors import effective_values
+from services.selectors.service_row import service_row
 
 _ALPHABET = string.ascii_letters + string.digits
 PASSWORD_LENGTH = 24
@@ -116,7 +117,8 @@ def make_secret(kind: str) -> str:
 def locked(service: Service) -> Iterator[None]:
     """Open a transaction that holds the service's row: always before the operation's, as requests do it too."""
     with transaction.atomic():
-        Service.objects.select_for_update(of=("self",)).only("pk").get(pk=service.pk)
+        if not service_row(service.pk, lock=True).exists():
+            raise Service.DoesNotExist
         yield
 
 

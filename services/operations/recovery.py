@@ -20,6 +20,7 @@ from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
 from services.models import ReleaseState, Service
 from services.operations import desired_release, failures, ownership
+from services.selectors.service_row import service_row
 
 INSTALL_HOOKS = {"pre-install"}
 RECHECK_SECONDS = 5.0
@@ -88,9 +89,10 @@ def recorded_revision(run: Run, gateways: Gateways, service: Service, newest: Re
     Only one operation of a service runs at a time, so a pending revision that was noted belongs to a lost worker.
     """
     ownership.check_owner(gateways.helm, service, installs=True)
-    if not service.is_installed:
-        _set_release_marked(run, service)
-    run.save_checkpoint(checked=True, applying=newest.revision + 1 if newest else 1)
+    with desired_release.locked(service):
+        run.save_checkpoint(checked=True, applying=newest.revision + 1 if newest else 1)  # which fences the transaction
+        if not service.is_installed:
+            _set_release_marked(service)
     try:
         yield
     except GatewayError as error:
@@ -98,15 +100,15 @@ def recorded_revision(run: Run, gateways: Gateways, service: Service, newest: Re
             run.save_checkpoint(applying=0)
         raise
     run.save_checkpoint_later(applying=0)
-    _set_release_marked(run, service)
-
-
-def _set_release_marked(run: Run, service: Service) -> None:
-    """Note that the release names its service; one of an earlier portal does so once it was applied again."""
     if service.release != ReleaseState.MARKED:
         with desired_release.locked(service), run.fenced():
-            Service.objects.filter(pk=service.pk).update(release=ReleaseState.MARKED)
-        service.release = ReleaseState.MARKED
+            _set_release_marked(service)
+
+
+def _set_release_marked(service: Service) -> None:
+    """Note that the release names its service; one of an earlier portal does so once it was applied again."""
+    service_row(service.pk).update(release=ReleaseState.MARKED)
+    service.release = ReleaseState.MARKED
 
 
 def operations_on_subject(run: Run) -> QuerySet[Operation]:

@@ -12,6 +12,7 @@ from django.db.models import QuerySet
 
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster, ClusterState
+from anywhere.lib.compiled import OneOf, Parameter, compiled
 from anywhere.operations.models import ACTIVE
 from services import errors
 from services.models import ReleaseState, Service, ServiceState, Volume
@@ -38,12 +39,9 @@ def name_conflict(
     By another registration a name is taken once it has a release and, with `waiting`, while an operation on it is
     under way: an install that was refused holds it only among the services of its own registration.
     """
-    everywhere = list(clusters.registrations(cluster, removed=True).values_list("pk", "organization_id", "state"))
-    holders = Service.objects.filter(
-        cluster__in=[pk for pk, _, state in everywhere if state != ClusterState.REMOVED],
-        namespace=namespace, name__in=names, state=ServiceState.PRESENT,
-    ).exclude(pk__in=apart_from)  # fmt: skip
-    for service in holders.order_by("name").values("name", "organization_id", "cluster_id", "cluster__name", *_HOLDS):
+    everywhere = clusters.registration_states(cluster)
+    present = [pk for pk, _, state in everywhere if state != ClusterState.REMOVED]
+    for service in _named(present, namespace, list(names), list(apart_from)):
         own = service["cluster_id"] == cluster.pk
         if not own and not _holds_name(service, waiting=waiting):
             continue
@@ -56,6 +54,15 @@ def name_conflict(
     if others and Volume.objects.filter(cluster__in=others, namespace=namespace, service__name__in=names).exists():
         return errors.data_of_other_organization()
     return None
+
+
+@compiled
+def _named(
+    registrations: Parameter, namespace: Parameter, names: Parameter, apart_from: Parameter
+) -> QuerySet[Service, Any]:
+    rows = Service.objects.filter(OneOf("cluster", registrations), OneOf("name", names), namespace=namespace)
+    holders = rows.filter(state=ServiceState.PRESENT).exclude(OneOf("pk", apart_from))
+    return holders.order_by("name").values("name", "organization_id", "cluster_id", "cluster__name", *_HOLDS)
 
 
 def _holds_name(service: Mapping[str, Any], *, waiting: bool) -> bool:

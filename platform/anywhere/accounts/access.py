@@ -12,6 +12,7 @@ from django.utils import timezone
 from anywhere.accounts import errors
 from anywhere.accounts.models import Membership, Organization, Role, User
 from anywhere.lib.api.faults import SignInNeeded
+from anywhere.lib.compiled import Parameter, Rows, compiled
 
 To = Literal["view", "change", "own"]
 NEEDS: dict[str, Role] = {"view": Role.VIEWER, "change": Role.MEMBER, "own": Role.OWNER}
@@ -26,8 +27,13 @@ def role_of(user: User | None, organization: Organization | UUID) -> Role | None
     if user is None or not user.is_active:
         return None
     key = organization.pk if isinstance(organization, Organization) else organization
-    role = Membership.objects.filter(user=user, organization_id=key).values_list("role", flat=True).first()
+    role = _roles(user.pk, key).first()
     return None if role is None else Role(role)
+
+
+@compiled
+def _roles(user: Parameter, organization: Parameter) -> QuerySet[Membership, int]:
+    return Membership.objects.filter(user=user, organization=organization).values_list("role", flat=True)
 
 
 def check(role: Role | None, to: To) -> Role:
@@ -50,15 +56,19 @@ def get_organization(user: User | None, slug: str, *, to: To = "view", is_used: 
 
     It counts as the one the person works in, unless a page that is merely open asks (`is_used=False`).
     """
-    _signed_in(user)
-    newest = Membership.objects.filter(user=user, used_at__isnull=False).order_by("-used_at").values("used_at")[:1]
-    rows = Membership.objects.select_related("organization").annotate(newest_use=Subquery(newest))
-    membership = found(rows.filter(user=user, organization__slug=slug))
+    membership = found(_memberships(_signed_in(user).pk, slug))
     organization: Organization = membership.organization
     organization.role = check(Role(membership.role), to)  # type: ignore[attr-defined]
     if is_used:
         _record_use(membership)
     return organization
+
+
+@compiled
+def _memberships(user: Parameter, slug: Parameter) -> QuerySet[Membership]:
+    newest = Membership.objects.filter(user=user, used_at__isnull=False).order_by("-used_at").values("used_at")[:1]
+    rows = Membership.objects.select_related("organization").annotate(newest_use=Subquery(newest))
+    return rows.filter(user=user, organization__slug=slug)
 
 
 def _record_use(membership: Any) -> None:
@@ -69,12 +79,13 @@ def _record_use(membership: Any) -> None:
         Membership.objects.filter(pk=membership.pk).update(used_at=now)
 
 
-def _signed_in(user: User | None) -> None:
+def _signed_in(user: User | None) -> User:
     if user is None:
         raise SignInNeeded("Sign in, or send a token.")
+    return user
 
 
-def found(rows: QuerySet[Row]) -> Row:
+def found(rows: QuerySet[Row] | Rows[Row]) -> Row:
     """Return the first of the rows, or raise NotFoundFault."""
     row = rows.first()
     if row is None:

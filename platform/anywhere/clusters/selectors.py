@@ -16,6 +16,7 @@ from anywhere.clusters.rules import access as rights
 from anywhere.clusters.rules import kubeconfig as rules
 from anywhere.clusters.rules.findings import Finding
 from anywhere.clusters.rules.kubeconfig_record import Kubeconfig
+from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations.models import ACTIVE, Operation
 
 
@@ -37,13 +38,29 @@ def registrations(cluster: Cluster, *, removed: bool = False) -> QuerySet[Cluste
 
     A cluster is known by the uid of its kube-system namespace, and by its address where an account may not see that.
     """
-    same = Q(pk=cluster.pk)
-    by_address = Q(server=cluster.server, is_practice=cluster.is_practice) if cluster.server else Q(pk=cluster.pk)
-    if cluster.identity:
-        same |= Q(identity=cluster.identity) | (by_address & Q(identity=""))
-    else:
-        same |= by_address
+    same = _same_cluster(cluster.pk, cluster.identity, cluster.server, **_known_by(cluster))
     return (Cluster.objects.all() if removed else present()).filter(same)
+
+
+def registration_states(cluster: Cluster) -> list[tuple[UUID, UUID, str]]:
+    """Return id, organization and state of each of `registrations`, the removed ones too."""
+    return list(_registration_states(cluster.pk, cluster.identity, cluster.server, **_known_by(cluster)))
+
+
+@compiled
+def _registration_states(*place: Parameter, **known_by: bool) -> QuerySet[Cluster, tuple[UUID, UUID, str]]:
+    return Cluster.objects.filter(_same_cluster(*place, **known_by)).values_list("pk", "organization_id", "state")
+
+
+def _known_by(cluster: Cluster) -> dict[str, bool]:
+    return {"by_identity": bool(cluster.identity), "by_address": bool(cluster.server), "practice": cluster.is_practice}
+
+
+def _same_cluster(*place: object, by_identity: bool, by_address: bool, practice: bool) -> Q:
+    """Return the condition of the registrations of a place, which is the id, identity and server of one of them."""
+    pk, identity, server = place
+    at_address = Q(server=server, is_practice=practice) if by_address else Q(pk=pk)
+    return Q(pk=pk) | (Q(identity=identity) | (at_address & Q(identity="")) if by_identity else at_address)
 
 
 def shared(cluster: Cluster) -> dict[str, Any]:

@@ -85,7 +85,9 @@ class HelmClient:
         env = {
             "HOME": str(directory),
             "TMPDIR": str(directory),
-            "LANG": "C.UTF-8",
+            # Helm's start parses the translations of kubectl's help, which it never shows: a fifth of its time in
+            # English, nothing in French, of which there are a few titles only. Helm itself has no translations.
+            "LANG": "fr_FR.UTF-8",
             # A Helm lives for a moment: to collect its garbage as often as a server does is a third of its work.
             "GOGC": "800",
             "GOMAXPROCS": "1",  # it mostly waits for the cluster, and idle threads spin
@@ -119,9 +121,15 @@ class HelmClient:
         return bool(self.access.via) and not is_near
 
     def _cache(self) -> Path:
-        """Return the directory of this cluster's discovery documents, which all runs there share."""
-        path = Path(settings.RUN_DIR) / "discovery" / self.access.server_digest
-        path.mkdir(parents=True, exist_ok=True, mode=0o700)
+        """Return the directory of this cluster's discovery documents, which all runs there share.
+
+        Helm keeps them twice: as answers with an ETag, and as a file for each API group, which every install and
+        upgrade writes anew and does not read. A file in the place of their folder spares it that.
+        """
+        path = Path(settings.RUN_DIR) / "discovery" / f"{self.access.server_digest}-answers"
+        if not (path / "discovery").exists():
+            path.mkdir(parents=True, exist_ok=True, mode=0o700)
+            (path / "discovery").touch()
         return path
 
     def _kubeconfig(self) -> Object:

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from django.db.models import QuerySet
+
 from anywhere.accounts import access
 from anywhere.accounts.models import Membership, Role, User
+from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations.models import QUESTIONS, Operation
 
 
@@ -20,5 +23,9 @@ def is_still_allowed(operation: Operation) -> bool:
     if operation.requested_by_id is None:
         return True
     least = Role.VIEWER if operation.kind in QUESTIONS else Role.MEMBER
-    rows = Membership.objects.filter(organization=operation.organization_id, role__gte=least)
-    return rows.filter(user=operation.requested_by_id, user__is_active=True).exists()
+    return _active_members(operation.organization_id, operation.requested_by_id, least=least).exists()
+
+
+@compiled
+def _active_members(organization: Parameter, user: Parameter, *, least: Role) -> QuerySet[Membership]:
+    return Membership.objects.filter(organization=organization, role__gte=least, user=user, user__is_active=True)

@@ -19,7 +19,7 @@ from anywhere.lib.times import format_time
 from anywhere.operations import ended, errors, event_writer, pubsub
 from anywhere.operations.clock import Clock
 from anywhere.operations.errors import Cancelled, CheckAgain, LeaseLost, OperationFailed, WaitFor
-from anywhere.operations.lease import Heartbeat
+from anywhere.operations.lease import Heartbeat, of_epoch
 from anywhere.operations.models import Operation, OperationEvent, State
 from anywhere.operations.rules.steps import step as step_of
 
@@ -64,8 +64,7 @@ class Run:
         self.steps = operation.steps  # its own, and those that turned out to be needed
         if not all(name in known for name, _ in handler.steps):
             self.steps = [known.get(name) or step_of(name, title) for name, title in handler.steps]
-        last_event = OperationEvent.objects.filter(operation=operation).order_by("-seq").values_list("seq", flat=True)
-        self._seq = (last_event.first() or 0) if operation.epoch > 1 else 0  # a new operation has no events
+        self._seq = _last_seq(operation) if operation.epoch > 1 else 0  # a new operation has no events
 
     # input and checkpoint
 
@@ -82,7 +81,9 @@ class Run:
     def save_checkpoint(self, **facts: Any) -> None:
         """Save facts for a later attempt of the same operation."""
         self.operation.memory = {**self.operation.memory, **facts}
-        self._write(memory=self.operation.memory)
+        self.raise_if_lost()
+        if not of_epoch(self.operation.pk, self.operation.epoch).update(memory=self.operation.memory):
+            raise LeaseLost(str(self.operation.pk))
         self._unwritten.pop("memory", None)
 
     def save_checkpoint_later(self, **facts: Any) -> None:
@@ -250,10 +251,7 @@ class Run:
         """Open a transaction in which this run still holds its operation; else raise LeaseLost."""
         self.raise_if_lost()
         with transaction.atomic(savepoint=False):
-            held = Operation.objects.select_for_update(no_key=True).filter(
-                pk=self.operation.pk, epoch=self.operation.epoch
-            )
-            if not held.exists():
+            if not of_epoch(self.operation.pk, self.operation.epoch, lock=True).exists():
                 raise LeaseLost(str(self.operation.pk))
             yield
 
@@ -327,6 +325,11 @@ class Run:
         connector = import_string(settings.CONNECTOR)
         with connector(access, cancelled=self.should_stop) as gateways:
             yield gateways
+
+
+def _last_seq(operation: Operation) -> int:
+    events = OperationEvent.objects.filter(operation=operation)
+    return events.order_by("-seq").values_list("seq", flat=True).first() or 0
 
 
 def publish_event(row: OperationEvent) -> None:

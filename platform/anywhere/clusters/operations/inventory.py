@@ -7,12 +7,14 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.rules import inventory as rules
 from anywhere.kubernetes.errors import Forbidden, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Ref
+from anywhere.lib.compiled import Parameter, compiled
 
 EVERY_SECONDS = 300
 PAUSE = timedelta(seconds=5)  # changes that come together are followed by one reading
@@ -123,4 +125,9 @@ def save(cluster: Cluster, document: dict[str, Any], now: datetime | None = None
 def read_soon(cluster: UUID, now: datetime | None = None) -> None:
     """Have the inventory read again: the pods of the cluster have changed, and with them its free capacity."""
     due = (now or timezone.now()) + PAUSE
-    Cluster.objects.filter(pk=cluster, inventory_due_at__gt=due).update(inventory_due_at=due)
+    _due_after(cluster, due).update(inventory_due_at=due)
+
+
+@compiled
+def _due_after(cluster: Parameter, moment: Parameter) -> QuerySet[Cluster]:
+    return Cluster.objects.filter(pk=cluster, inventory_due_at__gt=moment)
