@@ -193,7 +193,7 @@ def ensure_namespace(run: Run, gateways: Gateways, cluster: Cluster, namespace: 
             gateways.kubernetes.create(new_namespace(namespace))
         except Conflict:
             return  # created by another client meanwhile
-        run.log(f"Created the namespace {namespace}.", step="namespace")
+        run.log(f"Created the namespace {namespace}.", step="namespace", defer=True)
     elif (found.get("metadata") or {}).get("deletionTimestamp"):
         raise failures.namespace_terminating(namespace)
 

@@ -50,7 +50,7 @@ def apply_release(
         run.left_behind = failures.revision_applied(newest.revision, service.namespace)
         run.skip(step, f"revision {newest.revision} was applied before")
         return newest
-    with run.step(step):
+    with run.step(step, defer_end=not part):
         if rendered is None:
             rendered = _render(run, service, wanted, gateways)
         request = _prepare_request(run, service, helm_request(run, service, wanted, part), gateways, newest, rendered)
@@ -58,7 +58,7 @@ def apply_release(
         dropped = volumes.retain_dropped_claims(gateways, service, rendered) if newest else []
         release = _run_helm(run, service, request, gateways, newest, rendered, step)
         run.left_behind = failures.revision_applied(release.revision, service.namespace)
-        run.log(f"Applied as revision {release.revision}.", step=step)
+        run.log(f"Applied as revision {release.revision}.", step=step, defer=True)
         if dropped or _volumes(service.pk).exists():
             with desired_release.locked(service), run.fenced():
                 volumes.remove_reused(service, rendered)

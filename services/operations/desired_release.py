@@ -128,10 +128,10 @@ def ensure_secrets(run: Run, service: Service) -> None:
         run.secrets |= {str(s) for s in (service.secrets or {}).values() if s}
         return
     with locked(service), run.fenced():
-        row = Service.objects.get(pk=service.pk)  # a person may just have given one
+        (row,) = service_row(service.pk)  # a person may just have given one
         known = dict(row.secrets or {})
         made = generate_missing(service.version, service.plan, service.values, known)
         service.secrets = {**known, **made}
         if made:
-            service.save(update_fields=["secrets_blob"])
+            service_row(service.pk).update(secrets_blob=service.secrets_blob)
     run.secrets |= {str(s) for s in (service.secrets or {}).values() if s}

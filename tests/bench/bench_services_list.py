@@ -74,6 +74,8 @@ def _queries(client: Any, address: str) -> int:
 
 
 def _fill(organizations: list[Any], count: int) -> None:
+    from django.db import connection
+
     from anywhere.clusters.models import Cluster
     from anywhere.operations.models import Operation
     from catalog.models import Package
@@ -100,6 +102,8 @@ def _fill(organizations: list[Any], count: int) -> None:
         services.append(Service(name=f"s-{uuid.uuid4().hex[:12]}", **where, **what))
     Operation.objects.bulk_create(operations, batch_size=2000)
     Service.objects.bulk_create(services, batch_size=2000)
+    with connection.cursor() as cursor:
+        cursor.execute("ANALYZE")  # as autovacuum does within a minute
 
 
 def _bare_view() -> Any:

@@ -7,6 +7,7 @@ import gzip
 import json
 import tarfile
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -19,12 +20,11 @@ def packed_size(chart: Path, values: Mapping[str, Any], objects: Sequence[Mappin
 
     Subcharts are not in it. What is certainly small enough is not compressed: then the number is an upper limit.
     """
-    files = _files(chart)
     texts = [json.dumps(values, ensure_ascii=False).encode(), json.dumps(objects, ensure_ascii=False).encode()]
-    whole = sum(map(len, (*files, *texts)))
+    whole = _size_of_files(chart, chart.stat().st_mtime_ns) + sum(map(len, texts))
     if whole * _WORST < LIMIT:
         return int(whole * _WORST)
-    record = b"\n".join([*(base64.b64encode(file) for file in files), *texts])
+    record = b"\n".join([*(base64.b64encode(file) for file in _files(chart)), *texts])
     return len(gzip.compress(record, 9)) * 4 // 3
 
 
@@ -37,6 +37,11 @@ def too_large(chart: Path, values: Mapping[str, Any], objects: Sequence[Mapping[
         f"Helm keeps the chart's files, the values and the objects of a release in one Secret of at most 1 MiB. "
         f"Packed they have {size / LIMIT:.1f} MiB."
     )
+
+
+@lru_cache(1024)
+def _size_of_files(chart: Path, modified: int) -> int:
+    return sum(map(len, _files(chart)))
 
 
 def _files(chart: Path) -> list[bytes]:

@@ -216,9 +216,9 @@ class Run:
             step["operation"] = str(operation_id)
             self._publish_step(step)
 
-    def log(self, message: str, *, level: str = "info", step: str = "") -> None:
-        """Append a log event to the operation."""
-        self._append("log", message=message, level=level, step=step)
+    def log(self, message: str, *, level: str = "info", step: str = "", defer: bool = False) -> None:
+        """Append a log event to the operation; with `defer` it is written together with the next one."""
+        self._append("log", message=message, level=level, step=step, defer=defer)
 
     def show_workloads(self, rows: Sequence[Mapping[str, Any]]) -> None:
         """Publish the progress of each workload; write nothing when nothing changed."""

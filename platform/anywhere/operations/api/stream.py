@@ -127,9 +127,7 @@ def _allowed(request: HttpRequest, operation_id: str) -> bool:
 
 def _rows(operation_id: str, after: int) -> tuple[list[Any], bool]:
     close_old_connections()
-    from anywhere.operations.models import Operation
-
-    operation = Operation.objects.only("pk", "state").get(pk=operation_id)
+    (operation,) = selectors.with_state(operation_id)
     over = operation.state in FINAL  # read before the rows, so that none is missed when it is over
     return selectors.events_after(operation, after), over
 
