@@ -75,6 +75,8 @@ class Stack(Row):
     namespace = models.CharField(max_length=63)
     plan = models.CharField(max_length=40)
     state = models.CharField(max_length=12, choices=StackState.choices, default=StackState.PRESENT)
+    # The generations of the members whose rows were deleted: they still count in that of the stack.
+    dropped_generations = models.PositiveIntegerField(default=0, db_default=0)
     requested_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
 

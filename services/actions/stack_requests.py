@@ -176,7 +176,7 @@ def _start_operation(
         summary=summary,
         subject=("stack", stack.pk, stack.name),
         requested_by=user,
-        generation=stack_details.generation(Service.objects.filter(stack=stack).only("generation")),
+        generation=stack_details.generation(stack),
         input=extra,
         steps=steps,
         changes=changes,

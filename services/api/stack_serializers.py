@@ -17,7 +17,7 @@ from services.api.values import ValuesField
 from services.models import Service, ServiceState, Stack, StackState, Verdict
 from services.rules import sizes
 from services.rules.stacks import worst
-from services.selectors import service_details, stack_details
+from services.selectors import service_details
 
 
 class StackOperationOut(Out):
@@ -63,17 +63,13 @@ class StackOut(Out):
     package = serializers.SerializerMethodField()
     version = serializers.CharField(source="version.version")
     plan = serializers.CharField()
-    generation = serializers.SerializerMethodField(help_text="For the next If-Match.")
+    generation = serializers.IntegerField(read_only=True, help_text="For the next If-Match.")
     state = serializers.ChoiceField(choices=StackState.choices)
     operation = OperationOut(allow_null=True)
     health = serializers.SerializerMethodField()
     members = serializers.SerializerMethodField()
     created_at = serializers.DateTimeField()
     created_by = serializers.EmailField(source="requested_by.email", default=None, allow_null=True)
-
-    def get_generation(self, stack: Stack) -> int:
-        """Return a number that every edit of one of its services raises."""
-        return stack_details.generation(stack.services.all())
 
     @extend_schema_field(PackageRefOut)
     def get_package(self, stack: Stack) -> dict[str, str]:

@@ -79,8 +79,9 @@ class StackDetail(ApiView):
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the stack."""
         stack = access.get_stack(request.user, id)
-        self.generation = stack_details.generation(stack.services.all())
-        return self.show(shapes.StackOut, stack)
+        response = self.show(shapes.StackOut, stack)
+        self.generation = response.data["generation"]
+        return response
 
     @extend_schema(operation_id="stacks_patch", request=shapes.StackPatchIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def patch(self, request: ApiRequest, id: UUID) -> Response:

@@ -12,6 +12,7 @@ from dataclasses import replace
 from typing import Any
 
 from django.db import IntegrityError, transaction
+from django.db.models import F
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.rules.findings import Finding
@@ -277,6 +278,14 @@ def uninstall_stack(run: Run) -> None:
     run.result = {"data_kept": kept, "data_deleted": bool(run.input.get("delete_data")) and not kept}
 
 
+def _drop_planned(stack: Stack, service: Service) -> None:
+    """Delete a member that was never installed; the stack keeps its generation, which must never fall."""
+    planned = Service.objects.select_for_update(of=("self",)).filter(pk=service.pk, state=ServiceState.PLANNED)
+    if row := planned.only("pk", "generation").first():
+        Stack.objects.filter(pk=stack.pk).update(dropped_generations=F("dropped_generations") + row.generation)
+        row.delete()
+
+
 def _uninstall_member(run: Run, stack: Stack, service: Service) -> None:
     if service.state == ServiceState.UNINSTALLED:
         child = Operation.objects.filter(parent=run.operation, subject_id=service.pk, state=State.SUCCEEDED).first()
@@ -290,7 +299,7 @@ def _uninstall_member(run: Run, stack: Stack, service: Service) -> None:
         if service.state == ServiceState.PLANNED:
             run.detail(service.member, "was never installed")
             with _locked(stack), run.fenced():
-                Service.objects.filter(pk=service.pk, state=ServiceState.PLANNED).delete()
+                _drop_planned(stack, service)
             return
         child = Operation.objects.filter(parent=run.operation, subject_id=service.pk).order_by("-created_at").first()
         if child is None:

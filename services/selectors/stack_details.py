@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from typing import Any
 
-from django.db.models import Prefetch, Q, QuerySet
+from django.db.models import F, OuterRef, Prefetch, Q, QuerySet, Subquery, Sum
+from django.db.models.functions import Coalesce
 
 from anywhere.accounts.models import Organization
 from anywhere.lib.ids import uuid_of
@@ -32,7 +33,8 @@ def stacks_with_related(rows: QuerySet[Stack]) -> QuerySet[Stack]:
         "version__schema", "version__values_yaml", "version__published",
     )  # fmt: skip
     return (
-        rows.select_related(
+        _with_generation(rows)
+        .select_related(
             "organization", "cluster", "package__provider", "version", "operation", "operation__organization",
             "operation__requested_by", "requested_by",
         )
@@ -50,9 +52,18 @@ def members(stack: Stack) -> list[Service]:
     return sorted(rows, key=lambda service: order.index(service.member))
 
 
-def generation(services: Iterable[Service]) -> int:
-    """Return the generation of a stack: the sum of those of its services, so that each edit of one raises it."""
-    return sum(service.generation for service in services)
+def generation(stack: Stack) -> int:
+    """Return the generation that a stack has now."""
+    return int(_with_generation(Stack.objects.filter(pk=stack.pk)).values_list("generation", flat=True).get())
+
+
+def _with_generation(rows: QuerySet[Stack]) -> QuerySet[Any]:
+    """Return the rows with `generation`: the sum of those of all services a stack ever had, which each edit raises.
+
+    It is read in one statement, so a member that is dropped meanwhile counts exactly once.
+    """
+    sums = Service.objects.filter(stack=OuterRef("pk")).order_by().values("stack").annotate(total=Sum("generation"))
+    return rows.annotate(generation=F("dropped_generations") + Coalesce(Subquery(sums.values("total")), 0))
 
 
 def member_title(stack: Stack, service: Service) -> str:

@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 from django.db import connection, transaction
 from django.utils import timezone
+from rest_framework.test import APIClient
 
 from anywhere.accounts.models import AuditEntry
 from anywhere.clusters.rules import grants
@@ -503,6 +504,25 @@ def test_an_uninstall_takes_the_place_of_an_install_that_goes_on(world, pair):
     ended = work_all(uninstall(world, row))
     operation.refresh_from_db()
     assert (operation.state, ended.state, releases(world)) == ("superseded", "succeeded", {})
+
+
+def test_the_generation_does_not_fall_when_an_uninstall_drops_members_that_were_never_installed(world, pair):
+    row, _ = install(world, pair)
+    client = APIClient()
+    client.force_authenticate(world.owner)
+    address = f"/api/v1/stacks/{row.pk}/"
+    stale = client.get(address).headers["ETag"]
+    Service.objects.filter(stack=row, member="first").update(state="present", generation=2)
+    seen = client.get(address).json()["generation"]
+    removal = uninstall(world, row)
+    work(removal)
+    assert [service.member for service in row.services.all()] == ["first"]
+    listed = client.get(f"/api/v1/organizations/{world.organization.slug}/stacks/").json()["results"]
+    assert (client.get(address).json()["generation"], listed[0]["generation"]) == (seen, seen)
+    refused = client.post(f"{address}uninstall/", {}, format="json", headers={"If-Match": stale})
+    assert (refused.status_code, refused.json()["generation"]) == (412, seen)
+    taken = client.post(f"{address}uninstall/", {}, format="json", headers={"If-Match": f'"{seen}"'})
+    assert (taken.status_code, taken.json()["generation"]) == (202, seen)
 
 
 def test_a_worker_killed_at_any_call_of_an_uninstall_ends_with_nothing_left(world, pair):
