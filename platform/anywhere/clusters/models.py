@@ -77,6 +77,9 @@ class Credential(Row):
     kind = models.CharField(max_length=20)  # service-account | token | client-certificate
     namespace = models.CharField(max_length=63, blank=True)
     service_account = models.CharField(max_length=253, blank=True)
+    # Of the object that owns the account's others: its cluster role, or for one namespace the service account.
+    # "" when an earlier version made the account.
+    account_uid = models.CharField(max_length=64, blank=True, default="", db_default="")
     secret_blob = SealedField()
     expires_at = models.DateTimeField(null=True, blank=True)
     renewed_at = models.DateTimeField(null=True, blank=True)

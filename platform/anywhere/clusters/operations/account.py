@@ -10,7 +10,7 @@ from typing import Any
 
 from anywhere.clusters.operations import failures
 from anywhere.clusters.rules import access as rules
-from anywhere.clusters.rules import tokens
+from anywhere.clusters.rules import ownership, tokens
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Invalid, NotFound
 from anywhere.kubernetes.gateway import AccountToken, KubernetesGateway, Ref
 
@@ -120,11 +120,24 @@ def missing_rules(
     )
 
 
-def delete(kubernetes: KubernetesGateway, account: str, namespace: str) -> bool:
-    """Return whether our account was there; what it owns goes with it. `namespace` is "" for a cluster-wide account."""
+def claim(kubernetes: KubernetesGateway, plan: rules.AccessRequest, registration: object) -> str:
+    """Mark the service account as that of a registration; return the uid that `delete` needs, "" when it is unknown."""
+    ref = Ref("v1", "ServiceAccount", plan.account, plan.namespace)
+    try:
+        stored = kubernetes.patch(ref, {"metadata": {"annotations": {rules.REGISTRATION: str(registration)}}})
+    except (Forbidden, NotFound):  # its rights were cut down; it is known by its labels then
+        return ""
+    return ownership.owner_uid(stored, cluster_wide=plan.mode == "cluster")
+
+
+def delete(kubernetes: KubernetesGateway, account: str, namespace: str, uid: str) -> bool:
+    """Return whether our account was there; what it owns goes with it. `namespace` is "" for a cluster-wide account.
+
+    Raises Conflict, and deletes nothing, when the object of that name has another uid.
+    """
     if namespace:
-        return kubernetes.delete(Ref("v1", "ServiceAccount", account, namespace))
-    return kubernetes.delete(Ref(f"{RBAC}/v1", "ClusterRole", account))
+        return kubernetes.delete(Ref("v1", "ServiceAccount", account, namespace), uid=uid)
+    return kubernetes.delete(Ref(f"{RBAC}/v1", "ClusterRole", account), uid=uid)
 
 
 def deletion_command(account: str, namespace: str) -> str:

@@ -4,10 +4,14 @@ from __future__ import annotations
 
 import logging
 import time
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import open_cluster
-from anywhere.clusters.models import Cluster, ClusterState, Credential
+from anywhere.clusters.models import Cluster, ClusterState
+from anywhere.clusters.rules import ownership
 from anywhere.gate import holders, manifest
 from anywhere.kubernetes.errors import NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Ref
@@ -48,20 +52,26 @@ def _upgrade(cluster: Cluster) -> bool:
     return True
 
 
-def hand_over(kubernetes: KubernetesGateway, cluster: Cluster, credential: Credential) -> None:
-    """Make the agent belong to the owner of the portal's account: the cluster deletes it after that one.
+def hand_over(kubernetes: KubernetesGateway, cluster: Cluster, account: Mapping[str, Any]) -> list[str]:
+    """Make the agent belong to the owner of the portal's service account: the cluster deletes it after that one.
 
-    Were it deleted by the portal, the way to delete the account would be gone.
+    Were it deleted by the portal, the way to delete the account would be gone. Returns the objects that have the
+    agent's name but are not ours; they are left alone.
     """
-    account = kubernetes.get(Ref("v1", "ServiceAccount", credential.service_account, credential.namespace))
-    own = {"apiVersion": "v1", "kind": "ServiceAccount", "name": credential.service_account}
-    owners = account["metadata"].get("ownerReferences") or [own | {"uid": account["metadata"]["uid"]}]
+    meta = account["metadata"]
+    own = {"apiVersion": "v1", "kind": "ServiceAccount", "name": meta["name"], "uid": meta["uid"]}
+    owners = meta.get("ownerReferences") or [own]
+    foreign = []
     for api_version, kind in KINDS:
-        try:
-            ref = Ref(api_version, kind, manifest.name_of(cluster.pk), namespace_of(cluster))
-            kubernetes.patch(ref, {"metadata": {"ownerReferences": owners}})
-        except NotFound:
-            continue
+        ref = Ref(api_version, kind, manifest.name_of(cluster.pk), namespace_of(cluster))
+        with suppress(NotFound):
+            found = kubernetes.get(ref)
+            if ownership.has_our_labels(found):
+                # A uid cannot be changed, so the patch is refused when another object has taken the name meanwhile.
+                kubernetes.patch(ref, {"metadata": {"uid": found["metadata"]["uid"], "ownerReferences": owners}})
+            else:
+                foreign.append(f"{kind} {ref.name}")
+    return foreign
 
 
 def deletion_command(cluster: Cluster, account: str) -> str:

@@ -51,6 +51,7 @@ class Establishment:
     expires_at: datetime | None = None
     namespace: str = ""
     service_account: str = ""
+    account_uid: str = ""
     limits: list[str] = field(default_factory=list)
 
 
@@ -230,7 +231,7 @@ def _renewed(run: Run, kubernetes: KubernetesGateway, found: Establishment, give
 
 
 def _verify(run: Run, cluster: Cluster, found: Establishment, given: ClusterAccess) -> None:
-    """Ask with the new token what it may do, until the cluster has noticed the new rights."""
+    """Ask with the new token what it may do, until the cluster has noticed the new rights; then claim the account."""
     access = replace(given, client_certificate=None, client_key=None, token=found.secret["token"])
     only_namespace = None if found.plan.mode == "cluster" else found.plan.namespace
     wanted = [*rules.NAMESPACED, *rules.CLUSTER_WIDE]
@@ -249,6 +250,9 @@ def _verify(run: Run, cluster: Cluster, found: Establishment, given: ClusterAcce
             if run.clock.now() > ends:
                 raise failures.permissions_missing(only_namespace or "", vital)
         run.sleep(0.5)
+    if not found.adopted:
+        with run.connect(access) as gateways:
+            found.account_uid = account.claim(gateways.kubernetes, found.plan, cluster.pk)
     found.limits = rules.limits(found.plan.mode, found.plan.namespace, lacking) + found.limits
 
 
@@ -266,6 +270,7 @@ def _save_credential(run: Run, cluster: Cluster, found: Establishment) -> None:
         )
         credential.kind = "token" if found.adopted else "service-account"
         credential.namespace, credential.service_account = found.namespace, found.service_account
+        credential.account_uid = found.account_uid
         credential.secret, credential.expires_at, credential.renewed_at = found.secret, found.expires_at, now
         credential.renew_at = tokens.renewal_time(now, found.expires_at) if found.service_account else None
         credential.rights = "" if found.adopted else rules.digest()

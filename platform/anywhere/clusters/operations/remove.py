@@ -8,7 +8,9 @@ from anywhere.clusters.errors import ClusterNotReady
 from anywhere.clusters.models import Cluster, ClusterState, Credential
 from anywhere.clusters.operations import account, agent
 from anywhere.clusters.operations.establish import cluster_of, settle, unused
-from anywhere.kubernetes.errors import GatewayError
+from anywhere.clusters.rules import ownership
+from anywhere.kubernetes.errors import Conflict, GatewayError, NotFound
+from anywhere.kubernetes.gateway import KubernetesGateway, Ref
 from anywhere.lib.errors import AppError
 from anywhere.operations.errors import Cancelled
 from anywhere.operations.models import Operation
@@ -57,17 +59,47 @@ def _delete_account(run: Run, cluster: Cluster) -> str:
         return f"The portal's account {name} was kept: {other.name} uses it too."
     try:
         with run.connect(access_of(cluster)) as gateways:
-            if cluster.through_agent:
-                agent.hand_over(gateways.kubernetes, cluster, credential)
-            account.delete(gateways.kubernetes, name, cluster.namespace)
+            left = _delete_what_is_ours(gateways.kubernetes, cluster, credential)
     except (GatewayError, ClusterNotReady) as error:
         run.raise_if_cancelled()
         run.log(f"The portal's account was not deleted: {error.detail}", level="warning", step="account")
         by_hand = account.deletion_command(name, cluster.namespace)
         if cluster.through_agent:
             by_hand = agent.deletion_command(cluster, name)
-        return f"The portal's account was not deleted: {error.detail} Delete it by: {by_hand}"
-    return ""
+        advice = f"Unless somebody else has created it again, delete it by: {by_hand}"
+        return f"The portal's account was not deleted: {error.detail} {advice}"
+    if left:
+        run.log(left, level="warning", step="account")
+    return left
+
+
+def _delete_what_is_ours(kubernetes: KubernetesGateway, cluster: Cluster, credential: Credential) -> str:
+    """Delete the account and the agent if this registration made them; return what was left alone, as sentences."""
+    name, cluster_wide = credential.service_account, not cluster.namespace
+    try:
+        found = kubernetes.get(Ref("v1", "ServiceAccount", name, credential.namespace))
+    except NotFound:
+        if cluster_wide or cluster.through_agent:  # something may be left, and nothing tells whose it is
+            raise
+        return ""
+    # An account that registrations of an earlier portal shared goes with the last of them, whichever one it names.
+    removed = selectors.registrations(cluster, removed=True).filter(state=ClusterState.REMOVED)
+    ours = {str(pk) for pk in (cluster.pk, *removed.values_list("pk", flat=True))}
+    if why := ownership.why_not_ours(found, credential.account_uid, ours, cluster_wide=cluster_wide):
+        return _left_alone(cluster, name, why)
+    foreign = agent.hand_over(kubernetes, cluster, found) if cluster.through_agent else []
+    try:
+        account.delete(kubernetes, name, cluster.namespace, ownership.owner_uid(found, cluster_wide=cluster_wide))
+    except Conflict:
+        return _left_alone(cluster, name, ownership.CREATED_AGAIN)
+    return f"Left alone, since this connection did not create it: {', '.join(foreign)}." if foreign else ""
+
+
+def _left_alone(cluster: Cluster, name: str, why: str) -> str:
+    said = f"The account {name} was left alone: {why}."
+    if cluster.through_agent:
+        return f"{said} If the agent is still there, delete it by: {agent.deletion_command(cluster, '')}"
+    return said
 
 
 def _left_by_registrations(cluster: Cluster) -> str:

@@ -21,6 +21,7 @@ from anywhere.kubernetes.kinds import plurals
 
 SYSTEM_NAMESPACE = "anywhere-system"
 LABELS = {"app.kubernetes.io/name": "anywhere", "app.kubernetes.io/managed-by": "anywhere"}
+REGISTRATION = "anywhere/registration"  # annotation of the service account: the id of the cluster that it was made for
 
 # What does not work without a rule. Those that are required are recognized by these constants.
 NO_INSTALL = "Services cannot be installed."

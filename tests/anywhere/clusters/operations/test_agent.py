@@ -70,6 +70,23 @@ def test_the_cluster_deletes_the_agent_after_our_account(hidden, alice, carry_ou
     assert ("rbac.authorization.k8s.io/v1", "ClusterRole", "", owners[0]["name"]) not in fake.objects
 
 
+def test_an_object_of_the_agents_name_that_is_not_ours_does_not_go_with_our_account(hidden, alice, carry_out, fake):
+    of_the_agent(fake, hidden)["ConfigMap"]["metadata"]["labels"] = {}
+    operation = carry_out(actions.request_remove(hidden, alice))
+    owned = {kind for kind, obj in of_the_agent(fake, hidden).items() if "ownerReferences" in obj["metadata"]}
+    assert owned == {"Deployment", "Secret", "ServiceAccount"}
+    assert f"ConfigMap {manifest.name_of(hidden.pk)}" in operation.result["left"][0]
+
+
+def test_the_agent_is_not_handed_to_an_account_of_another_registration(hidden, alice, carry_out, fake):
+    name = hidden.credentials.get().service_account
+    account = fake.objects["v1", "ServiceAccount", "anywhere-system", name]
+    account["metadata"]["annotations"] = {"anywhere/registration": "of-another-portal"}
+    operation = carry_out(actions.request_remove(hidden, alice))
+    assert not any("ownerReferences" in obj["metadata"] for obj in of_the_agent(fake, hidden).values())
+    assert operation.result["left"][0].endswith(agent.deletion_command(hidden, ""))
+
+
 def test_one_command_removes_both_by_hand_when_the_agent_is_away(hidden, alice, carry_out, fake):
     fake.fail("get", AgentAway("The cluster's agent is not connected."))
     operation = carry_out(actions.request_remove(hidden, alice))

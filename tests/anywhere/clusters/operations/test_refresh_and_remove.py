@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import copy
 from datetime import timedelta
+from typing import Any
+from uuid import uuid4
 
 import pytest
 from django.utils import timezone
@@ -17,10 +20,11 @@ from anywhere.clusters.operations.periodic import (
 )
 from anywhere.clusters.operations.remove import REMOVED
 from anywhere.kubernetes.errors import Unauthorized, Unreachable
-from anywhere.operations.models import Operation
+from anywhere.operations.models import Operation, OperationEvent
 from services.models import Service
 from tests.anywhere.clusters.kubeconfigs import text
 from tests.support import factories
+from tests.support.fakes import FakeCluster
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -126,6 +130,63 @@ def test_removing_deletes_our_account_and_uninstalls_nothing(registered, alice, 
     assert owned_by == ["ClusterRole"], "the cluster deletes what our role owns: the rights of Prometheus"
     assert ("apps/v1", "Deployment", "shop", "app") in fake.objects
     assert (Cluster.objects.get().state, Credential.objects.count()) == ("removed", 0)
+
+
+def account_object(fake: FakeCluster, kind: str) -> dict[str, Any]:
+    name = Credential.objects.get().service_account
+    return next(obj for key, obj in fake.objects.items() if (key[1], key[3]) == (kind, name))
+
+
+def as_an_earlier_version_left_it(fake: FakeCluster) -> None:
+    account_object(fake, "ServiceAccount")["metadata"].pop("annotations", None)
+    Credential.objects.update(account_uid="")
+
+
+SHAPES = pytest.mark.parametrize(("namespace", "kind"), [("", "ClusterRole"), ("shop", "ServiceAccount")])
+
+
+@SHAPES
+@pytest.mark.parametrize("how", ["created again", "taken over", "created again without labels, earlier version"])
+def test_an_object_of_our_accounts_name_that_is_not_ours_is_left_alone(
+    fake, acme, alice, carry_out, namespace, kind, how
+):
+    carry_out(actions.request_register(acme, alice, name="prod", kubeconfig=text(), namespace=namespace))
+    found = account_object(fake, kind)
+    if how == "taken over":
+        account_object(fake, "ServiceAccount")["metadata"]["annotations"] = {"anywhere/registration": str(uuid4())}
+    else:
+        found["metadata"]["uid"] = "of-somebody-else"
+    if "earlier" in how:
+        found["metadata"]["labels"] = {}
+        as_an_earlier_version_left_it(fake)
+    before = copy.deepcopy(fake.objects)
+    operation = carry_out(actions.request_remove(Cluster.objects.get(), alice))
+    assert fake.objects == before
+    assert (operation.state, Cluster.objects.get().state) == ("succeeded", "removed")
+    (said,) = operation.result["left"]
+    assert found["metadata"]["name"] in said and "kubectl" not in said
+    assert OperationEvent.objects.filter(operation=operation, level="warning", message=said).exists()
+
+
+@SHAPES
+def test_the_account_of_an_earlier_version_is_deleted(fake, acme, alice, carry_out, namespace, kind):
+    carry_out(actions.request_register(acme, alice, name="prod", kubeconfig=text(), namespace=namespace))
+    as_an_earlier_version_left_it(fake)
+    found = account_object(fake, kind)
+    fake.forbidden.add(("get", "clusterroles"))  # the account may delete its role, but not read it
+    assert carry_out(actions.request_remove(Cluster.objects.get(), alice)).result == {"left": []}
+    assert found not in fake.objects.values()
+
+
+@SHAPES
+def test_an_account_that_a_new_credential_created_again_is_deleted(fake, acme, alice, carry_out, namespace, kind):
+    carry_out(actions.request_register(acme, alice, name="prod", kubeconfig=text(), namespace=namespace))
+    found = account_object(fake, kind)
+    found["metadata"]["uid"] = "the-second"
+    replaced = carry_out(actions.request_replace_credential(Cluster.objects.get(), alice, kubeconfig=text()))
+    assert replaced.state == "succeeded"
+    assert carry_out(actions.request_remove(Cluster.objects.get(), alice)).result == {"left": []}
+    assert "the-second" not in [obj["metadata"]["uid"] for obj in fake.objects.values()]
 
 
 def test_services_that_live_there_stand_in_the_way(registered, alice):
