@@ -10810,6 +10810,19 @@ components:
       - name
       - size
       - storage_class
+    KeptData:
+      type: object
+      description: Where an install under this name finds the volumes that were kept
+        of its predecessor.
+      properties:
+        cluster:
+          type: string
+          format: uuid
+        namespace:
+          type: string
+      required:
+      - cluster
+      - namespace
     Kind22eEnum:
       enum:
       - ClusterIssuer
@@ -11745,7 +11758,12 @@ components:
           $ref: '#/components/schemas/NameCheck'
         namespace:
           $ref: '#/components/schemas/NamespaceCheck'
+        kept:
+          allOf:
+          - $ref: '#/components/schemas/KeptData'
+          nullable: true
       required:
+      - kept
       - name
       - namespace
       - suggested
@@ -15710,8 +15728,8 @@ components:
           type: string
         generation:
           type: integer
-          description: For the next If-Match.
           readOnly: true
+          description: For the next If-Match.
         state:
           $ref: '#/components/schemas/StackStateEnum'
         operation:

@@ -359,12 +359,20 @@ class NamespaceCheckOut(Out):
     reason = serializers.CharField(allow_null=True)
 
 
+class KeptDataOut(Out):
+    """Where an install under this name finds the volumes that were kept of its predecessor."""
+
+    cluster = serializers.UUIDField()
+    namespace = serializers.CharField()
+
+
 class NamesOut(Out):
     """Suggestions and checks while somebody types."""
 
     suggested = serializers.CharField()
     name = NameCheckOut()
     namespace = NamespaceCheckOut()
+    kept = KeptDataOut(allow_null=True)
 
 
 class BindableOut(Out):

@@ -2,17 +2,29 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import Any
 
+from django.db.models import Q
+
 from anywhere.accounts.models import Organization
-from anywhere.clusters.models import Cluster
+from anywhere.clusters import selectors as clusters
+from anywhere.clusters.models import Cluster, ClusterState
 from catalog import references
 from catalog.models import Package, PackageKind, Version
 from services import errors
-from services.models import Service, Stack
+from services.models import Service, ServiceState, Stack, Volume
 from services.rules import names as rules
 from services.rules import stacks
 from services.selectors import free_names
+
+
+@dataclass(frozen=True)
+class KeptData:
+    """Where an install finds the volumes that an uninstalled service or stack of its name has left."""
+
+    cluster: Cluster
+    namespace: str
 
 
 def namespace_for(cluster: Cluster | None, name: str) -> str:
@@ -25,7 +37,7 @@ def namespace_for(cluster: Cluster | None, name: str) -> str:
 def suggest_names(
     organization: Organization, *, package: str = "", name: str = "", cluster: str = "", namespace: str = ""
 ) -> dict[str, Any]:
-    """Return {suggested, name: {available, reason}, namespace: {suggested, exists, reason}}."""
+    """Return {suggested, name: {available, reason}, namespace: {suggested, exists, reason}, kept}."""
     where = _cluster(organization, cluster)
     offered = Package.objects.filter(kind=PackageKind.STACK, latest__isnull=False).select_related("latest")
     found = references.find(offered, [package])[package] if package else []
@@ -36,22 +48,50 @@ def suggest_names(
         present = present.filter(cluster=where)
     suggested = rules.suggest(package.rpartition("/")[2] or "service", set(present.values_list("name", flat=True)))
     chosen = name or suggested
-    space = namespace or namespace_for(where, chosen)
+    meant = references.find(Package.objects.all(), [package])[package] if package else []
+    kept = _kept_data(organization, Q(service__name=chosen, service__package__in=meant), where, namespace)
+    space = namespace or _suggested_namespace(where, chosen, kept)
     reason = rules.problem_with_name(chosen)
     if reason is None and where is not None:
         reason = _detail(free_names.name_conflict(where, space, [chosen]))
-    return _document(where, suggested, chosen, space, reason)
+    return _document(where, suggested, chosen, space, reason, kept)
 
 
-def _document(where: Cluster | None, suggested: str, chosen: str, space: str, reason: str | None) -> dict[str, Any]:
+def _kept_data(organization: Organization, former: Q, where: Cluster | None, namespace: str) -> KeptData | None:
+    """Return where the volumes of such former services can be used again: on the chosen cluster, else the newest.
+
+    They outlive the connection by which they were left, and are found by any other one of the same cluster.
+    """
+    volumes = Volume.objects.filter(former, organization=organization, service__state=ServiceState.UNINSTALLED)
+    if namespace:
+        volumes = volumes.filter(namespace=namespace)
+    left = volumes.order_by("-created_at").values_list("cluster", "namespace", "service__name")
+    places = []
+    for cluster_id, space, name in dict.fromkeys(left):
+        same = clusters.registrations(Cluster.objects.defer("inventory").get(pk=cluster_id))
+        connected = same.filter(organization=organization, state=ClusterState.REGISTERED).defer("inventory")
+        for cluster in sorted(connected, key=lambda one: one.pk != cluster_id):
+            if not _namespace_restriction(cluster, space) and not free_names.name_conflict(cluster, space, [name]):
+                places.append(KeptData(cluster, space))
+    return next((place for place in places if place.cluster == where), places[0] if places else None)
+
+
+def _suggested_namespace(where: Cluster | None, name: str, kept: KeptData | None) -> str:
+    return kept.namespace if kept and where in (None, kept.cluster) else namespace_for(where, name)
+
+
+def _document(
+    where: Cluster | None, suggested: str, chosen: str, space: str, reason: str | None, kept: KeptData | None
+) -> dict[str, Any]:
     return {
         "suggested": suggested,
         "name": {"available": reason is None, "reason": reason},
         "namespace": {
-            "suggested": namespace_for(where, chosen),
+            "suggested": _suggested_namespace(where, chosen, kept),
             "exists": _exists(where, space),
             "reason": rules.problem_with_namespace(space) or _namespace_restriction(where, space),
         },  # fmt: skip
+        "kept": {"cluster": kept.cluster.pk, "namespace": kept.namespace} if kept else None,
     }
 
 
@@ -63,7 +103,9 @@ def _suggest_stack_names(
     known = Stack.objects.filter(organization=organization, state="present")
     suggested = rules.suggest(version.package.name, set(known.values_list("name", flat=True)))
     chosen = name or suggested
-    space = namespace or namespace_for(where, chosen)
+    former = Q(service__stack__name=chosen, service__stack__package=version.package_id)
+    kept = _kept_data(organization, former, where, namespace)
+    space = namespace or _suggested_namespace(where, chosen, kept)
     reason = stacks.problem_with_name(chosen, members)
     if reason is None and where is not None:
         if known.filter(cluster=where, namespace=space, name=chosen).exists():
@@ -71,7 +113,7 @@ def _suggest_stack_names(
         else:
             called = [stacks.member_name(chosen, member) for member in members]
             reason = _detail(free_names.name_conflict(where, space, called))
-    return _document(where, suggested, chosen, space, reason)
+    return _document(where, suggested, chosen, space, reason, kept)
 
 
 def _detail(conflict: errors.ServiceNameTaken | None) -> str | None:

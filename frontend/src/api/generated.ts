@@ -3793,6 +3793,12 @@ export interface components {
             size: string | null;
             storage_class: string | null;
         };
+        /** @description Where an install under this name finds the volumes that were kept of its predecessor. */
+        KeptData: {
+            /** Format: uuid */
+            cluster: string;
+            namespace: string;
+        };
         /** @enum {string} */
         Kind22eEnum: "ClusterIssuer" | "Issuer";
         /** @description A kubeconfig and the context that is meant. */
@@ -4156,6 +4162,7 @@ export interface components {
             suggested: string;
             name: components["schemas"]["NameCheck"];
             namespace: components["schemas"]["NamespaceCheck"];
+            kept: components["schemas"]["KeptData"] | null;
         };
         /** @description What has been typed so far. */
         NamesRequest: {

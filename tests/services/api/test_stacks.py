@@ -143,7 +143,7 @@ def test_names_are_checked_for_all_members_as_one_types(client, acme, offered):
 
     assert ask() == {
         "suggested": "pair", "name": {"available": True, "reason": None},
-        "namespace": {"suggested": "pair", "exists": None, "reason": None},
+        "namespace": {"suggested": "pair", "exists": None, "reason": None}, "kept": None,
     }  # fmt: skip
     assert (
         ask(name="data", cluster="prod")["name"]["reason"]

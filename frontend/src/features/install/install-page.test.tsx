@@ -472,6 +472,46 @@ test('a service is installed again under its name with its values, without the m
   expect(JSON.stringify(installs[0]?.body)).not.toContain('secret')
 })
 
+function dataIsKeptOnLab() {
+  const calls = portal()
+  answer('post', 'organizations/tern/services/names/', ({ body }: Call) => ({
+    suggested: 'postgresql-1',
+    name: { available: true, reason: null },
+    namespace: {
+      suggested: (body as { cluster?: string }).cluster === 'c1' ? 'db' : 'shop',
+      exists: true,
+      reason: null,
+    },
+    kept: { cluster: 'c3', namespace: 'shop' },
+  }))
+  const clusters = [checked('c1', 'prod-eu', 'fits', 'Room.'), checked('c3', 'lab', 'risk', 'Little room.')]
+  answer('get', 'operations/p1/', operation('p1', 'succeeded', { clusters }))
+  answer('get', 'clusters/c3/options/', { namespaces: [], storage_classes: [], ingress_classes: [] })
+  answer('get', 'services/s7/values/', problem('not_found', 'Not found', ''), 404)
+  return calls
+}
+
+test.each(['name=db', 'name=db&namespace=shop&cluster=removed&from=s7'])(
+  'the cluster and the namespace with the kept data are chosen: %s',
+  async (search) => {
+    const { installs, preflights } = dataIsKeptOnLab()
+    const { user } = renderAt(`${address}?${search}`)
+    await waitFor(() => expect(screen.getByRole('radio', { name: /lab has the kept data/ })).toBeChecked())
+    await waitFor(() => expect(preflights.at(-1)?.body).toMatchObject({ namespace: 'shop' }))
+    await user.click(await installButton())
+    await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c3', namespace: 'shop' }))
+  },
+)
+
+test('another cluster than that with the kept data can be picked', async () => {
+  const { installs } = dataIsKeptOnLab()
+  const { user } = renderAt(`${address}?name=db`)
+  await user.click(await screen.findByRole('radio', { name: /prod-eu/ }))
+  await waitFor(() => expect(screen.getByLabelText('Namespace')).toHaveValue('db'))
+  await user.click(await installButton())
+  await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c1', namespace: 'db' }))
+})
+
 test('a service whose values cannot be had is installed again under its name', async () => {
   portal()
   answer('get', 'services/s7/values/', problem('not_found', 'Not found', ''), 404)

@@ -152,6 +152,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
               org={org}
               clusters={state.clusters}
               chosen={checked?.cluster.id ?? null}
+              kept={state.nameCheck?.kept?.cluster ?? null}
               checking={state.checking}
               error={state.checkError}
               onCluster={state.setCluster}

@@ -26,7 +26,7 @@ import { referenceOf } from '../../lib/packages'
 import { preflightQuery, valuesRefusal } from '../../lib/preflight'
 import { useInstall } from './api/install'
 import { nameCheckQuery } from './api/name-check'
-import { canInstallOn, chooseCluster, choosePlan, clusterRefusal } from './rules/choice'
+import { canInstallOn, chooseCluster, choosePlan, clusterRefusal, pickedCluster } from './rules/choice'
 import { type Draft, serverErrors } from './rules/draft'
 import { refusalAtField } from './rules/refusal'
 import { forgetDraft } from './use-draft'
@@ -136,6 +136,7 @@ export function useInstallForm({
   )
   const name = draft.name ?? names.data?.suggested ?? ''
   const namespace = draft.namespace ?? names.data?.namespace.suggested ?? ''
+  const kept = names.data?.kept
 
   const question = {
     package: referenceOf(item),
@@ -143,7 +144,7 @@ export function useInstallForm({
     plan: plan?.name,
     values,
     name,
-    namespace: draft.namespace || undefined,
+    namespace: draft.namespace || (kept?.namespace === namespace ? namespace : undefined),
     ...(without.length ? { without } : {}),
   }
   const [debounced] = useDebouncedValue(question, 400)
@@ -158,13 +159,13 @@ export function useInstallForm({
   const check = useQuery(preflight)
   const checking = check.isFetching || JSON.stringify(question) !== JSON.stringify(debounced)
   const clusters = check.data?.clusters
-  const taken = clusters ? chooseCluster(draft.cluster, clusters) : null
+  const picked = pickedCluster(draft.cluster, kept?.cluster, clusters ?? [])
+  const taken = clusters ? chooseCluster(picked, clusters) : null
   const fitting = taken && canInstallOn(taken) ? taken : null
   // While nobody picked one, the one that did fit is meant still, and so is an only one: what can be chosen there
   // stays, and a name taken there is said at its field.
   const before = clusters?.find(({ cluster }) => cluster.id === chosen || cluster.name === chosen)
-  const meant =
-    taken ?? (draft.cluster === null ? (before ?? (clusters?.length === 1 ? (clusters[0] ?? null) : null)) : null)
+  const meant = taken ?? (picked === null ? (before ?? (clusters?.length === 1 ? (clusters[0] ?? null) : null)) : null)
   if (meant && meant.cluster.id !== chosen) setChosen(meant.cluster.id)
   const options = useQuery(clusterOptionsQuery(meant?.cluster.id ?? null)).data ?? null
   const bindable = useQuery(bindableQuery(org, binds ? (meant?.cluster.id ?? null) : null, namespace)).data ?? null
@@ -191,7 +192,7 @@ export function useInstallForm({
     if (check.error && !clusters) return 'Your clusters could not be checked.'
     if (!clusters) return 'Your clusters are being checked…'
     if (refusal) return checking ? 'Your values are being checked…' : `A value has errors: ${refusal}`
-    return clusterRefusal(draft.cluster, clusters)
+    return clusterRefusal(picked, clusters)
   })()
 
   const submit = () => {

@@ -16,6 +16,8 @@ export interface ClusterBlockProps {
   org: string
   clusters: Checked[] | undefined
   chosen: string | null
+  /** The cluster where an install under this name finds kept data. */
+  kept: string | null
   checking: boolean
   error: string | null
   onCluster: (id: string) => void
@@ -46,18 +48,21 @@ function Option({
   checked,
   clusters,
   picked,
+  hasData,
   onCluster,
 }: {
   checked: Checked
   clusters: Checked[]
   picked: boolean
+  hasData: boolean
   onCluster: (id: string) => void
 }): ReactElement {
   const { cluster, verdict, findings } = checked
   const fits = canInstallOn(checked)
   const summary = (
     <span>
-      <b>{cluster.name}</b> {cluster.is_practice && <span className="tag">practice</span>}
+      <b>{cluster.name}</b> {cluster.is_practice && <span className="tag">practice</span>}{' '}
+      {hasData && <span className="tag">has the kept data</span>}
       <FindingsSummary findings={findings} />
     </span>
   )
@@ -87,7 +92,7 @@ function Option({
       </label>
       {instead && (
         <p className="small">
-          Your choice is kept.{' '}
+          {hasData ? 'Another cluster does not have this data.' : 'Your choice is kept.'}{' '}
           <button type="button" className="link-btn" onClick={() => onCluster(instead.cluster.id)}>
             Use {instead.cluster.name} instead
           </button>
@@ -101,6 +106,7 @@ export function ClusterBlock({
   org,
   clusters,
   chosen,
+  kept,
   checking,
   error,
   onCluster,
@@ -136,6 +142,7 @@ export function ClusterBlock({
             checked={each}
             clusters={clusters}
             picked={each.cluster.id === chosen}
+            hasData={each.cluster.id === kept}
             onCluster={onCluster}
           />
         ))}

@@ -24,6 +24,12 @@ export function chooseCluster(picked: string | null, clusters: Checked[]): Check
   return bestFirst(clusters.filter(canInstallOn))[0] ?? null
 }
 
+/** The cluster that counts as picked: the person's, and without one that is still connected that with the kept data. */
+export function pickedCluster(own: string | null, kept: string | undefined, clusters: Checked[]): string | null {
+  const isThere = (picked: string) => chooseCluster(picked, clusters) !== null
+  return kept !== undefined && isThere(kept) && (own === null || !isThere(own)) ? kept : own
+}
+
 /** Why nothing can be installed with this choice, and the way out; null when it can. */
 export function clusterRefusal(picked: string | null, clusters: Checked[]): string | null {
   const chosen = chooseCluster(picked, clusters)
