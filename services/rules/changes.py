@@ -302,5 +302,5 @@ def summary(changes: Sequence[ObjectChange]) -> str:
     restarts = [c.effect for c in changes if c.severity == "restart"]
     counts = {a: sum(c.action == a for c in changes) for a in ("create", "change", "delete", "replace")}
     verbs = {"create": "created", "change": "changed", "delete": "deleted", "replace": "replaced"}
-    parts = [f"{n} {verbs[a]}" for a, n in counts.items() if n]
+    parts = [f"{n} {'object' if n == 1 else 'objects'} {verbs[a]}" for a, n in counts.items() if n]
     return f"{', '.join(parts)}. " + (". ".join(dict.fromkeys(restarts)) + "." if restarts else "No pod restarts.")

@@ -31,6 +31,12 @@ def test_a_new_image_restarts_the_pods_one_by_one():
     assert change.effect in changes.summary([change])
 
 
+def test_the_summary_says_that_it_counts_objects():
+    change = changes.changed(stateful_set(1), stateful_set(3), "n")
+    assert changes.summary([change]).startswith("1 object ")
+    assert changes.summary([change, change]).startswith("2 objects ")
+
+
 def test_more_and_fewer_replicas():
     more = changes.changed(stateful_set(1), stateful_set(3), "n")
     fewer = changes.changed(stateful_set(3), stateful_set(1), "n")

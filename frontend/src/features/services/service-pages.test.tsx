@@ -652,6 +652,27 @@ describe('values', () => {
     ])
     expect(calls[0]?.headers.get('If-Match')).toBe('"1"')
   })
+  test('the review names the values that change, each once', async () => {
+    arrange()
+    const values: PlanResult['values'] = [
+      { what: 'value', path: 'replicas', before: 3, after: 5, to_default: false },
+      { what: 'value', path: 'auth.password', before: '••••', after: '••••', to_default: false },
+      { what: 'value', path: 'zone', before: 'a', after: 'b', to_default: true },
+    ]
+    answer('post', 'services/s1/plan/', planned({ ...plan, values }), 202)
+    const { user } = renderAt('/o/tern/services/s1/values?do=change')
+    const field = await screen.findByRole('spinbutton', { name: 'Brokers' })
+    await user.clear(field)
+    await user.type(field, '5')
+    await user.click(screen.getByRole('button', { name: 'Review changes' }))
+    const dialog = within(await screen.findByRole('dialog', { name: 'Change orders' }))
+    await dialog.findByText(plan.summary)
+    expect(dialog.getAllByRole('listitem').map((each) => each.textContent)).toEqual([
+      'replicas 3 → 5',
+      'auth.password •••• → ••••',
+      'zone a → b',
+    ])
+  })
   test.each([true, false])('what is immutable is locked only in a service that is there: %s', async (installed) => {
     arrange()
     answer('get', 'services/s1/', { ...service, installed })

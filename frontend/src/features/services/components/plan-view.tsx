@@ -34,12 +34,21 @@ function Row({ row }: { row: PlanRow }): ReactElement {
 
 export function PlanView({ plan }: { plan: PlanResult }): ReactElement {
   const summary = summarizePlan(plan)
+  const asked = (plan.values ?? []).filter((change) => !change.to_default)
   const returning = (plan.values ?? []).filter((change) => change.to_default)
   return (
     <div className="stack plan-view">
       <div role="status">
         <h3>{summary.headline}</h3>
       </div>
+      {asked.length > 0 && (
+        <div>
+          <p>
+            <b>{asked.length === 1 ? 'This value changes' : `${asked.length} values change`}</b>
+          </p>
+          <FieldChanges changes={asked} />
+        </div>
+      )}
       {returning.length > 0 && (
         <div className="note v-degraded">
           <VerdictIcon verdict="degraded" />
