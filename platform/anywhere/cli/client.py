@@ -198,6 +198,13 @@ class Client:
         """Return the operation."""
         return self.get(f"operations/{operation_id}/")
 
+    def past_events(self, operation_id: str) -> Iterator[dict[str, Any]]:
+        """Yield the events that an operation has had so far, oldest first."""
+        after = 0
+        while page := self.get(f"operations/{operation_id}/events/", after=after)["results"]:
+            yield from page
+            after = page[-1]["seq"]
+
     def events(self, operation_id: str, until: float) -> Iterator[dict[str, Any]]:
         """Yield the events of an operation as they happen, until it ends; raise CliError when the time is up.
 

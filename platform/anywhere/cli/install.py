@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import shlex
 from typing import Annotated, Any
 
 import typer
+from rich.text import Text
 
 from anywhere.cli import binds, completion, errors, labels, output
 from anywhere.cli.auth import connected
 from anywhere.cli.binds import Binds
+from anywhere.cli.client import Client
 from anywhere.cli.values import Files, Given, Jsons, SetFiles, Sets, Strings
 
 Wait = Annotated[bool, typer.Option("--wait", help="Wait until it works, and show how it goes.")]
@@ -67,4 +70,20 @@ def install(
     }  # fmt: skip
     body |= {key: value for key, value in chosen.items() if value}
     address = {"package": "services/", "stack": "stacks/"}[what]
-    return output.follow(client, client.post(client.org + address, body), wait, timeout)
+    operation = client.post(client.org + address, body)
+    code = output.follow(client, operation, wait, timeout)
+    if wait and code == errors.DONE and not output.options.json:
+        _say_installed(client, address, operation["subject"]["id"])
+    return code
+
+
+def _say_installed(client: Client, address: str, subject_id: str) -> None:
+    """Print the closing line; on standard error, since standard output may be piped to kubectl."""
+    made = client.get(f"{address}{subject_id}/")
+    way, verb = "Connect", ["connect"]
+    if address == "stacks/":
+        way, verb = "See which services to connect to", ["stacks", "show"]
+    org = ["--org", output.options.org] if output.options.org else []
+    place = ["--cluster", made["cluster"]["name"], "--namespace", made["namespace"]]
+    command = shlex.join(["anywhere", *org, *verb, made["name"], *place])
+    output.err.print(Text(f"{made['name']} is installed. {way}: {command}"), soft_wrap=True)

@@ -35,13 +35,16 @@ def list_operations(
 
 @app.command("show")
 def show(operation_id: str) -> int:
-    """Show an operation; the exit code is 0 unless it failed."""
+    """Show an operation with its warnings; the exit code is 0 unless it failed."""
     client = connected()
     operation = client.operation(operation_id)
     if output.options.json:
         output.document(operation)
         return 0
     output.out.print(output.progress_lines(operation))
+    for event in client.past_events(operation["id"]):
+        if line := output.warning(event):
+            output.out.print(line, soft_wrap=True)
     return output.ended(operation) if operation["state"] in FINAL else 0
 
 

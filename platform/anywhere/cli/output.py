@@ -176,6 +176,12 @@ def progress_lines(operation: dict[str, Any]) -> Group:
     return Group(*lines)
 
 
+def warning(event: dict[str, Any]) -> Text | None:
+    """Return the line of an event that is a warning; None for other events."""
+    is_warning = event["event"] == "log" and event["level"] == "warning"
+    return Text(f"Warning: {event['message']}", "yellow") if is_warning else None
+
+
 def _seconds(step: dict[str, Any]) -> str:
     start, end = parse_time(step["started_at"]), parse_time(step["finished_at"])
     return f"{(end - start).total_seconds():.1f} s" if start and end else ""
@@ -217,8 +223,8 @@ def watch(client: Client, operation: dict[str, Any], timeout: float) -> dict[str
                     operation["workloads"] = event["data"]["workloads"]
                 elif event["event"] in ("state", "done"):
                     operation["state"] = event["data"]["state"]
-                elif event["event"] == "log" and event["level"] == "warning" and not options.json:
-                    err.print(Text(f"Warning: {event['message']}", "yellow"))
+                elif not options.json and (line := warning(event)):
+                    err.print(line)
                 show(event)
         return dict(client.operation(operation["id"]))
     except KeyboardInterrupt:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import stacks
+from tests.support import forked, stacks
 from tests.support.command_line import CommandLine
 
 
@@ -15,6 +15,14 @@ def offered(aw: CommandLine, tmp_path_factory: pytest.TempPathFactory) -> None:
     """Publish the stack `shop-stack`."""
     folder: Path = tmp_path_factory.mktemp("charts")
     stacks.publish(aw.portal, folder)
+
+
+def test_a_stack_that_was_waited_for_ends_with_the_command_that_lists_its_services(aw: CommandLine):
+    done = forked.run(("install", "shop-stack", "said", "--cluster", "try", "--wait"), aw.env, "", 240)
+    said, _, command = done.stderr.splitlines()[-1].partition(": anywhere ")
+    assert said.startswith("said is installed")
+    assert "said-db" in aw.run(*command.split())
+    aw.run("stacks", "uninstall", "said", "--delete-data", "--confirm", "said", "--wait")
 
 
 def test_a_stack_is_installed_by_the_same_verb_and_looked_after_as_one(aw: CommandLine):

@@ -20,3 +20,24 @@ def test_warnings_of_the_preflight_and_a_missing_login_are_printed(aw: CommandLi
     assert done.returncode == 0, done.stderr
     assert any(line.startswith("Warning:") and "replicass" in line for line in done.stderr.splitlines())
     assert "No login was found" in aw.run("connect", "web")
+
+
+def test_an_operation_is_shown_with_its_warnings(aw: CommandLine, tmp_path: Path) -> None:
+    aw.run("providers", "create", "shows")
+    aw.run("publish", str(write_chart(tmp_path, "shown", {"web.yaml": DEPLOYMENT}, VALUES)), "--provider", "shows")
+    operation = aw.json("install", "shown", "shown", "--cluster", "try", "--set", "replicass=2", "--wait")
+    lines = aw.run("operations", "show", operation["id"]).splitlines()
+    assert any(line.startswith("Warning:") and "replicass" in line for line in lines)
+
+
+def test_an_install_that_was_waited_for_ends_with_how_to_connect(aw: CommandLine) -> None:
+    install = ("install", "valkey", "cache", "--cluster", "try", "--wait")
+    for arguments in (install, ("--org", "warnings", *install, "--namespace", "second")):
+        done = forked.run(arguments, aw.env, "", 240)
+        assert done.returncode == 0, done.stderr
+        assert done.stdout == "", "it is kept for a manifest that is piped to kubectl"
+        said, _, command = done.stderr.splitlines()[-1].partition(": anywhere ")
+        assert said.startswith("cache is installed")
+        assert "6379" in aw.run(*command.split())
+    failed = forked.run((*install, "--namespace", "third", "--set", "image.tag=missing"), aw.env, "", 240)
+    assert failed.returncode == 1 and "anywhere connect" not in failed.stderr
