@@ -17,6 +17,8 @@ export interface SchemaFormState {
   mode: 'install' | 'change'
   /** Whether what is immutable cannot be changed any more. */
   isInstalled: boolean
+  /** Whether the form was derived from a chart of others, which does not say what it needs. */
+  isDerived: boolean
   secrets: SecretValues
   isChanged: (path: string) => boolean
   baseOf: (path: string) => Json | undefined

@@ -5,13 +5,20 @@ import type { Json } from '../../api/types'
 import { type FormField, isWide, typeOf, valueText } from '../../lib/form/fields'
 import { pathOf } from '../../lib/form/flat'
 import { errorsAt } from '../../lib/form/validate'
-import { useSchemaForm } from './context'
+import { VerdictIcon } from '../icon'
+import { type SchemaFormState, useSchemaForm } from './context'
 import { Control } from './control'
 
 function before(value: Json | undefined, field: FormField): string {
   if (value === undefined || value === null || value === '') return 'empty'
   if (typeof value === 'boolean') return value ? 'on' : 'off'
   return valueText(value, field) || 'the package default'
+}
+
+/** Many charts render without a password, and only their containers refuse to start: no check finds that. */
+function lacksPassword(field: FormField, form: SchemaFormState): boolean {
+  const isAsked = field.form.widget === 'password' && field.form.group === 'Basics' && !field.form.generate
+  return form.mode === 'install' && form.isDerived && isAsked && !form.secrets[field.path] && !form.baseOf(field.path)
 }
 
 export function SchemaField({ name, formData }: Pick<FieldProps, 'name' | 'formData'>): ReactElement | null {
@@ -46,6 +53,13 @@ export function SchemaField({ name, formData }: Pick<FieldProps, 'name' | 'formD
       />
       <span className="help" id={`${id}-help`}>
         {errors.length > 0 ? errors.join(' ') : help}
+        {errors.length === 0 && lacksPassword(field, form) && (
+          <>
+            {' '}
+            <VerdictIcon verdict="degraded" label="Warning" /> This password is empty. Unless the chart generates one,
+            the service may not start, or be open without one.
+          </>
+        )}
         {changed && !field.secret && (
           <>
             {' '}

@@ -225,6 +225,7 @@ export function SchemaForm(props: SchemaFormProps): ReactElement {
     clusterName,
     mode,
     isInstalled,
+    isDerived: schema['x-all-values'] === true,
     secrets,
     isChanged: (path) => getPath(values, path) !== undefined,
     baseOf: (path) => getPath(base, path),

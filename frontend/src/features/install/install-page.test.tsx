@@ -520,6 +520,32 @@ test('a service whose values cannot be had is installed again under its name', a
   expect(screen.getByLabelText('Namespace')).toHaveValue('shop')
 })
 
+test.each([
+  ['has none', '', undefined, true],
+  ['has a default', 'changeme', undefined, false],
+  ['has it generated', '', 'password', false],
+])(
+  'an empty password of a chart of others is warned of unless there will be one: %s',
+  async (_, given, generate, warns) => {
+    portal()
+    const password = { type: 'string', title: 'Password', 'x-form': { group: 'Basics', widget: 'password', generate } }
+    answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
+      ...form,
+      schema: { type: 'object', 'x-all-values': true, properties: { password } },
+      values: { password: given },
+      secrets: ['password'],
+    })
+    const { user } = renderAt(address)
+    const field = await screen.findByLabelText('Password')
+    await waitFor(async () => expect(await installButton()).toBeEnabled())
+    if (warns) {
+      expect(field).toHaveAccessibleDescription(/This password is empty/)
+      await user.type(field, 'geheim')
+    }
+    expect(field).not.toHaveAccessibleDescription(/This password is empty/)
+  },
+)
+
 test('only what differs is sent; the secret goes with it and is not in the check or the text', async () => {
   const { installs, preflights } = portal()
   const { user } = renderAt(address)
