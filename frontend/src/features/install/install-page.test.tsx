@@ -546,6 +546,24 @@ test.each([
   },
 )
 
+test('a password that a chart of others requires is stood in for in the check, and sent with the install', async () => {
+  const { installs, preflights } = portal()
+  const password = { type: 'string', title: 'Password', 'x-form': { group: 'Basics', widget: 'password' } }
+  answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
+    ...form,
+    schema: { type: 'object', 'x-all-values': true, properties: { password } },
+    values: { password: '' },
+    secrets: ['password'],
+  })
+  const { user } = renderAt(address)
+  await user.type(await screen.findByLabelText('Password'), 'geheim')
+  await waitFor(() => expect(preflights.at(-1)?.body).toHaveProperty('values.password', expect.stringMatching(/./)))
+  expect(JSON.stringify(preflights.map((each) => each.body))).not.toContain('geheim')
+  await waitFor(async () => expect(await installButton()).toBeEnabled())
+  await user.click(await installButton())
+  await waitFor(() => expect(installs[0]?.body).toMatchObject({ values: { password: 'geheim' } }))
+})
+
 test('only what differs is sent; the secret goes with it and is not in the check or the text', async () => {
   const { installs, preflights } = portal()
   const { user } = renderAt(address)

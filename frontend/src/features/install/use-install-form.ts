@@ -29,6 +29,7 @@ import { nameCheckQuery } from './api/name-check'
 import { canInstallOn, chooseCluster, choosePlan, clusterRefusal, pickedCluster } from './rules/choice'
 import { type Draft, serverErrors } from './rules/draft'
 import { refusalAtField } from './rules/refusal'
+import { withStandIns } from './rules/stand-ins'
 import { forgetDraft } from './use-draft'
 
 type Checked = PreflightResult['clusters'][number]
@@ -138,11 +139,12 @@ export function useInstallForm({
   const namespace = draft.namespace ?? names.data?.namespace.suggested ?? ''
   const kept = names.data?.kept
 
+  const checkedValues = useMemo(() => withStandIns(form.schema, base, values, secrets), [form, base, values, secrets])
   const question = {
     package: referenceOf(item),
     version,
     plan: plan?.name,
-    values,
+    values: checkedValues,
     name,
     namespace: draft.namespace || (kept?.namespace === namespace ? namespace : undefined),
     ...(without.length ? { without } : {}),
