@@ -237,8 +237,9 @@ def test_a_paused_rollout_offers_nothing_and_goes_on_with_the_same_services() ->
     assert world.offered() == 20
     steering.stop(rollout, world.publisher)
     assert world.offered() == 0
-    with pytest.raises(AppError, match="stopped"):
+    with pytest.raises(AppError) as refused:
         steering.continue_rollout(rollout, world.publisher)
+    assert refused.value.code == "rollout.ended"
 
 
 def test_a_stop_takes_back_what_no_worker_has_begun() -> None:
@@ -281,8 +282,9 @@ def test_a_version_on_hold_is_listed_by_its_rollout_for_nobody_else() -> None:
     assert world.new.state == "listed"
     world.package.refresh_from_db()
     assert world.package.latest.version == "2.0.0"
-    with pytest.raises(AppError, match=r"3\.0\.0 is being rolled out"):
+    with pytest.raises(AppError) as refused:
         world.start()
+    assert refused.value.code == "rollout.in_progress" and "3.0.0" in refused.value.detail
     assert AuditEntry.objects.filter(action="rollout.start", subject_id=rollout.pk).exists()
 
 

@@ -16,6 +16,7 @@ from redis.exceptions import RedisError
 from anywhere.gate import agent, agents, holders, tunnel
 from anywhere.gate.manifest import CODE_DIGEST
 from anywhere.kubernetes.client import KubernetesClient
+from anywhere.kubernetes.connection import gate_away
 from anywhere.kubernetes.errors import AgentAway, TlsFailed, Unreachable
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.launcher.ports import free_port
@@ -145,10 +146,12 @@ async def test_an_api_server_that_the_agent_cannot_reach_may_be_tried_again(worl
 async def test_a_gate_that_is_down_is_named(world):
     gate = await world.gate()
     await gate.stop()
-    with pytest.raises(Unreachable, match="process gate"):
+    with pytest.raises(Unreachable) as refused:
         await version(world, gate)
-    with pytest.raises(Unreachable, match="process gate"):
+    assert refused.value.detail == gate_away().detail
+    with pytest.raises(Unreachable) as refused:
         await asyncio.to_thread(lambda: KubernetesClient(world.via(gate)).version())
+    assert refused.value.detail == gate_away().detail
 
 
 async def test_the_way_is_only_open_to_who_knows_its_secret(world):

@@ -253,8 +253,9 @@ def test_credentials_go_to_their_own_host_only(charts, repository):
 def test_the_portals_own_machine_is_refused_unless_allowed(charts, repository, settings):
     settings.ALLOW_LOOPBACK_CLUSTERS = False
     row = repository(charts.url)
-    with pytest.raises(RepositoryFault, match="own machine"):
+    with pytest.raises(RepositoryFault) as refused:
         refresh(row)
+    assert refused.value.code == "address.loopback"
     assert charts.requests == []
 
 

@@ -51,8 +51,9 @@ def test_one_chart_and_names_that_the_registry_does_not_tell(registry, repositor
     registry.push("team/web", at("1.0.0"))
     assert refresh(repository(address(registry, "team/web"), "one", plain_http=True)).packages == 1
     row = repository(address(registry, "team"), "unnamed", plain_http=True)
-    with pytest.raises(RepositoryFault, match="--chart NAME"):
+    with pytest.raises(RepositoryFault) as refused:
         refresh(row)
+    assert refused.value.code == "repository.charts_unknown"
     row.charts = ["web"]
     row.save()
     assert refresh(row).packages == 1
@@ -78,8 +79,9 @@ def test_a_private_registry_gets_the_password_for_a_token_and_nobody_else_does(r
     }
     assert asked == {"Basic"}
     registry.realm = charts.url.replace("127.0.0.1", "localhost") + "/token"
-    with pytest.raises(RepositoryFault, match="--auth-host localhost"):
+    with pytest.raises(RepositoryFault) as refused:
         refresh(row)
+    assert refused.value.code == "repository.auth_host" and "localhost" in refused.value.detail
     assert charts.requests == []
 
 

@@ -182,13 +182,15 @@ def test_the_longest_name_is_one_that_the_longest_member_can_be_called_after(wor
 
 def test_taken_names_are_refused(world, pair):
     install(world, pair)
-    with pytest.raises(errors.ServiceNameTaken, match="stack x "):
+    with pytest.raises(errors.ServiceNameTaken) as refused:
         install(world, pair)
+    assert refused.value.detail == errors.stack_name_taken("x", "x", world.cluster.name).detail
     service_requests.request_install(
         world.organization, world.owner, cluster=world.cluster, version=world.version, name="z-first", namespace="z"
     )
-    with pytest.raises(errors.ServiceNameTaken, match="service z-first "):
+    with pytest.raises(errors.ServiceNameTaken) as refused:
         install(world, pair, "z")
+    assert refused.value.detail == errors.service_name_taken("z-first", "z", world.cluster.name).detail
     assert Stack.objects.count() == 1
 
 
