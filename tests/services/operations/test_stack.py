@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 from django.db import connection, transaction
 from django.utils import timezone
+from rest_framework.test import APIClient
 
 from anywhere.accounts.models import AuditEntry
 from anywhere.clusters.rules import grants
@@ -181,13 +182,15 @@ def test_the_longest_name_is_one_that_the_longest_member_can_be_called_after(wor
 
 def test_taken_names_are_refused(world, pair):
     install(world, pair)
-    with pytest.raises(errors.ServiceNameTaken, match="stack x "):
+    with pytest.raises(errors.ServiceNameTaken) as refused:
         install(world, pair)
+    assert refused.value.detail == errors.stack_name_taken("x", "x", world.cluster.name).detail
     service_requests.request_install(
         world.organization, world.owner, cluster=world.cluster, version=world.version, name="z-first", namespace="z"
     )
-    with pytest.raises(errors.ServiceNameTaken, match="service z-first "):
+    with pytest.raises(errors.ServiceNameTaken) as refused:
         install(world, pair, "z")
+    assert refused.value.detail == errors.service_name_taken("z-first", "z", world.cluster.name).detail
     assert Stack.objects.count() == 1
 
 
@@ -503,6 +506,25 @@ def test_an_uninstall_takes_the_place_of_an_install_that_goes_on(world, pair):
     ended = work_all(uninstall(world, row))
     operation.refresh_from_db()
     assert (operation.state, ended.state, releases(world)) == ("superseded", "succeeded", {})
+
+
+def test_the_generation_does_not_fall_when_an_uninstall_drops_members_that_were_never_installed(world, pair):
+    row, _ = install(world, pair)
+    client = APIClient()
+    client.force_authenticate(world.owner)
+    address = f"/api/v1/stacks/{row.pk}/"
+    stale = client.get(address).headers["ETag"]
+    Service.objects.filter(stack=row, member="first").update(state="present", generation=2)
+    seen = client.get(address).json()["generation"]
+    removal = uninstall(world, row)
+    work(removal)
+    assert [service.member for service in row.services.all()] == ["first"]
+    listed = client.get(f"/api/v1/organizations/{world.organization.slug}/stacks/").json()["results"]
+    assert (client.get(address).json()["generation"], listed[0]["generation"]) == (seen, seen)
+    refused = client.post(f"{address}uninstall/", {}, format="json", headers={"If-Match": stale})
+    assert (refused.status_code, refused.json()["generation"]) == (412, seen)
+    taken = client.post(f"{address}uninstall/", {}, format="json", headers={"If-Match": f'"{seen}"'})
+    assert (taken.status_code, taken.json()["generation"]) == (202, seen)
 
 
 def test_a_worker_killed_at_any_call_of_an_uninstall_ends_with_nothing_left(world, pair):

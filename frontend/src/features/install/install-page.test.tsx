@@ -472,12 +472,96 @@ test('a service is installed again under its name with its values, without the m
   expect(JSON.stringify(installs[0]?.body)).not.toContain('secret')
 })
 
+function dataIsKeptOnLab() {
+  const calls = portal()
+  answer('post', 'organizations/tern/services/names/', ({ body }: Call) => ({
+    suggested: 'postgresql-1',
+    name: { available: true, reason: null },
+    namespace: {
+      suggested: (body as { cluster?: string }).cluster === 'c1' ? 'db' : 'shop',
+      exists: true,
+      reason: null,
+    },
+    kept: { cluster: 'c3', namespace: 'shop' },
+  }))
+  const clusters = [checked('c1', 'prod-eu', 'fits', 'Room.'), checked('c3', 'lab', 'risk', 'Little room.')]
+  answer('get', 'operations/p1/', operation('p1', 'succeeded', { clusters }))
+  answer('get', 'clusters/c3/options/', { namespaces: [], storage_classes: [], ingress_classes: [] })
+  answer('get', 'services/s7/values/', problem('not_found', 'Not found', ''), 404)
+  return calls
+}
+
+test.each(['name=db', 'name=db&namespace=shop&cluster=removed&from=s7'])(
+  'the cluster and the namespace with the kept data are chosen: %s',
+  async (search) => {
+    const { installs, preflights } = dataIsKeptOnLab()
+    const { user } = renderAt(`${address}?${search}`)
+    await waitFor(() => expect(screen.getByRole('radio', { name: /lab has the kept data/ })).toBeChecked())
+    await waitFor(() => expect(preflights.at(-1)?.body).toMatchObject({ namespace: 'shop' }))
+    await user.click(await installButton())
+    await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c3', namespace: 'shop' }))
+  },
+)
+
+test('another cluster than that with the kept data can be picked', async () => {
+  const { installs } = dataIsKeptOnLab()
+  const { user } = renderAt(`${address}?name=db`)
+  await user.click(await screen.findByRole('radio', { name: /prod-eu/ }))
+  await waitFor(() => expect(screen.getByLabelText('Namespace')).toHaveValue('db'))
+  await user.click(await installButton())
+  await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c1', namespace: 'db' }))
+})
+
 test('a service whose values cannot be had is installed again under its name', async () => {
   portal()
   answer('get', 'services/s7/values/', problem('not_found', 'Not found', ''), 404)
   renderAt(`${address}?name=orders-db&namespace=shop&from=s7`)
   expect(await screen.findByLabelText('Service name')).toHaveValue('orders-db')
   expect(screen.getByLabelText('Namespace')).toHaveValue('shop')
+})
+
+test.each([
+  ['has none', '', undefined, true],
+  ['has a default', 'changeme', undefined, false],
+  ['has it generated', '', 'password', false],
+])(
+  'an empty password of a chart of others is warned of unless there will be one: %s',
+  async (_, given, generate, warns) => {
+    portal()
+    const password = { type: 'string', title: 'Password', 'x-form': { group: 'Basics', widget: 'password', generate } }
+    answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
+      ...form,
+      schema: { type: 'object', 'x-all-values': true, properties: { password } },
+      values: { password: given },
+      secrets: ['password'],
+    })
+    const { user } = renderAt(address)
+    const field = await screen.findByLabelText('Password')
+    await waitFor(async () => expect(await installButton()).toBeEnabled())
+    if (warns) {
+      expect(field).toHaveAccessibleDescription(/This password is empty/)
+      await user.type(field, 'geheim')
+    }
+    expect(field).not.toHaveAccessibleDescription(/This password is empty/)
+  },
+)
+
+test('a password that a chart of others requires is stood in for in the check, and sent with the install', async () => {
+  const { installs, preflights } = portal()
+  const password = { type: 'string', title: 'Password', 'x-form': { group: 'Basics', widget: 'password' } }
+  answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
+    ...form,
+    schema: { type: 'object', 'x-all-values': true, properties: { password } },
+    values: { password: '' },
+    secrets: ['password'],
+  })
+  const { user } = renderAt(address)
+  await user.type(await screen.findByLabelText('Password'), 'geheim')
+  await waitFor(() => expect(preflights.at(-1)?.body).toHaveProperty('values.password', expect.stringMatching(/./)))
+  expect(JSON.stringify(preflights.map((each) => each.body))).not.toContain('geheim')
+  await waitFor(async () => expect(await installButton()).toBeEnabled())
+  await user.click(await installButton())
+  await waitFor(() => expect(installs[0]?.body).toMatchObject({ values: { password: 'geheim' } }))
 })
 
 test('only what differs is sent; the secret goes with it and is not in the check or the text', async () => {
