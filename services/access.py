@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from django.db.models import QuerySet
+
 from anywhere.accounts import access
 from anywhere.accounts.models import ConsoleUsers, Role, User
 from services import errors
@@ -13,12 +15,20 @@ from services.selectors import service_details, stack_details
 
 def get_service(user: User | None, service_id: Any, *, to: access.To = "view") -> Service:
     """Return the service if the user may do this in its organization; else it looks as if it were not there."""
-    return access.get_row(service_details.with_related(Service.objects.all()), user, service_id, to=to)
+    return access.get_compiled_row(_with_related, user, service_id, to=to)
+
+
+def _with_related() -> QuerySet[Service]:
+    return service_details.with_related(Service.objects.all())
 
 
 def get_measured_service(user: User | None, service_id: Any) -> Service:
     """Return the service with what its metrics are read by: planning the query for all else takes longer than they."""
-    return access.get_row(service_details.with_measured(Service.objects.all()), user, service_id)
+    return access.get_compiled_row(_with_measured, user, service_id)
+
+
+def _with_measured() -> QuerySet[Service]:
+    return service_details.with_measured(Service.objects.all())
 
 
 def get_stack(user: User | None, stack_id: Any, *, to: access.To = "view") -> Stack:

@@ -36,3 +36,43 @@ test('what changes all the time is read every two seconds after a burst, and del
   reader.stop()
   for (const end of ends) end()
 })
+
+/** Observes answers that take 100 ms, and returns when each was asked for and what was shown. */
+function observeSlowly(keys: string[][]) {
+  const client = new QueryClient({ defaultOptions: { queries: { staleTime: Number.POSITIVE_INFINITY } } })
+  const began = Date.now()
+  const asked: string[] = []
+  const shown: number[] = []
+  for (const queryKey of keys) {
+    client.setQueryData(queryKey, 0)
+    const queryFn = () => {
+      const at = Date.now() - began
+      asked.push(`${queryKey.at(-1)} ${at}`)
+      return new Promise<number>((resolve) => setTimeout(resolve, 100, at))
+    }
+    new QueryObserver(client, { queryKey, queryFn, notifyOnChangeProps: ['data'] }).subscribe(({ data }) => {
+      if (data) shown.push(data)
+    })
+  }
+  return { reader: createReader(client, 'home'), asked, shown }
+}
+
+test('an answer that is under way is shown, and read again for the change that came meanwhile', async () => {
+  const { reader, shown } = observeSlowly([['service', 'mine']])
+  reader.take(changed(['mine']))
+  await vi.advanceTimersByTimeAsync(60)
+  reader.take(changed(['mine']))
+  await vi.advanceTimersByTimeAsync(1_000)
+  expect(shown).toEqual([30, 150])
+})
+
+test('a service is read before its parts and the lists', async () => {
+  const { reader, asked } = observeSlowly([
+    ['org', 'home', 'overview'],
+    ['service', 'mine', 'objects'],
+    ['service', 'mine'],
+  ])
+  reader.take(changed(['mine']))
+  await vi.advanceTimersByTimeAsync(1_000)
+  expect(asked).toEqual(['mine 30', 'overview 130', 'objects 130'])
+})

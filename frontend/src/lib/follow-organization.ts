@@ -1,5 +1,5 @@
 /** Lists and pages follow the event stream of the organization: what changed is read again, nothing else is. */
-import { type QueryClient, useQueryClient } from '@tanstack/react-query'
+import { type Query, type QueryClient, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useMemo } from 'react'
 import { apiUrl } from '../api/client'
 import { allChanged, type Changes, isOld, readChanges } from './changes'
@@ -23,8 +23,17 @@ export interface Reader {
   stop: () => void
 }
 
-/** Has each answer that a change made old read again. One that changes all the time delays no other. */
+/** The document of a service, stack or other thing itself, which has its health. */
+const isThing = ({ queryKey }: Query) => queryKey.length === 2
+/** Its parts and the lists wait this long at most for it: requests that are sent together slow each other down. */
+const headStart = 300
+
+/**
+ * Has each answer that a change made old read again. One that changes all the time delays no other. A request that is
+ * under way is not given up for a newer one, which follows when it has ended.
+ */
 export function createReader(queryClient: QueryClient, org: string): Reader {
+  const cache = queryClient.getQueryCache()
   const waiting = new Set<string>()
   /** When each answer will have its whole burst again. */
   const restedAt = new Map<string, number>()
@@ -39,19 +48,23 @@ export function createReader(queryClient: QueryClient, org: string): Reader {
     timerAt = Date.now() + delay
     timer = setTimeout(read, delay)
   }
-  const read = () => {
+  const read = async () => {
     timer = undefined
-    const due = new Set([...waiting].filter((hash) => left(hash) <= 0))
+    const isUnderWay = (hash: string) => cache.get(hash)?.state.fetchStatus === 'fetching'
+    const due = new Set([...waiting].filter((hash) => left(hash) <= 0 && !isUnderWay(hash)))
     for (const hash of due) {
       waiting.delete(hash)
       restedAt.set(hash, Math.max(restedAt.get(hash) ?? 0, Date.now()) + apart)
     }
-    void queryClient.invalidateQueries({ predicate: ({ queryHash }) => due.has(queryHash) })
     later()
+    const again = (things: boolean) =>
+      queryClient.invalidateQueries({ predicate: (query) => due.has(query.queryHash) && isThing(query) === things })
+    await Promise.race([again(true), new Promise((resolve) => setTimeout(resolve, headStart))])
+    await again(false)
   }
   return {
     take: (changes) => {
-      const old = queryClient.getQueryCache().findAll({ predicate: ({ queryKey }) => isOld(queryKey, org, changes) })
+      const old = cache.findAll({ predicate: ({ queryKey }) => isOld(queryKey, org, changes) })
       for (const { queryHash } of old) waiting.add(queryHash)
       later()
     },

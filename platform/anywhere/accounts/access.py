@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from datetime import timedelta
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal, TypeVar, cast
 from uuid import UUID
 
 from django.db.models import Model, QuerySet, Subquery
@@ -13,6 +14,7 @@ from anywhere.accounts import errors
 from anywhere.accounts.models import Membership, Organization, Role, User
 from anywhere.lib.api.faults import SignInNeeded
 from anywhere.lib.compiled import Parameter, Rows, compiled
+from anywhere.lib.ids import uuid_of
 
 To = Literal["view", "change", "own"]
 NEEDS: dict[str, Role] = {"view": Role.VIEWER, "change": Role.MEMBER, "own": Role.OWNER}
@@ -111,3 +113,16 @@ def get_row(rows: QuerySet[Row], user: User | None, id: Any, *, to: To = "view",
             owner = getattr(owner, part)
         check(role_of(user, owner), to)
     return row
+
+
+def get_compiled_row(rows: Callable[[], QuerySet[Row]], user: User | None, id: Any, *, to: To = "view") -> Row:
+    """Return what `get_row` does, by a statement that is compiled once for each function `rows`."""
+    row: Any = found(_visible_row(_signed_in(user).pk, uuid_of(str(id)) or UUID(int=0), rows=rows))
+    if to != "view":
+        check(role_of(user, row.organization_id), to)
+    return cast(Row, row)
+
+
+@compiled
+def _visible_row(user: Parameter, id: Parameter, *, rows: Callable[[], QuerySet[Any]]) -> QuerySet[Any]:
+    return rows().filter(organization__in=Membership.objects.filter(user=user).values("organization"), pk=id)

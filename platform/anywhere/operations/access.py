@@ -14,8 +14,11 @@ from anywhere.operations.models import QUESTIONS, Operation
 
 def get_operation(user: User | None, operation_id: Any, *, to: access.To = "view") -> Operation:
     """Return the operation if the person's role in its organization allows `to`."""
-    rows = Operation.objects.select_related("organization", "requested_by").defer("input_blob")
-    return access.get_row(rows, user, operation_id, to=to)
+    return access.get_compiled_row(_with_related, user, operation_id, to=to)
+
+
+def _with_related() -> QuerySet[Operation]:
+    return Operation.objects.select_related("organization", "requested_by").defer("input_blob")
 
 
 def is_still_allowed(operation: Operation) -> bool:
