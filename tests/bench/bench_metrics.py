@@ -1,4 +1,7 @@
-"""The metrics of a service over 24 hours in 8 panels, beside the same queries sent to Prometheus itself.
+"""The metrics of a service over 24 hours in 8 panels, beside the same queries sent to Prometheus without a portal.
+
+From outside a cluster the way to it is the API server's proxy, for the portal and for everybody else: that is the peer
+of the goal. The time by the address of its pod, which only the cluster's own network reaches, is told beside it.
 
 On the cluster of $KUBECONFIG, with the package monitoring. Its history is made up, and written into its own blocks.
 """
@@ -73,10 +76,10 @@ def _measure(portal: Any, client: Any, space: str) -> Iterator[Result]:
                 way = (number + turn) % len(ways)
                 took[way].append(ways[way](end))
     for share, name in ((0.5, "median"), (0.95, "p95")):
-        mine, peer, proxied = (percentile(times[WARM_UP:], share) for times in took)
+        mine, inside, peer = (percentile(times[WARM_UP:], share) for times in took)
         met = name != "median" or mine <= GOAL * peer
         goal = f"≤ {GOAL}×" if name == "median" else "none"
-        note = f"the same queries through the API server, without a portal: {proxied:.3f} s"
+        note = f"peer: through the API server; by the address of the pod: {inside:.3f} s, ratio {mine / inside:.1f}"
         yield Result(f"Metrics of 24 h in {len(PANELS)} panels, {name}", mine, peer, "s", goal, met, note)
     yield _page(portal, service)
 

@@ -47,6 +47,11 @@ def registration_states(cluster: Cluster) -> list[tuple[UUID, UUID, str]]:
     return list(_registration_states(cluster.pk, cluster.identity, cluster.server, **_known_by(cluster)))
 
 
+def registration_ids(cluster: Cluster) -> list[UUID]:
+    """Return the ids of `registrations`."""
+    return [pk for pk, _, state in registration_states(cluster) if state != ClusterState.REMOVED]
+
+
 @compiled
 def _registration_states(*place: Parameter, **known_by: bool) -> QuerySet[Cluster, tuple[UUID, UUID, str]]:
     return Cluster.objects.filter(_same_cluster(*place, **known_by)).values_list("pk", "organization_id", "state")
