@@ -1,6 +1,7 @@
 """G5: how many charts of one ConfigMap are installed a second, beside `xargs -P8 helm upgrade --install --wait`.
 
 On the cluster of $KUBECONFIG, in turns, each into a namespace that is there. Nothing may be lost or done twice.
+The first round of both sides is not timed: a portal that has just started loads code and opens its connections in it.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ from tests.bench.result import Result
 from tests.support.charts import write_chart
 
 CHARTS = int(os.environ.get("ANYWHERE_BENCH_CHARTS", "60"))
-ROUNDS = int(os.environ.get("ANYWHERE_BENCH_ROUNDS", "2"))
+ROUNDS = int(os.environ.get("ANYWHERE_BENCH_ROUNDS", "6"))
 AT_ONCE = 8
 GOAL = 0.9
 PATIENCE = 300.0
@@ -47,13 +48,14 @@ def _measure(client: Any, folder: Path, spaces: list[str]) -> Iterator[Result]:
     archive = write_chart(folder, "settings", {"settings.yaml": TEMPLATE}, "size: 1\n")
     publish(client, archive)
     ours, peers, wrong = 0.0, 0.0, 0
-    for number in range(ROUNDS):
+    for number in range(1 + ROUNDS):
         turns = [_portal, _helm] if number % 2 == 0 else [_helm, _portal]  # ABBA
         for turn in turns:
             space = f"{PREFIX}-{secrets.token_hex(3)}"
             spaces.append(space)
             kubectl("create", "namespace", space)
-            took = turn(client, archive, space)
+            seconds = turn(client, archive, space)
+            took = seconds if number else 0.0
             if turn is _portal:
                 ours += took
                 wrong += _wrong(space)
