@@ -37,8 +37,8 @@ test('what changes all the time is read every two seconds after a burst, and del
   for (const end of ends) end()
 })
 
-/** Observes answers that take 100 ms, and returns when each was asked for and what was shown. */
-function observeSlowly(keys: string[][]) {
+/** Observes answers that take a while, and returns when each was asked for and what was shown. */
+function observeSlowly(keys: string[][], milliseconds = 100) {
   const client = new QueryClient({ defaultOptions: { queries: { staleTime: Number.POSITIVE_INFINITY } } })
   const began = Date.now()
   const asked: string[] = []
@@ -48,7 +48,7 @@ function observeSlowly(keys: string[][]) {
     const queryFn = () => {
       const at = Date.now() - began
       asked.push(`${queryKey.at(-1)} ${at}`)
-      return new Promise<number>((resolve) => setTimeout(resolve, 100, at))
+      return new Promise<number>((resolve) => setTimeout(resolve, milliseconds, at))
     }
     new QueryObserver(client, { queryKey, queryFn, notifyOnChangeProps: ['data'] }).subscribe(({ data }) => {
       if (data) shown.push(data)
@@ -75,4 +75,13 @@ test('a service is read before its parts and the lists', async () => {
   reader.take(changed(['mine']))
   await vi.advanceTimersByTimeAsync(1_000)
   expect(asked).toEqual(['mine 30', 'overview 130', 'objects 130'])
+})
+
+test('a request that hangs is replaced after three seconds', async () => {
+  const { reader, asked } = observeSlowly([['service', 'mine']], 60_000)
+  reader.take(changed(['mine']))
+  await vi.advanceTimersByTimeAsync(60)
+  reader.take(changed(['mine']))
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(asked).toEqual(['mine 30', 'mine 3060'])
 })

@@ -27,6 +27,8 @@ export interface Reader {
 const isThing = ({ queryKey }: Query) => queryKey.length === 2
 /** Its parts and the lists wait this long at most for it: requests that are sent together slow each other down. */
 const headStart = 300
+/** A request that is under way for longer is given up for a new one. */
+const patience = 3_000
 
 /**
  * Has each answer that a change made old read again. One that changes all the time delays no other. A request that is
@@ -34,7 +36,8 @@ const headStart = 300
  */
 export function createReader(queryClient: QueryClient, org: string): Reader {
   const cache = queryClient.getQueryCache()
-  const waiting = new Set<string>()
+  /** Since when each answer is old. */
+  const waiting = new Map<string, number>()
   /** When each answer will have its whole burst again. */
   const restedAt = new Map<string, number>()
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -42,7 +45,7 @@ export function createReader(queryClient: QueryClient, org: string): Reader {
   const left = (hash: string) => (restedAt.get(hash) ?? 0) - (burst - 1) * apart - Date.now()
   const later = () => {
     if (waiting.size === 0) return
-    const delay = Math.max(gather, Math.min(...[...waiting].map(left)))
+    const delay = Math.max(gather, Math.min(...[...waiting.keys()].map(left)))
     if (timer !== undefined && timerAt <= Date.now() + delay) return
     clearTimeout(timer)
     timerAt = Date.now() + delay
@@ -50,8 +53,9 @@ export function createReader(queryClient: QueryClient, org: string): Reader {
   }
   const read = async () => {
     timer = undefined
-    const isUnderWay = (hash: string) => cache.get(hash)?.state.fetchStatus === 'fetching'
-    const due = new Set([...waiting].filter((hash) => left(hash) <= 0 && !isUnderWay(hash)))
+    const isUnderWay = (hash: string) =>
+      cache.get(hash)?.state.fetchStatus === 'fetching' && Date.now() - (waiting.get(hash) ?? 0) < patience
+    const due = new Set([...waiting.keys()].filter((hash) => left(hash) <= 0 && !isUnderWay(hash)))
     for (const hash of due) {
       waiting.delete(hash)
       restedAt.set(hash, Math.max(restedAt.get(hash) ?? 0, Date.now()) + apart)
@@ -65,7 +69,7 @@ export function createReader(queryClient: QueryClient, org: string): Reader {
   return {
     take: (changes) => {
       const old = cache.findAll({ predicate: ({ queryKey }) => isOld(queryKey, org, changes) })
-      for (const { queryHash } of old) waiting.add(queryHash)
+      for (const { queryHash } of old) waiting.set(queryHash, waiting.get(queryHash) ?? Date.now())
       later()
     },
     stop: () => {

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shlex
+from contextlib import suppress
 from typing import Annotated, Any
 
 import typer
@@ -73,7 +74,8 @@ def install(
     operation = client.post(client.org + address, body)
     code = output.follow(client, operation, wait, timeout)
     if wait and code == errors.DONE and not output.options.json:
-        _say_installed(client, address, operation["subject"]["id"])
+        with suppress(errors.CliError):  # it is installed, also when the portal does not answer now
+            _say_installed(client, address, operation["subject"]["id"])
     return code
 
 

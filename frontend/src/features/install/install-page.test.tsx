@@ -503,6 +503,24 @@ test.each(['name=db', 'name=db&namespace=shop&cluster=removed&from=s7'])(
   },
 )
 
+test('clusters that suggest different names do not choose each other in turn', async () => {
+  const { installs, preflights } = dataIsKeptOnLab()
+  answer('post', 'organizations/tern/services/names/', ({ body }: Call) => {
+    const suggested = (body as { cluster?: string }).cluster === 'c3' ? 'postgresql' : 'postgresql-2'
+    return {
+      suggested,
+      name: { available: true, reason: null },
+      namespace: { suggested, exists: true, reason: null },
+      kept: suggested === 'postgresql-2' ? { cluster: 'c3', namespace: suggested } : null,
+    }
+  })
+  const { user } = renderAt(address)
+  await waitFor(() => expect(preflights.at(-1)?.body).toMatchObject({ name: 'postgresql' }))
+  await user.click(await installButton())
+  await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c3' }))
+  expect(preflights.map(({ body }) => (body as { namespace?: string }).namespace)).not.toContain('postgresql-2')
+})
+
 test('another cluster than that with the kept data can be picked', async () => {
   const { installs } = dataIsKeptOnLab()
   const { user } = renderAt(`${address}?name=db`)

@@ -127,17 +127,17 @@ export function useInstallForm({
   const [chosen, setChosen] = useState(draft.cluster)
   const [typed] = useDebouncedValue(draft.name, 300)
   const [space] = useDebouncedValue(draft.namespace, 300)
-  const names = useQuery(
-    nameCheckQuery(org, {
-      package: referenceOf(item),
-      ...(typed ? { name: typed } : {}),
-      ...(chosen ? { cluster: chosen } : {}),
-      ...(space ? { namespace: space } : {}),
-    }),
-  )
+  const asked = {
+    package: referenceOf(item),
+    ...(typed ? { name: typed } : {}),
+    ...(space ? { namespace: space } : {}),
+  }
+  const names = useQuery(nameCheckQuery(org, { ...asked, ...(chosen ? { cluster: chosen } : {}) }))
+  // The cluster with kept data is asked for without a cluster: each one may suggest another name.
+  const keptOn = useQuery(nameCheckQuery(org, asked)).data?.kept?.cluster
   const name = draft.name ?? names.data?.suggested ?? ''
   const namespace = draft.namespace ?? names.data?.namespace.suggested ?? ''
-  const kept = names.data?.kept
+  const isKeptElsewhere = names.data?.kept?.namespace === namespace && namespace !== name
 
   const checkedValues = useMemo(() => withStandIns(form.schema, base, values, secrets), [form, base, values, secrets])
   const question = {
@@ -146,7 +146,7 @@ export function useInstallForm({
     plan: plan?.name,
     values: checkedValues,
     name,
-    namespace: draft.namespace || (kept?.namespace === namespace ? namespace : undefined),
+    namespace: draft.namespace || (isKeptElsewhere ? namespace : undefined),
     ...(without.length ? { without } : {}),
   }
   const [debounced] = useDebouncedValue(question, 400)
@@ -161,7 +161,7 @@ export function useInstallForm({
   const check = useQuery(preflight)
   const checking = check.isFetching || JSON.stringify(question) !== JSON.stringify(debounced)
   const clusters = check.data?.clusters
-  const picked = pickedCluster(draft.cluster, kept?.cluster, clusters ?? [])
+  const picked = pickedCluster(draft.cluster, keptOn, clusters ?? [])
   const taken = clusters ? chooseCluster(picked, clusters) : null
   const fitting = taken && canInstallOn(taken) ? taken : null
   // While nobody picked one, the one that did fit is meant still, and so is an only one: what can be chosen there
