@@ -1,8 +1,9 @@
 """G7: from the request until a service answers, beside another chart of the same shape and server.
 
 On the cluster of $KUBECONFIG. $ANYWHERE_PEER_CHARTS is a folder with the charts to compare with, each with its
-dependencies, such as `charts/` of https://github.com/CloudPirates-io/helm-charts. The images are pulled in a first
-round that does not count.
+dependencies: kafka, postgres and valkey of github.com/CloudPirates-io/helm-charts, seaweedfs of
+github.com/seaweedfs/seaweedfs, prometheus of github.com/prometheus-community/helm-charts and incubator/cassandra of
+github.com/helm/charts. The images are pulled in a first round that does not count.
 """
 
 from __future__ import annotations
@@ -11,36 +12,22 @@ import os
 import secrets
 import shutil
 import subprocess
+import tempfile
 import time
 from collections.abc import Iterator
-from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from tests.bench.cluster import kubectl, register, wait_for
+from tests.bench.first_use_peers import PAIRS, Pair
 from tests.bench.result import Result
+from tests.support.charts import write_chart
 from tests.support.portal import Portal, free_ports
 
 GOAL = 1.1
 ROUNDS = int(os.environ.get("ANYWHERE_BENCH_ROUNDS", "2"))
-PATIENCE = 600.0
-
-
-@dataclass(frozen=True)
-class Pair:
-    """One of our packages, and a chart that gives the same number of the same servers."""
-
-    package: str
-    peer: str
-    values: dict[str, Any] = field(default_factory=dict)
-    peer_values: dict[str, str] = field(default_factory=dict)
-
-
-PAIRS = (
-    Pair("kafka", "kafka", {"replicas": 3}, {"replicaCount": "3", "image.tag": "4.3.1"}),
-    Pair("postgresql", "postgres", {}, {"image.tag": "18.6"}),
-    Pair("valkey", "valkey", {}, {"image.tag": "9.1.2"}),
-)
+PATIENCE = 300.0
+PACKAGES = os.environ.get("ANYWHERE_BENCH_PACKAGES", "").split()  # all when it is empty
 
 
 def measure() -> Iterator[Result]:
@@ -52,10 +39,15 @@ def measure() -> Iterator[Result]:
     home = Path("/tmp") / f"anywhere-bench-{secrets.token_hex(4)}"
     portal = Portal(home, free_ports()).start()
     try:
-        with portal.client() as client:
+        with portal.client() as client, tempfile.TemporaryDirectory() as folder:
             register(client)
-            for pair in PAIRS:
-                yield _compare(client, pair, Path(peers) / pair.peer)
+            for pair in [one for one in PAIRS if one.package in PACKAGES or not PACKAGES]:
+                if not isinstance(pair.peer, str):
+                    yield _compare(client, pair, write_chart(Path(folder), pair.package, pair.peer))
+                elif (Path(peers) / pair.peer).exists():
+                    yield _compare(client, pair, Path(peers) / pair.peer)
+                else:
+                    print(f"  G7 first use of {pair.package}: left out, {peers} has no {pair.peer}", flush=True)
     finally:
         portal.stop()
         shutil.rmtree(home, ignore_errors=True)
@@ -74,27 +66,37 @@ def _compare(client: Any, pair: Pair, chart: Path) -> Result:
                 kubectl("delete", "namespace", space, "--wait=true", "--timeout=120s", seconds=150)
         if number:
             ours, theirs = ours + took["ours"] / ROUNDS, theirs + took["theirs"] / ROUNDS
+    note = f"peer: the chart {pair.peer}" if isinstance(pair.peer, str) else "peer: plain Deployments"
     return Result(
-        f"G7 first use of {pair.package}", ours, theirs, "s", f"≤ {GOAL:g} of the peer", ours <= GOAL * theirs
+        f"G7 first use of {pair.package}", ours, theirs, "s", f"≤ {GOAL:g} of the peer", ours <= GOAL * theirs, note
     )
 
 
 def _install(client: Any, pair: Pair, space: str) -> float:
     began = time.monotonic()
-    name = f"{pair.package}-{space[-6:]}"
+    name = "prometheus" if pair.namespace else f"{pair.package}-{space[-6:]}"
     body = {
-        "package": pair.package, "name": name, "cluster": "real", "namespace": space, "plan": "small",
+        "package": pair.package, "name": name, "cluster": "real", "namespace": pair.namespace or space, "plan": "small",
         "values": pair.values,
     }  # fmt: skip
-    wait_for(client, client.post("/api/v1/organizations/home/services/", json=body), PATIENCE)
-    return time.monotonic() - began
+    answer = client.post("/api/v1/organizations/home/services/", json=body)
+    wait_for(client, answer, PATIENCE)
+    took = time.monotonic() - began
+    if pair.namespace:
+        address = f"/api/v1/services/{answer.json()['subject']['id']}/uninstall/"
+        wait_for(client, client.post(address, json={"delete_data": True, "confirm": name}))
+    return took
 
 
 def _install_peer(pair: Pair, chart: Path, space: str) -> float:
     began = time.monotonic()
     settings = [part for key, value in pair.peer_values.items() for part in ("--set", f"{key}={value}")]
-    subprocess.run(
-        [os.environ["ANYWHERE_HELM"], "upgrade", "--install", "peer", str(chart), "-n", space, "--wait",
-         "--timeout", f"{PATIENCE:.0f}s", *settings], check=True, capture_output=True, timeout=PATIENCE + 10,
-    )  # fmt: skip
-    return time.monotonic() - began
+    try:
+        _helm("upgrade", "--install", "peer", str(chart), "-n", space, "--wait", f"--timeout={PATIENCE}s", *settings)
+        return time.monotonic() - began
+    finally:
+        _helm("uninstall", "peer", "-n", space, "--ignore-not-found")  # it may have objects outside its namespace
+
+
+def _helm(*arguments: str) -> None:
+    subprocess.run([os.environ["ANYWHERE_HELM"], *arguments], check=True, capture_output=True, timeout=PATIENCE + 10)

@@ -232,7 +232,7 @@ def pod(obj: Mapping[str, Any]) -> Kept:
     kept = pick(status, "phase", "reason", "startTime") | {"conditions": conditions}
     if status.get("message"):
         kept["message"] = _cut_message(status["message"])
-    doubtful = restarted_without_probe(obj)
+    doubtful = restarted_without_probe(obj) if is_ready else []
     for name in ("initContainerStatuses", "containerStatuses"):
         if status.get(name) and not (is_ready and name.startswith("init")):
             kept[name] = [_container_status(one, not is_ready or one in doubtful) for one in status[name]]
