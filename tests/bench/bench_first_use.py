@@ -63,13 +63,21 @@ def _compare(client: Any, pair: Pair, chart: Path) -> Result:
             try:
                 took[side] = _install(client, pair, space) if side == "ours" else _install_peer(pair, chart, space)
             finally:
-                kubectl("delete", "namespace", space, "--wait=true", "--timeout=120s", seconds=150)
+                _remove(space)
         if number:
             ours, theirs = ours + took["ours"] / ROUNDS, theirs + took["theirs"] / ROUNDS
     note = f"peer: the chart {pair.peer}" if isinstance(pair.peer, str) else "peer: plain Deployments"
     return Result(
         f"G7 first use of {pair.package}", ours, theirs, "s", f"≤ {GOAL:g} of the peer", ours <= GOAL * theirs, note
     )
+
+
+def _remove(space: str) -> None:
+    """Return when no pod of the namespace runs any more."""
+    kubectl("delete", "statefulsets,deployments", "--all", "-n", space, "--cascade=orphan")
+    kubectl("delete", "replicasets", "--all", "-n", space, "--cascade=orphan")
+    kubectl("delete", "pods", "--all", "-n", space, "--grace-period=1")
+    kubectl("delete", "namespace", space, "--wait=false")
 
 
 def _install(client: Any, pair: Pair, space: str) -> float:

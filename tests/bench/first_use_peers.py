@@ -1,0 +1,97 @@
+"""Our packages, each with a chart of others that gives the same number of the same servers.
+
+The known charts of JupyterLab, Spark and MLServer need images or operators of their own. Their peers are plain
+Deployments of our images, with nothing but the server's command and a readiness probe of Kubernetes' defaults.
+"""
+
+from __future__ import annotations
+
+import json
+from dataclasses import dataclass, field
+from typing import Any
+
+from tests.support.charts import deployment
+
+SPARK = "docker.io/apache/spark:4.1.4"
+SPARK_CLASS = ["/opt/spark/bin/spark-class"]
+MASTER = "spark://peer-master:7077"
+MODEL = {"registry": "docker.io", "repository": "anywhere/plane", "tag": "1"}  # of tests/cluster/images
+PLANE = "/models/plane/model.joblib"
+
+
+@dataclass(frozen=True)
+class Pair:
+    """A package and its peer: the name of a chart in $ANYWHERE_PEER_CHARTS, or the templates of a plain one."""
+
+    package: str
+    peer: str | dict[str, str]
+    values: dict[str, Any] = field(default_factory=dict)
+    peer_values: dict[str, str] = field(default_factory=dict)
+    namespace: str = ""  # the only one that the package runs in
+
+
+def _server(part: str, image: str, port: int, **container: Any) -> str:
+    """Return a Deployment that is ready when its port is open, and a Service for that port."""
+    name = f"{{{{ .Release.Name }}}}-{part}"
+    workload = deployment({"image": image, "readinessProbe": {"tcpSocket": {"port": port}}, **container})
+    service = {
+        "apiVersion": "v1", "kind": "Service", "metadata": {"name": name},
+        "spec": {"selector": {"app": name}, "ports": [{"port": port}], "publishNotReadyAddresses": True},
+    }  # fmt: skip
+    return f"{workload.replace('{{ .Release.Name }}', name)}\n---\n{json.dumps(service)}"
+
+
+def _environment(**values: str) -> list[dict[str, Any]]:
+    address = {"name": "POD_IP", "valueFrom": {"fieldRef": {"fieldPath": "status.podIP"}}}
+    return [address, *({"name": name, "value": value} for name, value in values.items())]
+
+
+PLAIN_SPARK = {
+    "master.yaml": _server(
+        "master", SPARK, 7077, command=[*SPARK_CLASS, "org.apache.spark.deploy.master.Master"]
+    ),
+    "worker.yaml": _server(
+        "worker", SPARK, 8081, command=[*SPARK_CLASS, "org.apache.spark.deploy.worker.Worker", MASTER, "-c", "2"]
+    ),
+    "connect.yaml": _server(
+        "connect", SPARK, 15002, env=_environment(),
+        command=[
+            "/opt/spark/bin/spark-submit", "--class", "org.apache.spark.sql.connect.service.SparkConnectServer",
+            "--master", MASTER, "--conf", "spark.driver.host=$(POD_IP)", "spark-internal",
+        ],
+    ),
+}  # fmt: skip
+PLAIN_MODEL = {
+    "model.yaml": _server(
+        "model", "{registry}/{repository}:{tag}".format(**MODEL), 8080,
+        env=_environment(
+            MLSERVER_MODEL_NAME="plane", MLSERVER_MODEL_URI=PLANE, MLSERVER_PARALLEL_WORKERS="0",
+            MLSERVER_MODEL_IMPLEMENTATION="mlserver_sklearn.SKLearnModel",
+        ),
+        readinessProbe={"httpGet": {"port": 8080, "path": "/v2/models/plane/ready"}},
+    ),
+    "router.yaml": _server("router", "docker.io/nginxinc/nginx-unprivileged:1.30.6", 8080),
+}  # fmt: skip
+PLAIN_JUPYTER = {"lab.yaml": _server("lab", "quay.io/jupyter/minimal-notebook:2026-10-05", 8888)}
+SEAWEEDFS = {
+    "image.tag": "4.48", "allInOne.enabled": "true", "allInOne.s3.enabled": "true",
+    "allInOne.data.type": "persistentVolumeClaim",
+    **dict.fromkeys(("master.enabled", "volume.enabled", "filer.enabled"), "false"),
+}  # fmt: skip
+PROMETHEUS_PARTS = ("alertmanager", "kube-state-metrics", "prometheus-node-exporter", "prometheus-pushgateway")
+PROMETHEUS = {
+    "server.image.tag": "v3.5.3",
+    **{f"{part}.enabled": "false" for part in (*PROMETHEUS_PARTS, "configmapReload.prometheus")},
+}
+
+PAIRS = (
+    Pair("kafka", "kafka", {"replicas": 3}, {"replicaCount": "3", "image.tag": "4.3.1"}),
+    Pair("postgresql", "postgres", {}, {"image.tag": "18.6"}),
+    Pair("valkey", "valkey", {}, {"image.tag": "9.1.2"}),
+    Pair("object-store", "seaweedfs", {}, SEAWEEDFS),
+    Pair("jupyter", PLAIN_JUPYTER),
+    Pair("model-server", PLAIN_MODEL, {"models": [{"version": "1", "weight": 100, "image": MODEL, "path": PLANE}]}),
+    Pair("spark", PLAIN_SPARK),
+    Pair("monitoring", "prometheus", {}, PROMETHEUS, namespace="monitoring"),
+    Pair("cassandra", "cassandra", {}, {"image.tag": "5.0.9", "config.cluster_size": "1", "config.seed_size": "1"}),
+)
