@@ -101,6 +101,10 @@ def _install_peer(pair: Pair, chart: Path, space: str) -> float:
     settings = [part for key, value in pair.peer_values.items() for part in ("--set", f"{key}={value}")]
     try:
         _helm("upgrade", "--install", "peer", str(chart), "-n", space, "--wait", f"--timeout={PATIENCE}s", *settings)
+        for name in kubectl("get", "statefulsets", "-n", space, "-o", "name").split():
+            # Helm does not wait for one whose pods are only replaced when they are deleted.
+            ready = ("--for=jsonpath={.status.readyReplicas}", f"--timeout={PATIENCE}s")
+            kubectl("wait", name, "-n", space, *ready, seconds=PATIENCE)
         return time.monotonic() - began
     finally:
         _helm("uninstall", "peer", "-n", space, "--ignore-not-found")  # it may have objects outside its namespace

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+import yaml
 
 from tests.charts.chart import ROOT, Chart, of_kind
 
@@ -19,18 +20,19 @@ def start(tmp_path: Path) -> Callable[..., dict[str, str]]:
     for folder in FOLDERS:
         (tmp_path / folder[1:]).mkdir(parents=True)
         script = script.replace(folder, f"{tmp_path}{folder}")
-    (tmp_path / "settings/cassandra.yaml").write_text("cluster_name: rows\n")
+    (tmp_path / "settings/cassandra.yaml").write_text("cluster_name: rows\nnum_tokens: 16\n")
+    (tmp_path / "settings/nodes").write_text("1")
     (tmp_path / "settings/logback.xml").write_text("")
-    (tmp_path / "cassandra").write_text("#!/bin/bash\n")
+    (tmp_path / "cassandra").write_text('#!/bin/bash\necho "$JVM_EXTRA_OPTS" >"$CASSANDRA_CONF/options"\n')
     (tmp_path / "cassandra").chmod(0o755)
     data = tmp_path / "var/lib/cassandra"
 
-    def run(ordinal: int, joined: bool, racks: int = 1, zone: str = "") -> dict[str, str]:
+    def run(ordinal: int, joined: bool, racks: int = 1, zone: str = "", is_alone: bool = False) -> dict[str, str]:
         if joined:
             (data / "joined").touch()
         else:  # where there is a ring is asked of the others: here it is known
             assert "[ -e $data/joined ] || enter" in script.replace(str(tmp_path), "")
-        text = script if joined else script.replace("[ -e $data/joined ] || enter", ":")
+        text = script if joined or is_alone else script.replace("[ -e $data/joined ] || enter", ":")
         environment = {
             "PATH": f"{tmp_path}:/usr/bin:/bin", "HOSTNAME": f"rows-{ordinal}", "DOMAIN": "rows-headless",
             "RACKS": str(racks), "ZONE": zone, "DATACENTER": "here", "POD_IP": "192.0.2.9",
@@ -57,6 +59,16 @@ def start(tmp_path: Path) -> Callable[..., dict[str, str]]:
 )
 def test_the_first_three_nodes_are_the_seeds(start: Callable, ordinal: int, joined: bool, seeds: str) -> None:
     assert f'seeds: "{seeds}"' in start(ordinal, joined)["cassandra.yaml"]
+
+
+def test_only_the_node_that_founds_the_ring_waits_for_no_other_and_only_once(start: Callable) -> None:
+    joining = start(1, False)
+    founding = start(0, False, is_alone=True)
+    tokens = {int(token) for token in yaml.safe_load(founding["cassandra.yaml"])["initial_token"].split(",")}
+    assert len(tokens) == 16 and all(-(2**63) <= token < 2**63 for token in tokens)
+    assert "skip_wait_for_gossip_to_settle" in founding["options"]
+    for other in (joining, start(0, False, is_alone=True)):
+        assert "initial_token" not in other["cassandra.yaml"] and "skip_wait" not in other["options"]
 
 
 def test_a_zone_is_a_rack_and_a_node_keeps_the_one_it_had(start: Callable) -> None:

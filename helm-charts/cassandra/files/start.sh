@@ -12,7 +12,7 @@ say() { echo "start: $*" >&2; }
 data=/var/lib/cassandra
 ordinal=${HOSTNAME##*-}
 name=${HOSTNAME%-*}
-replace=
+replace= founds=
 
 if [ -e $data/left ]; then
   say "this node has left the ring. If it is to come back as a new one, delete its claim data-$HOSTNAME and its pod."
@@ -35,7 +35,7 @@ ring_at() {
   return 1
 }
 
-# Ends when it is clear how this node enters the ring: sets "replace", or makes the file "joined" for the founder.
+# Ends when it is clear how this node enters the ring: sets "replace", or "founds" and the file "joined" for the founder.
 enter() {
   local number address others ring gone each last
   while true; do
@@ -49,6 +49,7 @@ enter() {
     if [ ${#others[@]} = 0 ]; then
       say "there is no other node: this one founds the ring"
       touch $data/joined
+      founds=yes
       return
     fi
     if has none "${others[@]}"; then say "waiting until the other nodes answer"; sleep 5; continue; fi
@@ -94,5 +95,11 @@ printf 'dc=%s\nrack=%s\n' "$DATACENTER" "$rack" >"$CASSANDRA_CONF/cassandra-rack
   echo "broadcast_rpc_address: $POD_IP"
   echo "seed_provider: [{class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{seeds: \"$seeds\"}]}]"
 } >"$CASSANDRA_CONF/cassandra.yaml"
+if [ -n "$founds" ]; then
+  # Cassandra would wait a minute to hear of other nodes before it picks the first node's tokens, which are random in any case.
+  count=$(sed -n 's/^num_tokens: //p' /settings/cassandra.yaml)
+  echo "initial_token: \"$(od -An -td8 -w8 -N$((count * 8)) /dev/urandom | tr -d ' ' | paste -sd,)\"" >>"$CASSANDRA_CONF/cassandra.yaml"
+  JVM_EXTRA_OPTS="${JVM_EXTRA_OPTS:-} -Dcassandra.skip_wait_for_gossip_to_settle=0 -Dcassandra.superuser_setup_delay_ms=0"
+fi
 export JVM_EXTRA_OPTS="${JVM_EXTRA_OPTS:-} -Djna.tmpdir=/tmp${replace:+ -Dcassandra.replace_address_first_boot=$replace}"
 exec cassandra -f
