@@ -35,9 +35,9 @@ class Parameter(Expression):
         super().__init__(output_field=Field())
         self.position = position
 
-    def as_sql(self, compiler: Any, connection: Any) -> tuple[str, list[Any]]:
+    def as_sql(self, compiler: Any, connection: Any) -> tuple[str, tuple[Any, ...]]:
         """Return the placeholder, with this object where its value will be."""
-        return "%s", [self]
+        return "%s", (self,)
 
 
 class OneOf(Func):
