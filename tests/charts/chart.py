@@ -11,6 +11,8 @@ from pathlib import Path
 
 import yaml
 
+from anywhere.helm.command import QUICK_LOCALE
+
 REPOSITORY = Path(__file__).resolve().parents[2]
 ROOT = REPOSITORY / "helm-charts"
 CASES = Path(__file__).parent / "cases"
@@ -69,8 +71,9 @@ class Chart:
     def run(self, *arguments: str | Path) -> subprocess.CompletedProcess[str]:
         """What Helm answers; nothing is raised."""
         return subprocess.run(
-            [self.helm, *map(str, arguments)], check=False, capture_output=True, text=True, timeout=60
-        )
+            [self.helm, *map(str, arguments)], check=False, capture_output=True, text=True, timeout=60,
+            env={**os.environ, "LANG": QUICK_LOCALE},
+        )  # fmt: skip
 
     def template(
         self, *files: Path, release: str = "shop", more: Sequence[str] = ()

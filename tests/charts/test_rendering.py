@@ -52,6 +52,7 @@ def test_it_says_from_which_kubernetes_on_it_works(chart: Chart) -> None:
 
 
 @pytest.mark.parametrize("version", ["1.29", "1.36"])
+@pytest.mark.long
 def test_it_renders_alike_for_the_oldest_and_the_latest_kubernetes(chart: Chart, version: str) -> None:
     def names(objects: list[dict]) -> list[str]:
         # A Job's name ends with a digest of what it does, which holds generated passwords.

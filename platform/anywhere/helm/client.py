@@ -16,7 +16,7 @@ from django.conf import settings
 
 from anywhere.helm import gateway as h
 from anywhere.helm import private_dirs, process, storage, unset_replicas
-from anywhere.helm.command import READ_SECONDS, HelmCommand, run_coroutine
+from anywhere.helm.command import QUICK_LOCALE, READ_SECONDS, HelmCommand, run_coroutine
 from anywhere.helm.errors import InvalidName
 from anywhere.helm.gateway import Release, ReleaseRequest
 from anywhere.helm.held import HeldHelm
@@ -85,9 +85,7 @@ class HelmClient:
         env = {
             "HOME": str(directory),
             "TMPDIR": str(directory),
-            # Helm's start parses the translations of kubectl's help, which it never shows: a fifth of its time in
-            # English, nothing in French, of which there are a few titles only. Helm itself has no translations.
-            "LANG": "fr_FR.UTF-8",
+            "LANG": QUICK_LOCALE,
             # A Helm lives for a moment: to collect its garbage as often as a server does is a third of its work.
             "GOGC": "800",
             "GOMAXPROCS": "1",  # it mostly waits for the cluster, and idle threads spin

@@ -22,6 +22,9 @@ logger = logging.getLogger(__name__)
 
 HISTORY = 10
 READ_SECONDS = 30.0
+# Helm's start parses the translations of kubectl's help, which it never shows. In English that is a fifth of its time,
+# in French next to nothing: there are only a few titles. Helm itself has no translations.
+QUICK_LOCALE = "fr_FR.UTF-8"
 
 _versions: dict[tuple[str, float], semver.Version] = {}
 _versions_lock = threading.Lock()

@@ -96,10 +96,10 @@ def _delete_what_is_ours(kubernetes: KubernetesGateway, cluster: Cluster, creden
 
 
 def _left_alone(cluster: Cluster, name: str, why: str) -> str:
-    said = f"The account {name} was left alone: {why}."
+    warning = f"The account {name} was left alone: {why}."
     if cluster.through_agent:
-        return f"{said} If the agent is still there, delete it by: {agent.deletion_command(cluster, '')}"
-    return said
+        return f"{warning} If the agent is still there, delete it by: {agent.deletion_command(cluster, '')}"
+    return warning
 
 
 def _left_by_registrations(cluster: Cluster) -> str:
