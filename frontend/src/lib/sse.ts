@@ -15,17 +15,18 @@ export interface ServerEvent {
 export function createEventParser(onId: (id: string) => void = () => undefined): (chunk: string) => ServerEvent[] {
   // A "\r" at the very end may be half of "\r\n": wait for the rest.
   const lineEnd = /\r\n|\n|\r(?!$)/g
-  let buffer = ''
+  /** The line that has begun. It is not searched again, which would copy it for each chunk of a long event. */
+  let begun = ''
+  let halfEnd = ''
   let current: ServerEvent = { id: null, event: 'message', data: '' }
   let hasData = false
   return (chunk) => {
-    // What was searched before has no end of a line: a long event comes in many chunks.
-    lineEnd.lastIndex = Math.max(0, buffer.length - 1)
-    buffer += chunk
+    const buffer = halfEnd + chunk
     const done: ServerEvent[] = []
     let start = 0
     for (let match = lineEnd.exec(buffer); match; match = lineEnd.exec(buffer)) {
-      const line = buffer.slice(start, match.index)
+      const line = begun + buffer.slice(start, match.index)
+      begun = ''
       start = lineEnd.lastIndex
       if (line === '') {
         if (hasData) done.push(current)
@@ -37,14 +38,15 @@ export function createEventParser(onId: (id: string) => void = () => undefined):
       if (line.startsWith(':')) continue
       const colon = line.indexOf(':')
       const field = colon < 0 ? line : line.slice(0, colon)
-      const value = colon < 0 ? '' : line.slice(colon + 1).replace(/^ /, '')
+      const value = colon < 0 ? '' : line.slice(colon + (line[colon + 1] === ' ' ? 2 : 1))
       if (field === 'data') {
         current.data = hasData ? `${current.data}\n${value}` : value
         hasData = true
       } else if (field === 'event') current.event = value
       else if (field === 'id') current.id = value
     }
-    buffer = buffer.slice(start)
+    halfEnd = buffer.endsWith('\r') ? '\r' : ''
+    begun += buffer.slice(start, buffer.length - halfEnd.length)
     return done
   }
 }

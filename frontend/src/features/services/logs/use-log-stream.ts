@@ -25,7 +25,7 @@ export interface LogStream extends News {
 }
 
 /** More new lines than several screens hold are a flood, which is drawn at most once in so many milliseconds. */
-const flood = { lines: 500, apart: 400 }
+const flood = { lines: 500, apart: 750 }
 
 /** Events are drawn together once a frame; a flood less often, as each draw replaces every line on the screen. */
 function useRedraw(): (newLines?: number) => void {
