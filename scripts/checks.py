@@ -24,7 +24,9 @@ PYTEST = (sys.executable, "-m", "pytest", "-q")
 PORTALS = os.environ.get("ANYWHERE_TEST_PORTALS", "1")  # processes, each with a portal, for the tests on a cluster
 QUICK = "not slow and not portal"
 APART = ("cluster", "browser", "bench", "package")  # folders of tests that `make test` does not run with the others
-CONTRACTS = ("tests/anywhere/launcher/test_upgrade.py", "tests/api/test_description.py")  # of the long ones
+CONTRACTS = (  # of the long ones
+    "tests/anywhere/launcher/test_upgrade.py", "tests/api/test_description.py", "tests/anywhere/cli/test_commands.py",
+)  # fmt: skip
 TIMES = "--durations=15"
 STACKS = "tests/cluster/path/test_bundled_stacks.py"
 LIFE = "tests/cluster/path/test_life.py"
@@ -108,7 +110,9 @@ CHECKS = {
         browser_tests("not long"),
     ],
     "long": [python_tests("long"), browser_tests("long")],
-    "contracts": [Check("Released clients and data, the API's description", [*PYTEST, *CONTRACTS], "tests")],
+    "contracts": [
+        Check("Released clients and data, API and commands", [*PYTEST, *spread("3"), *CONTRACTS], "tests")
+    ],
     "cluster": [
         Check(
             "Portal on a cluster",

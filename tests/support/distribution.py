@@ -12,6 +12,8 @@ LONGEST = (
     "tests/charts/test_rendering.py",
     "tests/anywhere/launcher/test_run.py",
     "tests/anywhere/launcher/test_upgrade.py",
+    "tests/services/watcher/",  # these mostly wait, so they go well beside others
+    "tests/services/live/",
 )
 
 

@@ -6,12 +6,8 @@ import json
 import stat
 from pathlib import Path
 
-import pytest
-
 from anywhere.cli.errors import cluster_needed
 from tests.support.command_line import CommandLine
-
-pytestmark = pytest.mark.smoke
 
 
 def test_the_token_is_kept_where_only_its_owner_reads(aw: CommandLine):
@@ -83,7 +79,6 @@ def test_a_service_from_install_to_uninstall(aw: CommandLine):
     aw.run("services", "show", "cache", code=3)
 
 
-@pytest.mark.long
 def test_the_only_cluster_needs_no_name(aw: CommandLine):
     aw.run("organizations", "create", "small")
     install = ("--org", "small", "install", "valkey", "sessions")
@@ -95,7 +90,6 @@ def test_the_only_cluster_needs_no_name(aw: CommandLine):
     assert "one, two" in aw.json(*install, code=2)["error"]["detail"]
 
 
-@pytest.mark.long
 def test_kafka_scales_out_and_not_in(aw: CommandLine):
     aw.json("install", "kafka", "log", "--cluster", "try", "--plan", "small", "--wait")
     error = aw.json("services", "scale", "log", "2", code=4)["error"]
@@ -134,7 +128,6 @@ def test_an_operation_is_cancelled(aw: CommandLine):
     aw.run("services", "uninstall", "stopped", "--wait")
 
 
-@pytest.mark.long
 def test_waiting_ends_with_5_when_time_is_up(aw: CommandLine):
     values = ("--set", "image.tag=missing", "--wait", "--timeout", "1")
     aw.run("install", "valkey", "slow", "--cluster", "try", *values, code=5)
