@@ -97,8 +97,10 @@ def found(rows: QuerySet[Row] | Rows[Row]) -> Row:
 
 def visible_to(rows: QuerySet[Row], user: User | None, through: str = "organization") -> QuerySet[Row]:
     """Return the rows of the person's organizations; `through` is the path from a row to its organization."""
-    if user is None:
-        return rows.none()
+    return rows.none() if user is None else _of_member(rows, user, through)
+
+
+def _of_member(rows: QuerySet[Row], user: User | Parameter, through: str = "organization") -> QuerySet[Row]:
     return rows.filter(**{f"{through}__in": Membership.objects.filter(user=user).values("organization")})
 
 
@@ -125,4 +127,4 @@ def get_compiled_row(rows: Callable[[], QuerySet[Row]], user: User | None, id: A
 
 @compiled
 def _visible_row(user: Parameter, id: Parameter, *, rows: Callable[[], QuerySet[Any]]) -> QuerySet[Any]:
-    return rows().filter(organization__in=Membership.objects.filter(user=user).values("organization"), pk=id)
+    return _of_member(rows(), user).filter(pk=id)
