@@ -25,10 +25,11 @@ from anywhere.launcher.valkey import Valkey
 
 MARK = "tests"
 # Waits for the end of its input, then for that of the last process with the folder in its environment.
+# PostgreSQL overwrites its environment with its title, and may still write a file while the folder is removed.
 REMOVE = """
 read -r _
 for _ in $(seq 60); do grep -qs "$0" /proc/[0-9]*/environ || break; sleep 0.5; done
-rm -rf "$0"
+for _ in $(seq 30); do rm -rf "$0" && break; sleep 0.5; done
 """
 OURS = "ANYWHERE_TEST_DATABASE_URL"  # the server that was started here, not one that a person gave
 
