@@ -67,9 +67,8 @@ def _compare(client: Any, pair: Pair, chart: Path) -> Result:
         if number:
             ours, theirs = ours + took["ours"] / ROUNDS, theirs + took["theirs"] / ROUNDS
     note = f"peer: the chart {pair.peer}" if isinstance(pair.peer, str) else "peer: plain Deployments"
-    return Result(
-        f"G7 first use of {pair.package}", ours, theirs, "s", f"≤ {GOAL:g} of the peer", ours <= GOAL * theirs, note
-    )
+    name = f"G7 first use of {pair.package}, plan {pair.plan}"
+    return Result(name, ours, theirs, "s", f"≤ {GOAL:g} of the peer", ours <= GOAL * theirs, note)
 
 
 def _remove(space: str) -> None:
@@ -84,8 +83,8 @@ def _install(client: Any, pair: Pair, space: str) -> float:
     began = time.monotonic()
     name = "prometheus" if pair.namespace else f"{pair.package}-{space[-6:]}"
     body = {
-        "package": pair.package, "name": name, "cluster": "real", "namespace": pair.namespace or space, "plan": "small",
-        "values": pair.values,
+        "package": pair.package, "name": name, "cluster": "real", "namespace": pair.namespace or space,
+        "plan": pair.plan, "values": pair.values,
     }  # fmt: skip
     answer = client.post("/api/v1/organizations/home/services/", json=body)
     wait_for(client, answer, PATIENCE)

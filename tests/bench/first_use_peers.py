@@ -28,6 +28,7 @@ class Pair:
     values: dict[str, Any] = field(default_factory=dict)
     peer_values: dict[str, str] = field(default_factory=dict)
     namespace: str = ""  # the only one that the package runs in
+    plan: str = "small"
 
 
 def _server(part: str, image: str, port: int, **container: Any) -> str:
@@ -86,6 +87,8 @@ PROMETHEUS = {
 
 PAIRS = (
     Pair("kafka", "kafka", {"replicas": 3}, {"replicaCount": "3", "image.tag": "4.3.1"}),
+    # The peer has no controllers apart: its six servers are each broker and controller.
+    Pair("kafka", "kafka", {}, {"replicaCount": "6", "image.tag": "4.3.1"}, plan="standard"),
     Pair("postgresql", "postgres", {}, {"image.tag": "18.6"}),
     Pair("valkey", "valkey", {}, {"image.tag": "9.1.2"}),
     Pair("object-store", "seaweedfs", {}, SEAWEEDFS),
