@@ -11187,8 +11187,8 @@ components:
       type: string
     LogMessage:
       type: object
-      description: 'The data of an event: `skipped` lines came too fast; the node
-        no longer had all lines of those in `gaps`.'
+      description: 'The data of an event: `skipped` lines came too fast; the rotated
+        logs in `gaps` may lack some.'
       properties:
         lines:
           type: array

@@ -11,6 +11,7 @@ from contextlib import aclosing
 from typing import Any
 from uuid import UUID
 
+import orjson
 from django.http import HttpRequest, HttpResponse, StreamingHttpResponse
 from rest_framework.exceptions import APIException
 from rest_framework.request import Request
@@ -27,7 +28,7 @@ from anywhere.operations.api.changes import in_thread
 from anywhere.operations.api.stream import ClosedWithResponse, as_stream, page_or_stream, who
 from services import access, errors
 from services.api.log_query import parse_query
-from services.api.logs import ServiceLogs, line_document
+from services.api.logs import ServiceLogs, line_documents
 from services.live.logs import Batch, LogReader, LogRequest, LogTarget
 from services.rules.logs.cursor import Cursor
 from services.rules.logs.lines import Line
@@ -126,19 +127,15 @@ def _event(batch: Batch) -> bytes:
     """Return the events of a batch; a comment where there is nothing to tell."""
     parts = []
     if batch.containers is not None:
-        parts.append(f"event: containers\ndata: {_json({'containers': batch.containers})}\n\n")
+        parts.append(b"event: containers\ndata: %b\n\n" % orjson.dumps({"containers": batch.containers}))
     if batch.cursor:
-        parts.append(f"id: {batch.cursor}\n")
+        parts.append(f"id: {batch.cursor}\n".encode())
         if batch.lines or batch.skipped or batch.gaps:
             gaps = sorted({f"{source.pod}/{source.container}" for source in batch.gaps})
-            data = {"lines": [line_document(line) for line in batch.lines], "skipped": batch.skipped, "gaps": gaps}
-            parts.append(f"event: lines\ndata: {_json(data)}\n")
-        parts.append("\n")
-    return "".join(parts or [": here\n\n"]).encode()
-
-
-def _json(data: Any) -> str:
-    return json.dumps(data, ensure_ascii=False, separators=(",", ":"))
+            data = {"lines": line_documents(batch.lines), "skipped": batch.skipped, "gaps": gaps}
+            parts.append(b"event: lines\ndata: %b\n" % orjson.dumps(data))  # json takes a fifth of a stream's time
+        parts.append(b"\n")
+    return b"".join(parts) or b": here\n\n"
 
 
 async def _text(batches: AsyncGenerator[Batch | GatewayError]) -> AsyncGenerator[bytes]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Iterable
 from contextlib import aclosing
 from dataclasses import replace
 from typing import Any
@@ -70,7 +71,7 @@ class LogsOut(Out):
 
 
 class LogMessageOut(Out):
-    """The data of an event: `skipped` lines came too fast; the node no longer had all lines of those in `gaps`."""
+    """The data of an event: `skipped` lines came too fast; the rotated logs in `gaps` may lack some."""
 
     lines = LogLineOut(many=True, required=False)
     skipped = serializers.IntegerField(required=False)
@@ -122,7 +123,7 @@ async def read_page(target: LogTarget, wanted: LogRequest, cursor: Cursor | None
         async with asyncio.timeout(PAGE_SECONDS), ClusterStream(target.access) as cluster:
             async with aclosing(LogReader(cluster, target, wanted, cursor).read()) as batches:
                 async for batch in batches:
-                    lines += [line_document(line) for line in batch.lines]
+                    lines += line_documents(batch.lines)
                     containers = batch.containers if batch.containers is not None else containers
                     cursor = batch.cursor or cursor
                     if len(lines) >= MOST_LINES:
@@ -132,9 +133,9 @@ async def read_page(target: LogTarget, wanted: LogRequest, cursor: Cursor | None
     return {"lines": lines, "containers": containers, "id": str(cursor or Cursor(wanted.since, {}))}
 
 
-def line_document(line: Line) -> dict[str, str]:
-    """Return a line as the API shows it."""
-    source = line.source
-    return {
-        "time": line.time, "pod": source.pod, "container": source.container, "level": line.level, "text": line.text,
-    }  # fmt: skip
+def line_documents(lines: Iterable[Line]) -> list[dict[str, str]]:
+    """Return lines as the API shows them."""
+    return [
+        {"time": time, "pod": source.pod, "container": source.container, "level": level, "text": text}
+        for _, time, source, text, level in lines
+    ]

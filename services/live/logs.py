@@ -8,6 +8,8 @@ from collections.abc import AsyncGenerator, Sequence
 from contextlib import aclosing, suppress
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
+from itertools import groupby
+from operator import attrgetter
 from typing import Any
 
 from anywhere.clusters.connection import access_of
@@ -16,6 +18,7 @@ from anywhere.kubernetes.errors import GatewayError, Invalid, NotFound, TimedOut
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.times import format_time, second_prefix
 from services import errors
+from services.live.log_stalls import Stalled, until_stalled
 from services.live.pods import ServicePods
 from services.models import Service
 from services.rules.logs.containers import Container, ContainerRun
@@ -28,9 +31,10 @@ MOST = 50  # containers that are read for one reader
 RATE = 10 * 1024 * 1024  # bytes a second that are read for one reader: cutting and cleaning takes the time of others
 BURST_SECONDS = 0.25  # of RATE that may be read at once after a pause
 BATCH_SECONDS = 0.1
+BATCH_LINES = 500  # live lines in one batch: a page decodes that many between two frames
 SLOW_READER_SECONDS = 10.0  # seconds that logs wait for a reader who takes nothing: a node keeps only the newest lines
 KEEP_SECONDS = 8.0  # between signs of life
-QUIET_SECONDS = 60.0  # some nodes fall silent when a log is turned over: then it is asked for again
+QUIET_SECONDS = 60.0  # some nodes fall silent when a log is rotated: then it is requested again
 STATUS_SECONDS = 5.0  # within which a cluster tells that a container ended
 LONGEST_WAIT = 10.0
 TOO_MANY = f"Not read: {MOST} containers are read at once. Choose a pod or container."
@@ -141,8 +145,10 @@ class LogReader:
 
     def _give(self, lines: Sequence[Line], skipped: int = 0) -> Batch:
         """Return lines as they are given: from then on, one goes on behind them."""
-        for line in lines:
-            self._given.setdefault(line.source.run, Position()).add(line.time)
+        for source, its_lines in groupby(lines, attrgetter("source")):
+            position = self._given.setdefault(source.run, Position())
+            for line in its_lines:
+                position.add(line.time)
         there = {run.id for one in self.pods.containers.values() for run in (one.run, one.previous) if run}
         self._given = {run: at for run, at in self._given.items() if run in there}
         gaps, self._gaps = self._gaps, []
@@ -220,6 +226,9 @@ class LogReader:
         query = {"container": one.name, "timestamps": "true", **self._from(log)}
         query |= {"previous": "true"} if run.is_previous else {"follow": "true"} if follow else {}
         answer = self.stream.text(f"{self.pods.path}/{one.pod}/log", query, quiet_seconds=QUIET_SECONDS)
+        if follow:
+            before = log.position.copy()
+            answer = until_stalled(answer, lambda: log.position != before)
         async with aclosing(answer) as chunks:
             async for chunk in chunks:
                 await self._keep_pace(len(chunk))
@@ -271,10 +280,13 @@ class LogReader:
                 woken.clear()
                 self._taken_at = clock()
                 lines, skipped, held.skipped = held.take(clock(), len(tasks) < 2), held.skipped, 0
-                batch = self._give(lines, skipped) if lines or skipped or self._gaps else Batch()
+                first = lines[:BATCH_LINES]
+                batch = self._give(first, skipped) if first or skipped or self._gaps else Batch()
                 batch.containers = self._news()
                 if batch.cursor or batch.containers is not None:
                     yield batch
+                for start in range(BATCH_LINES, len(lines), BATCH_LINES):
+                    yield self._give(lines[start : start + BATCH_LINES])
                 if not held and not await _first_of(woken, changed, KEEP_SECONDS):
                     yield Batch()
                 await asyncio.sleep(BATCH_SECONDS)
@@ -292,10 +304,7 @@ class LogReader:
                 try:
                     async with aclosing(self._read(one, run, follow=not run.is_previous)) as parts:
                         async for lines in parts:
-                            while not held.has_room and clock() - self._taken_at < SLOW_READER_SECONDS:
-                                await asyncio.sleep(BATCH_SECONDS / 2)  # meanwhile the server waits, too
-                            if not held.has_room:
-                                held.drop_oldest()
+                            await self._make_room(held)
                             held.add(lines, clock())
                             woken.set()
                     self._problems.pop(place, None)
@@ -304,6 +313,8 @@ class LogReader:
                         pause = STATUS_SECONDS
                     else:
                         finished = run.id
+                except Stalled:
+                    pause = 0
                 except TimedOut:
                     pause = 1
                 except GatewayError as error:
@@ -314,6 +325,14 @@ class LogReader:
                 async with asyncio.timeout(pause):
                     while self.pods.containers.get(place) == one:
                         await self.pods.changed.wait()
+
+    async def _make_room(self, held: HeldLines) -> None:
+        """Wait for the reader to take lines; drop the oldest when it takes none for too long."""
+        clock = asyncio.get_running_loop().time
+        while not held.has_room and clock() - self._taken_at < SLOW_READER_SECONDS:
+            await asyncio.sleep(BATCH_SECONDS / 2)  # meanwhile the server waits, too
+        if not held.has_room:
+            held.drop_oldest()
 
 
 async def _first_of(one: asyncio.Event, other: asyncio.Event, seconds: float) -> bool:

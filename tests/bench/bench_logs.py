@@ -1,6 +1,8 @@
 """A container that writes over 5 MB a second: whether each line arrives, and how smooth the page stays that shows them.
 
 The peer is `kubectl logs --follow` on the same container. The cluster is that of $KUBECONFIG.
+
+containerd splits the line that is being written when it rotates a log. A part without the line's number is not counted.
 """
 
 from __future__ import annotations
@@ -10,7 +12,7 @@ import os
 import subprocess
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -20,7 +22,7 @@ from tests.bench.result import Result, percentile
 from tests.support.browser import chromium, seat, sign_in
 from tests.support.charts import deployment, write_chart
 
-SECONDS = float(os.environ.get("ANYWHERE_BENCH_LOG_SECONDS", "20"))
+SECONDS = float(os.environ.get("ANYWHERE_BENCH_LOG_SECONDS", "40"))
 GOAL_RATE = 5.0  # MB a second
 WRITTEN = 5.25  # a little more, so that a reader who keeps up is above the goal
 GOAL_MS = 50.0
@@ -60,6 +62,7 @@ JSON.parse = (...given) => {
   const count = window.logCount
   for (const line of Array.isArray(data?.lines) ? data.lines : []) {
     const number = Number(line.text.slice(0, 9))
+    if (Number.isNaN(number) || line.text.length < 9) continue
     const step = count.last === null ? 1 : number - count.last
     if (step > 0) count.lost += step - 1
     else count.repeated += 1
@@ -73,7 +76,7 @@ COUNTED = """
 () => ({
   ...window.logCount,
   seconds: performance.now() / 1000,
-  drawn: [...document.querySelectorAll('[role=log] .log-text')].map((one) => Number(one.textContent.slice(0, 9))),
+  drawn: [...document.querySelectorAll('[role=log] .log-text')].map((one) => one.textContent),
 })
 """
 
@@ -131,15 +134,20 @@ def _results(name: str, ours: Read, peer: Read) -> Iterator[Result]:
 
 def _read_by_page(before: dict[str, Any], after: dict[str, Any]) -> Read:
     """Return what the page got between two counts, and what it has lost since it was opened."""
-    drawn = after["drawn"]
+    drawn = list(_numbers(after["drawn"]))
     assert after["lines"] and not after["repeated"], f"{after['repeated']} of {after['lines']} lines came twice"
     assert drawn and after["last"] - drawn[-1] <= MOST_BEHIND, "the page does not show its newest lines"
     assert after["lost"] or drawn == list(range(drawn[0], drawn[-1] + 1)), "the page leaves out lines that it has"
     return Read(after["lines"] - before["lines"], after["lost"], after["seconds"] - before["seconds"])
 
 
-def _count(numbers: Iterator[int]) -> Read:
-    """Return what came in the given time, from the first number on."""
+def _numbers(texts: Iterable[str]) -> Iterator[int]:
+    return (int(text[:9]) for text in texts if len(text) >= 9 and text[:9].isdigit())
+
+
+def _count(texts: Iterable[str]) -> Read:
+    """Return what came in the given time, from the first line on."""
+    numbers = _numbers(texts)
     first = last = next(numbers)
     begun, count, lost = time.monotonic(), 1, 0
     for number in numbers:
@@ -156,19 +164,19 @@ def _stream(client: Any, service: str) -> Read:
     """Read the portal's stream as the page does, after the lines that were there."""
     address, headers = f"/api/v1/services/{service}/logs/?limit=1", {"Accept": "text/event-stream"}
 
-    def numbers() -> Iterator[int]:
+    def texts() -> Iterator[str]:
         with client.stream("GET", address, headers=headers) as answer:
             for line in answer.iter_lines():
                 if line.startswith('data: {"lines"'):
-                    yield from (int(one["text"][:9]) for one in json.loads(line[6:])["lines"])
+                    yield from (one["text"] for one in json.loads(line[6:])["lines"])
 
-    return _count(numbers())
+    return _count(texts())
 
 
 def _kubectl(space: str) -> Read:
     command = ["kubectl", "-n", space, "logs", "deployment/writes", "--follow", "--tail=1", "--timestamps"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, bufsize=1 << 20) as process:
         assert process.stdout is not None
-        read = _count(int(line.split(" ", 2)[1]) for line in process.stdout)
+        read = _count(line.partition(" ")[2] for line in process.stdout)
         process.terminate()
         return read

@@ -3939,7 +3939,7 @@ export interface components {
         };
         /** @enum {string} */
         LogLineLevelEnum: "error" | "warning" | "info" | "debug";
-        /** @description The data of an event: `skipped` lines came too fast; the node no longer had all lines of those in `gaps`. */
+        /** @description The data of an event: `skipped` lines came too fast; the rotated logs in `gaps` may lack some. */
         LogMessage: {
             lines?: components["schemas"]["LogLine"][];
             skipped?: number;

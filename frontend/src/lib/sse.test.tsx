@@ -37,6 +37,23 @@ test('a lost line resumes after the last event, and ends when the operation is d
   expect(asked).toEqual([null, '4'])
 })
 
+test('a flood comes whole, and other tasks of the page run in between', async () => {
+  const data = 'ü'.repeat(50_000)
+  const events = Array.from({ length: 8 }, (_, id) => `id: ${id}\ndata: ${data}\n\n`)
+  server.use(http.get('*/api/v1/operations/o1/events/', () => stream(`${events.join('')}event: done\ndata:\n\n`)))
+  const seen: ServerEvent[] = []
+  let seenByTask = 0
+  seen.push = (event) => {
+    if (seen.length === 0) setTimeout(() => (seenByTask = seen.length))
+    return Array.prototype.push.call(seen, event)
+  }
+  render(<Listener seen={seen} />)
+  expect(await screen.findByText('ended')).toBeInTheDocument()
+  expect(seen.map((event) => event.data === data)).toEqual([...events.map(() => true), false])
+  expect(seenByTask).toBeGreaterThan(0)
+  expect(seenByTask).toBeLessThan(events.length)
+})
+
 test('a page that is left hangs up before anything is drawn again, and goes on when it is back', async () => {
   const lines: AbortSignal[] = []
   server.use(

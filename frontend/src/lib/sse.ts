@@ -13,21 +13,21 @@ export interface ServerEvent {
  * hears of each.
  */
 export function createEventParser(onId: (id: string) => void = () => undefined): (chunk: string) => ServerEvent[] {
-  // A "\r" at the very end may be half of "\r\n": wait for the rest.
-  const lineEnd = /\r\n|\n|\r(?!$)/g
   /** The line that has begun. It is not searched again, which would copy it for each chunk of a long event. */
   let begun = ''
   let halfEnd = ''
   let current: ServerEvent = { id: null, event: 'message', data: '' }
   let hasData = false
   return (chunk) => {
-    const buffer = halfEnd + chunk
+    const text = halfEnd + chunk
+    // A "\r" at the very end may be half of "\r\n": wait for the rest.
+    halfEnd = text.endsWith('\r') ? '\r' : ''
+    const whole = text.slice(0, text.length - halfEnd.length)
+    const lines = whole.split(whole.includes('\r') ? /\r\n?|\n/ : '\n') // a pattern takes many times as long
+    lines[0] = begun + lines[0]
+    begun = lines.pop() ?? ''
     const done: ServerEvent[] = []
-    let start = 0
-    for (let match = lineEnd.exec(buffer); match; match = lineEnd.exec(buffer)) {
-      const line = begun + buffer.slice(start, match.index)
-      begun = ''
-      start = lineEnd.lastIndex
+    for (const line of lines) {
       if (line === '') {
         if (hasData) done.push(current)
         if (current.id !== null) onId(current.id)
@@ -45,8 +45,6 @@ export function createEventParser(onId: (id: string) => void = () => undefined):
       } else if (field === 'event') current.event = value
       else if (field === 'id') current.id = value
     }
-    halfEnd = buffer.endsWith('\r') ? '\r' : ''
-    begun += buffer.slice(start, buffer.length - halfEnd.length)
     return done
   }
 }
@@ -78,6 +76,27 @@ const wait = (ms: number, signal: AbortSignal) =>
       { once: true },
     )
   })
+
+/** Bytes of a stream that are handled in a row, before the page may draw a frame. */
+const turnLength = 128 * 1024
+
+/** Yields the text of a stream. Reading what has arrived already never lets the page draw, so a flood gets pauses. */
+async function* readInTurns(body: NonNullable<Response['body']>, signal: AbortSignal): AsyncGenerator<string> {
+  const reader = body.getReader()
+  const decoder = new TextDecoder()
+  let handled = 0
+  for (let part = await reader.read(); !part.done; part = await reader.read()) {
+    for (let start = 0; start < part.value.length; start += turnLength) {
+      const bytes = part.value.subarray(start, start + turnLength)
+      yield decoder.decode(bytes, { stream: true })
+      handled += bytes.length
+      if (handled < turnLength) continue
+      handled = 0
+      await new Promise((resolve) => setTimeout(resolve))
+      signal.throwIfAborted()
+    }
+  }
+}
 
 const isHidden = () => document.visibilityState === 'hidden'
 
@@ -139,11 +158,8 @@ export function useEventStream(url: string, options: EventStreamOptions): LineSt
           const parse = createEventParser((id) => {
             reached.id = id
           })
-          const reader = response.body.pipeThrough(new TextDecoderStream()).getReader()
-          for (;;) {
-            const { done, value } = await reader.read()
-            if (done) break
-            for (const event of parse(value)) {
+          for await (const text of readInTurns(response.body, abort.signal)) {
+            for (const event of parse(text)) {
               latest.current.onEvent(event)
               if (event.event === endsWith) {
                 setState('ended')

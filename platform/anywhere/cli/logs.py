@@ -105,7 +105,7 @@ def _prefix(pod: str, container: str) -> str:
 
 
 def _gaps(data: dict[str, Any]) -> list[str]:
-    found = [f"The cluster no longer had all lines of {place}." for place in data["gaps"]]
+    found = [f"Lines of {place} may be missing: the node rotated the log." for place in data["gaps"]]
     return [*found, f"{data['skipped']} lines came too fast and were skipped."] if data["skipped"] else found
 
 

@@ -6,23 +6,36 @@ import json
 import re
 from base64 import b64encode
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 from urllib.parse import quote
 
 MASK = "••••"
 MIN_SECRET_LENGTH = 4
 _NAMES = ("password", "passwd", "secret", "token", "apikey", "api-key", "api_key")
 
+
+class _Rule(NamedTuple):
+    """What looks like a secret. A pattern is slow where it finds nothing, so it runs only where one of `hints` is."""
+
+    hints: tuple[str, ...]  # in lowercase
+    pattern: re.Pattern[str]
+    replacement: str
+
+
+_JWT = r"(?:(?<![A-Za-z0-9_-])|(?<=%[0-9A-Fa-f]{2}))eyJ[A-Za-z0-9_-]{10,}\.[A-Za-z0-9_-]{10,}\.[A-Za-z0-9_-]*"
+_KEY = r"(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*PRIVATE KEY-----|\Z)"
+_NAMED = r"(?i)((?:password|passwd|secret|token|api[-_]?key)[\"']?\s*[:=]\s*[\"']?)([^\s\"',;&}{]+)"
 # Each pattern begins at few places or reads a bounded length there, so that a long line without a space takes no longer
 # than its length asks for.
-_PATTERNS = (
-    re.compile(r"(?i)\b(bearer|basic)\s+[a-z0-9._~+/=-]{8,}"),
-    re.compile(r"(?:(?<![A-Za-z0-9_-])|(?<=%[0-9A-Fa-f]{2}))eyJ[A-Za-z0-9_-]{10,}\.[A-Za-z0-9_-]{10,}\.[A-Za-z0-9_-]*"),
-    re.compile(r"-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*PRIVATE KEY-----|\Z)", re.S),
-    re.compile(r"(?i)((?:password|passwd|secret|token|api[-_]?key)[\"']?\s*[:=]\s*[\"']?)([^\s\"',;&}{]+)"),
-    re.compile(r"(?i)([a-z][a-z0-9+.-]{0,30}://[^\s/:@]+:)([^\s/@]+)(@)"),
-    re.compile(r"(/join/)[A-Za-z0-9_-]+"),
+_RULES = (
+    _Rule(("bearer", "basic"), re.compile(r"(?i)\b(bearer|basic)\s+[a-z0-9._~+/=-]{8,}"), rf"\1 {MASK}"),
+    _Rule(("eyj",), re.compile(_JWT), MASK),
+    _Rule(("private key",), re.compile(_KEY), MASK),
+    _Rule(_NAMES, re.compile(_NAMED), rf"\1{MASK}"),
+    _Rule(("@",), re.compile(r"(?i)([a-z][a-z0-9+.-]{0,30}://[^\s/:@]+:)[^\s/@]+@"), rf"\1{MASK}@"),
+    _Rule(("/join/",), re.compile(r"(/join/)[A-Za-z0-9_-]+"), rf"\1{MASK}"),
 )
+_HINTS = tuple((hint, rule) for rule in _RULES for hint in rule.hints)
 _CONTROL = re.compile(
     r"\x1b\[[0-9;]*[A-Za-z]|[\x00-\x08\x0b-\x1f\x7f\u200b-\u200f\u202a-\u202e\u2066-\u2069\ud800-\udfff]"
 )
@@ -39,22 +52,22 @@ def text(value: str, secrets: Iterable[str] = (), limit: int = 8192) -> str:
     known = {form for s in secrets if len(s) >= MIN_SECRET_LENGTH for form in forms(s)}
     for secret in sorted(known, key=len, reverse=True):
         value = value.replace(secret, MASK)
-    folded = value.casefold()  # a pattern is slow where its word is missing
-    if "bearer" in folded or "basic" in folded:
-        value = _PATTERNS[0].sub(lambda m: f"{m.group(1)} {MASK}", value)
-    if "eyJ" in value:
-        value = _PATTERNS[1].sub(MASK, value)
-    if "PRIVATE KEY" in value:
-        value = _PATTERNS[2].sub(MASK, value)
-    if any([word in folded for word in _NAMES]):  # noqa: C419  # a generator takes four times as long
-        value = _PATTERNS[3].sub(lambda m: m.group(1) + MASK, value)
-    if "://" in value and "@" in value:
-        value = _PATTERNS[4].sub(lambda m: m.group(1) + MASK + m.group(3), value)
-    if "/join/" in value:
-        value = _PATTERNS[5].sub(lambda m: m.group(1) + MASK, value)
+    for rule in _rules_for(value):
+        value = rule.pattern.sub(rule.replacement, value)
     if not value.isprintable():
         value = _CONTROL.sub(" ", value)
     return value if len(value) <= limit else value[: limit - 1] + "…"
+
+
+def is_plain(value: str) -> bool:
+    """Return whether no part of a text can look like a secret or holds a control character."""
+    return value.isprintable() and not _rules_for(value)
+
+
+def _rules_for(value: str) -> list[_Rule]:
+    folded = value.casefold()
+    found = [rule for hint, rule in _HINTS if hint in folded]
+    return list(dict.fromkeys(found)) if found else found
 
 
 def forms(secret: str) -> set[str]:

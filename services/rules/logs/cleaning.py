@@ -26,6 +26,13 @@ class Cleaner:
         self.longest_form = max((len(form.encode(errors="replace")) for form in self._forms), default=0)  # in bytes
         self._key_lines_left = 0
 
+    def clean_all(self, texts: list[str]) -> list[str]:
+        """Return the next lines cleaned. Most need nothing, and one search of them all is much quicker to tell so."""
+        joined = " ".join(texts)
+        if self._key_lines_left or not redact.is_plain(joined) or any(form in joined for form in self._forms):
+            return [self.clean(text) for text in texts]
+        return texts
+
     def clean(self, text: str) -> str:
         """Return the next line without secrets and colours, other control characters made visible."""
         if not text.isprintable():

@@ -28,7 +28,8 @@ class Position:
         if time:
             self.ties = self.ties + 1 if time == self.last else 1
             self.last = time
-            self.latest = max(self.latest, time)
+            if time > self.latest:  # noqa: PLR1730  # for each line; max takes several times as long
+                self.latest = time
 
     def copy(self) -> Position:
         """Return a position of its own."""

@@ -19,6 +19,7 @@ _CAPITALS = re.compile(rf"({_ANY})(?![A-Za-z])")
 _FIELD = re.compile(rf"(?i:(?:level|lvl|severity)[\"']?[=:]\s?[\"']?({_ANY})(?![a-z]))")
 _BRACKET = re.compile(rf"[\[<]((?i:{_ANY}))[\]>]")
 _SENTENCE = re.compile(r"(?:^|\s)([Ee]rror|[Ww]arning|[Ff]atal|panic):")
+_MARKED = (("=", _FIELD), ('":', _FIELD), ("[", _BRACKET), ("<", _BRACKET), (":", _SENTENCE))  # each needs its mark
 _KLOG = re.compile(r"([EFWID])\d{4} \d\d:")  # the format of Kubernetes' own programs
 _KLOG_LEVELS = {"E": "error", "F": "error", "W": "warning", "I": "info", "D": "debug"}
 
@@ -28,14 +29,15 @@ def level_of(text: str, before: str = "") -> str:
 
     `before` is the level of the line before: an indented line, such as those of a stack trace, goes on with it.
     """
-    if text[:1] in (" ", "\t", "") or text.startswith("Caused by:"):
+    if not text or text.startswith((" ", "\t", "Caused by:")):
         return before
     head = text[:_SEARCHED]
-    found = _CAPITALS.search(head)
+    has_capitals = head != head.lower()
+    found = _CAPITALS.search(head) if has_capitals else None
     if found and not head[found.start() - 1 : found.start()].isalpha():
         return _LEVEL_OF[found[1]]
-    for mark, pattern in (("=", _FIELD), ('":', _FIELD), ("[", _BRACKET), ("<", _BRACKET), (":", _SENTENCE)):
+    for mark, pattern in _MARKED:
         if mark in head and (found := pattern.search(head)):
             return _LEVEL_OF[found[1].upper()]
-    klog = _KLOG.match(head)
+    klog = _KLOG.match(head) if has_capitals else None
     return _KLOG_LEVELS[klog[1]] if klog else ""

@@ -49,13 +49,10 @@ class LineCutter:
     def feed(self, chunk: bytes) -> list[tuple[bytes, int]]:
         """Return the lines that end in the chunk, each with the number of its bytes that were left out."""
         first, *more = chunk.split(b"\n")
-        available = self.most - len(self._rest)
-        self._rest += first[:available]
-        self._left_out += max(0, len(first) - available)
-        lines = []
-        for part in more:
-            lines.append((self._rest, self._left_out))
-            self._rest, self._left_out = part[: self.most], max(0, len(part) - self.most)
+        most, available = self.most, self.most - len(self._rest)
+        lines = [(self._rest + first[:available], self._left_out + max(0, len(first) - available))]
+        lines += [(part, 0) if len(part) <= most else (part[:most], len(part) - most) for part in more]
+        self._rest, self._left_out = lines.pop()
         return lines
 
     @property
@@ -73,7 +70,6 @@ class Log:
         self.has_gap = False  # the last line one had was not there any more
         self.is_removed = False  # the node has no log of this run any more
         self._secrets = list(secrets)
-        self._order = self.position.latest
         self._level = ""
         self.begin()
 
@@ -92,23 +88,21 @@ class Log:
     def feed(self, chunk: bytes) -> list[Line]:
         """Return the new lines that end in the chunk."""
         found = []
-        for raw, left_out in self._cutter.feed(chunk):
-            time, text = split_time(raw.decode("utf-8", "replace"))
+        cut = self._cutter.feed(chunk)
+        split = [split_time(raw.decode("utf-8", "replace")) for raw, _ in cut]
+        texts = self._cleaner.clean_all([text for _, text in split])
+        for (_, left_out), (time, text), cleaned in zip(cut, split, texts, strict=True):
             if self._until and time >= self._until:
                 break
             if not time and text.startswith(_REMOVED):
                 self.is_removed = True
                 continue
-            cleaned = self._cleaner.clean(text)
             if self._sought and self._is_known(time, self._sought):
                 continue
-            if left_out or len(cleaned) > LONGEST:
-                more = left_out + len(cleaned[LONGEST:].encode())
-                cleaned = f"{cleaned[:LONGEST]} … {more} bytes more"
+            shown = _shorten(cleaned, left_out) if left_out or len(cleaned) > LONGEST else cleaned
             self.position.add(time)
-            self._order = max(self._order, time)
-            self._level = level_of(cleaned, self._level)
-            found.append(Line(self._order, time, self.source, cleaned, self._level))
+            self._level = level_of(shown, self._level)
+            found.append(Line(self.position.latest, time, self.source, shown, self._level))
         return found
 
     def end(self) -> list[Line]:
@@ -126,6 +120,10 @@ class Log:
             self._sought, self.has_gap = None, True
             return False
         return True
+
+
+def _shorten(text: str, left_out: int) -> str:
+    return f"{text[:LONGEST]} … {left_out + len(text[LONGEST:].encode())} bytes more"
 
 
 def split_time(line: str) -> tuple[str, str]:

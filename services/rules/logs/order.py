@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections import deque
 from collections.abc import Iterable, Sequence
 from operator import attrgetter
@@ -61,14 +62,15 @@ class HeldLines:
             ripe = self._heard.popleft()[1]
         if not ripe:
             return []
-        taken = sorted((line for line in self._lines if line.order <= ripe), key=by_order)
-        self._lines = [line for line in self._lines if line.order > ripe]
-        self._size -= _size(taken)
+        self._lines.sort(key=by_order)
+        count = bisect_right(self._lines, ripe, key=by_order)
+        taken, self._lines = self._lines[:count], self._lines[count:]
+        self._size = _size(self._lines)
         return taken
 
 
 def _size(lines: Iterable[Line]) -> int:
-    return sum([max(len(line.text), LEAST) for line in lines])
+    return sum([size if (size := len(line.text)) > LEAST else LEAST for line in lines])
 
 
 class LastLines:

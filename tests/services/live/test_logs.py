@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import time
+from contextlib import aclosing
 from typing import Any
 
 import pytest
@@ -13,7 +14,7 @@ from asgiref.sync import sync_to_async
 from anywhere.accounts.models import AuditEntry
 from anywhere.kubernetes.watch import ClusterStream
 from services.api import log_stream as api
-from services.live import log_counts, logs
+from services.live import log_counts, log_stalls, logs
 from services.models import Service
 from tests.practice.session import eventually
 from tests.support.log_reader import Reader
@@ -87,6 +88,29 @@ async def test_logs_wait_for_a_reader_who_is_slower(service, practice, install):
             if count > 4 * held:
                 break
     assert not skipped
+
+
+async def test_a_busy_log_that_its_node_stops_sending_is_requested_again(service, token, install, monkeypatch):
+    await sync_to_async(install)(1)
+    monkeypatch.setattr(log_stalls, "BUSY_BYTES", 2000)
+    text, followed = ClusterStream.text, []
+
+    async def stalling(stream, path, query, **options):
+        followed.extend(["follow"] if "follow" in query else [])
+        size = 0
+        async with aclosing(text(stream, path, query, **options)) as chunks:
+            async for chunk in chunks:
+                yield chunk
+                size += len(chunk)
+                if len(followed) == 1 and size > 50_000:
+                    await asyncio.Event().wait()
+
+    monkeypatch.setattr(ClusterStream, "text", stalling)
+    reader = Reader(service, token)
+    await reader.read(lambda: len(followed) > 1)
+    await reader.more()
+    await reader.cut()
+    check(reader)
 
 
 async def test_a_stream_waits_for_pods_and_for_the_cluster(service, token, practice, install):

@@ -130,6 +130,21 @@ def test_what_looks_like_a_secret_is_masked():
     )
 
 
+@pytest.mark.parametrize(
+    "text",
+    ["Bearer canary-canary", "eyJcanary1234.canary1234.c", "API_KEY: canary", "amqp://a:canary@b", "/join/canary"],
+)
+def test_one_line_with_a_secret_is_masked_among_plain_ones(text):
+    found = read(f"{at(1)} plain\n{at(2)} {text}\n{at(3)} plain\n", size=1000)
+    assert "canary" not in found[1].text and found[0].text == found[2].text == "plain"
+
+
+def test_a_private_key_is_masked_in_chunks_that_look_plain():
+    log = Log(SOURCE)
+    log.feed(f"{at(1)} -----BEGIN PRIVATE KEY-----\n".encode())
+    assert [line.text for line in log.feed(f"{at(2)} canary\n".encode())] == ["••••"]
+
+
 # levels
 
 

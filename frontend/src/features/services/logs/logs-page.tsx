@@ -202,6 +202,7 @@ function LogsView({ service, onRetry }: { service: Service; onRetry: () => void 
           <LogNotes stream={stream} containers={containers} service={service.name} onRetry={onRetry} />
           <LogList
             buffer={buffer}
+            rows={[...buffer.rows]}
             isFollowing={isFollowing}
             onFollow={follow}
             onReadOn={stream.readOn}

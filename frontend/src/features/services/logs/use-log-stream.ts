@@ -25,22 +25,23 @@ export interface LogStream extends News {
 }
 
 /** More new lines than several screens hold are a flood, which is drawn at most once in so many milliseconds. */
-const flood = { lines: 500, apart: 750 }
+const flood = { lines: 400, apart: 750 }
 
 /** Events are drawn together once a frame; a flood less often, as each draw replaces every line on the screen. */
 function useRedraw(): (newLines?: number) => void {
   const [, redraw] = useReducer((count: number) => count + 1, 0)
   const frame = useRef(0)
-  const drawn = useRef({ at: -flood.apart, linesSince: 0 })
+  const drawn = useRef({ at: -flood.apart, lines: 0, linesSince: 0 })
   useEffect(() => () => cancelAnimationFrame(frame.current), [])
   return useCallback((newLines = 0) => {
     drawn.current.linesSince += newLines
     const draw = () => {
       const now = performance.now()
-      const waits = drawn.current.linesSince > flood.lines && now - drawn.current.at < flood.apart
+      const { at, lines, linesSince } = drawn.current
+      const waits = Math.max(lines, linesSince) > flood.lines && now - at < flood.apart
       frame.current = waits ? requestAnimationFrame(draw) : 0
       if (waits) return
-      drawn.current = { at: now, linesSince: 0 }
+      drawn.current = { at: now, lines: linesSince, linesSince: 0 }
       redraw()
     }
     frame.current ||= requestAnimationFrame(draw)

@@ -1,7 +1,7 @@
 /** The lines, of which only those in view are drawn. It follows the end while the reader is there. */
 import { useVirtualizer, type Virtualizer } from '@tanstack/react-virtual'
 import { type ReactElement, type UIEvent, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { type LogBuffer, maxLines } from '../rules/buffer'
+import { type LogBuffer, type LogRow, maxLines } from '../rules/buffer'
 import { Line, type LineView } from './log-line'
 
 type Lines = Virtualizer<HTMLDivElement, HTMLDivElement, number>
@@ -61,6 +61,8 @@ function useReader(
 
 interface Props {
   buffer: LogBuffer
+  /** The buffer's rows as the page was last drawn. Scrolling draws the list too, which must not take newer ones. */
+  rows: readonly LogRow[]
   isFollowing: boolean
   onFollow: (follows: boolean) => void
   onReadOn: () => void
@@ -77,8 +79,7 @@ interface Props {
 }
 
 export function LogList(props: Props): ReactElement {
-  const { buffer, isFollowing, lineView, wraps, current, show, linked, place } = props
-  const { rows } = buffer
+  const { buffer, rows, isFollowing, lineView, wraps, current, show, linked, place } = props
   const box = useRef<HTMLDivElement>(null)
   const [height] = useState(lineHeight)
   const lines: Lines = useVirtualizer<HTMLDivElement, HTMLDivElement, number>({
@@ -92,7 +93,7 @@ export function LogList(props: Props): ReactElement {
   })
   const { goTo, hands } = useReader(lines, props)
   const first = rows[0]?.seq ?? 0
-  const { last } = buffer
+  const last = rows.at(-1)?.seq ?? -1
   useEffect(() => forgetHeights(lines, first), [lines, first])
   useNewHeights(lines, `${wraps} ${lineView.timeOf !== null}`, isFollowing)
   useLayoutEffect(() => {

@@ -65,7 +65,7 @@ test('missing lines are told in their place, and are no match', () => {
   buffer.add({ lines: [line('next')], skipped: 1200, gaps: ['db-0/db'] })
   expect(texts(buffer)).toEqual([
     '1,200 lines left out here: the log was written faster than it can be sent.',
-    'Lines of db-0/db are missing here: the node no longer had them.',
+    'Lines of db-0/db may be missing here: the node rotated the log.',
     'next',
   ])
   expect(buffer.matches).toEqual([])

@@ -62,7 +62,7 @@ export class LogBuffer {
         `${skipped.toLocaleString('en-GB')} ${skipped === 1 ? 'line' : 'lines'} left out here: ` +
           'the log was written faster than it can be sent.',
       )
-    if (gaps.length > 0) this.note(`Lines of ${gaps.join(', ')} are missing here: the node no longer had them.`)
+    if (gaps.length > 0) this.note(`Lines of ${gaps.join(', ')} may be missing here: the node rotated the log.`)
     for (const line of lines) this.push(line.text, line.time, line.level, this.sourceOf(line))
   }
 
