@@ -50,6 +50,12 @@ def data(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
+def formatted(data: Path) -> None:
+    data.mkdir(parents=True)
+    (data / "meta.properties").write_text("node.id=0\n")
+
+
+@pytest.fixture
 def start(tmp_path: Path, inner: socket.socket) -> Start:
     """Runs the script with folders of its own and programs of Kafka that say what they were asked; no wait lasts."""
     script = SCRIPT.read_text()
@@ -197,12 +203,17 @@ def test_a_format_that_was_cut_off_is_done_again(start: Start, data: Path) -> No
     assert not begun.exists()
 
 
-def test_data_that_are_there_are_used(start: Start, data: Path) -> None:
-    data.mkdir(parents=True)
-    (data / "meta.properties").write_text("node.id=0\n")
+def test_a_new_broker_starts_when_a_controller_listens(start: Start, refuses: str, listens: str) -> None:
+    assert "server\n" not in start(refuses, role="broker", seconds=3).stdout
+    assert start(refuses, listens, role="broker").stdout.endswith("server\n")
+
+
+@pytest.mark.usefixtures("formatted")
+def test_data_that_are_there_are_used(start: Start) -> None:
     assert start(NOBODY_KNOWS).stdout == "server\n"
 
 
+@pytest.mark.usefixtures("formatted")
 def test_a_node_that_leaves_does_not_wait_for_controllers_that_have_ended(start: Start, refuses: str) -> None:
     answer = start(refuses, role="broker", seconds=3, server=STUBBORN, patience=20)
     assert "told" in answer.stdout
@@ -211,6 +222,7 @@ def test_a_node_that_leaves_does_not_wait_for_controllers_that_have_ended(start:
 
 
 @pytest.mark.parametrize("why", ["a controller listens", "one is silent", "it has handed over", "it is a controller"])
+@pytest.mark.usefixtures("formatted")
 def test_a_server_that_leaves_has_all_its_time(start: Start, refuses: str, listens: str, silent: str, why: str) -> None:
     other = {"a controller listens": listens, "one is silent": silent}.get(why, refuses)
     role = "controller" if why == "it is a controller" else "broker"

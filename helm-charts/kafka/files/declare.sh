@@ -1,5 +1,5 @@
 #!/bin/bash
-# Brings about what is declared: users with their passwords and rights, topics with their settings. May be repeated; removes nothing.
+# Applies what is declared: users with their passwords and rights, topics with their settings. May be repeated; removes nothing.
 # Each line of DECLARATIONS is one of:
 #   cluster-wide NAME VALUE | user NAME SECRET | allow USER topic|group NAME OPERATIONS | topic NAME PARTITIONS REPLICAS | setting TOPIC NAME=VALUE
 set -euo pipefail
@@ -9,9 +9,19 @@ mkdir -p /tmp/run /tmp/logs
 printf '%s\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=PLAIN \
   "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=\"node\" password=\"$(cat /etc/kafka/auth/internal-password)\";" >$login
 
-until kafka broker-api-versions >/dev/null 2>&1; do say "waiting for the nodes"; sleep 3; done
+# Each command of Kafka starts Java, so ports are tried first: until all nodes listen, or one has for ten rounds.
+listening() {
+  local node
+  for node in ${servers//,/ }; do if timeout 2 bash -c ">/dev/tcp/${node%:*}/${node#*:}" 2>/dev/null; then echo "$node"; fi; done
+}
+say "waiting for the nodes"
+rounds=0
+until found=$(listening | paste -sd,); [ "$found" = "$servers" ] || [ $rounds = 10 ]; do
+  if [ -n "$found" ]; then rounds=$((rounds + 1)); fi
+  sleep 1
+done
+until topics=$(kafka topics --list 2>/dev/null); do say "waiting for the nodes to answer"; sleep 3; done
 
-topics=$(kafka topics --list)
 while read -r what name first second; do
   case $what in
     cluster-wide)

@@ -115,8 +115,12 @@ if [ ! -s "$data/meta.properties" ]; then
   if [ "$ROLE" = broker ]; then how=; fi
   say "making the storage of node $((FIRST_ID + ordinal)) ${how:+($how)}"
   rm -rf "$data"
-  /opt/kafka/bin/kafka-storage.sh format --cluster-id="$(secret cluster-id)" --config "$config" $how
-  if [ "$how" = --no-initial-controllers ]; then
+  # The server's compiler, heap and logging would double the time of this short program.
+  KAFKA_HEAP_OPTS=-Xmx128m KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1" KAFKA_JMX_OPTS=" " \
+    KAFKA_LOG4J_OPTS=-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory \
+    /opt/kafka/bin/kafka-storage.sh format --cluster-id="$(secret cluster-id)" --config "$config" $how
+  # A broker that starts earlier only retries, which takes the processor from a controller on the same machine.
+  if [ "$how" != --standalone ]; then
     say "waiting for the controller of another node"
     until [ "$(others)" = there ]; do sleep 1; done
   fi

@@ -40,9 +40,9 @@ spec:
             - {name: controller, containerPort: 9093}
           startupProbe:
             tcpSocket: {port: controller}
-            periodSeconds: 3
+            periodSeconds: 1
             timeoutSeconds: 3
-            failureThreshold: 1200
+            failureThreshold: 3600
           readinessProbe:
             tcpSocket: {port: controller}
             periodSeconds: 5

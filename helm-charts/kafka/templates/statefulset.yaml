@@ -64,9 +64,9 @@ spec:
           # The client port opens only after a controller has admitted the broker.
           startupProbe:
             tcpSocket: {port: client}
-            periodSeconds: 3
+            periodSeconds: 1
             timeoutSeconds: 3
-            failureThreshold: 1200
+            failureThreshold: 3600
           readinessProbe:
             tcpSocket: {port: client}
             periodSeconds: 5
