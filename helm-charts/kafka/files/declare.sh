@@ -20,13 +20,13 @@ until found=$(listening | paste -sd,); [ "$found" = "$servers" ] || [ $rounds = 
   if [ -n "$found" ]; then rounds=$((rounds + 1)); fi
   sleep 1
 done
-until topics=$(kafka topics --list 2>/dev/null); do say "waiting for the nodes to answer"; sleep 3; done
 
 while read -r what name first second; do
   case $what in
     cluster-wide)
       say "every broker: $name=$first"
-      kafka configs --alter --entity-type brokers --entity-default --add-config "$name=$first" >/dev/null ;;
+      # The first command, so it waits for the nodes to answer.
+      until kafka configs --alter --entity-type brokers --entity-default --add-config "$name=$first" >/dev/null; do sleep 3; done ;;
     user)
       say "user $name"
       # From a file, so that the password stands on no command line; what the command says of it goes into no log.
@@ -42,6 +42,7 @@ while read -r what name first second; do
       case $resource in ?*'*') resource=${resource%'*'} pattern=prefixed ;; esac
       kafka acls --add --allow-principal "User:$name" "${operations[@]}" "--$first" "$resource" --resource-pattern-type $pattern >/dev/null ;;
     topic)
+      [ -v topics ] || topics=$(kafka topics --list)
       if ! grep -qxF "$name" <<<"$topics"; then
         say "topic $name"
         kafka topics --create --if-not-exists --topic "$name" --partitions "$first" --replication-factor "$second" >/dev/null
