@@ -8,37 +8,50 @@ file.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncGenerator, Callable
+from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import aclosing
 
 BUSY_BYTES = 64 * 1024  # a log that gave less is not rotated twice before a silent request is repeated anyway
-STALL_SECONDS = 2.0
+STALL_SECONDS = 1.5
 
 
 class Stalled(Exception):
-    """The log has to be requested again."""
+    """The node has sent its file to the end, and the newer one has to be requested."""
 
 
 async def until_stalled(
-    chunks: AsyncGenerator[bytes], has_new_lines: Callable[[], bool], seconds: float = STALL_SECONDS
+    chunks: AsyncGenerator[bytes], has_newer_line: Callable[[], Awaitable[bool]], seconds: float = STALL_SECONDS
 ) -> AsyncGenerator[bytes]:
-    """Yield the chunks of a followed log; Stalled when its first silence follows a lot of them, with new lines.
+    """Yield the chunks of a followed log; Stalled when a busy one stays silent although its node has a newer line.
 
-    A log that has continued after a silence is watched by its node, and may be silent again.
+    A log that was silent with no newer line is at the end of its current file, where its node watches for rotation.
     """
-    clock = asyncio.get_running_loop().time
-    size, is_watched = 0, False
+    size = 0
     async with aclosing(chunks):
-        while True:
-            began = clock()
-            may_stall = size >= BUSY_BYTES and not is_watched and has_new_lines()
+        async for first in chunks:
+            yield first
+            size += len(first)
+            if size >= BUSY_BYTES:
+                break
+        is_watched = False
+        while not is_watched:
+            read = asyncio.ensure_future(anext(chunks, None))
             try:
-                async with asyncio.timeout(seconds if may_stall else None):
-                    chunk = await anext(chunks, None)
-            except TimeoutError:
-                raise Stalled from None
+                if not await _ends_within(read, seconds):
+                    is_watched = not await has_newer_line()
+                    if not is_watched and not await _ends_within(read, seconds / 3):
+                        raise Stalled
+                chunk = await read
+            finally:
+                if read.cancel():
+                    await asyncio.wait([read])
             if chunk is None:
                 return
-            is_watched = is_watched or (size > 0 and clock() - began >= seconds)
-            size += len(chunk)
             yield chunk
+        async for later in chunks:
+            yield later
+
+
+async def _ends_within(read: asyncio.Future[bytes | None], seconds: float) -> bool:
+    await asyncio.wait([read], timeout=seconds)
+    return read.done()

@@ -8,6 +8,7 @@ from collections.abc import AsyncGenerator, Sequence
 from contextlib import aclosing, suppress
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
+from functools import partial
 from itertools import groupby
 from operator import attrgetter
 from typing import Any
@@ -23,7 +24,7 @@ from services.live.pods import ServicePods
 from services.models import Service
 from services.rules.logs.containers import Container, ContainerRun
 from services.rules.logs.cursor import Cursor, Position
-from services.rules.logs.lines import Line, LineFilter, Log, LogSource
+from services.rules.logs.lines import Line, LineFilter, Log, LogSource, split_time
 from services.rules.logs.order import MOST as MOST_HELD
 from services.rules.logs.order import HeldLines, LastLines, by_order, share
 
@@ -227,21 +228,34 @@ class LogReader:
         query |= {"previous": "true"} if run.is_previous else {"follow": "true"} if follow else {}
         answer = self.stream.text(f"{self.pods.path}/{one.pod}/log", query, quiet_seconds=QUIET_SECONDS)
         if follow:
-            before = log.position.copy()
-            answer = until_stalled(answer, lambda: log.position != before)
-        async with aclosing(answer) as chunks:
-            async for chunk in chunks:
-                await self._keep_pace(len(chunk))
-                lines = log.feed(chunk)
-                if log.has_gap:
-                    self._gaps.append(log.source)
-                    log.has_gap = False
-                if lines:
-                    yield lines
+            answer = until_stalled(answer, partial(self._has_newer_line, log))
+        try:
+            async with aclosing(answer) as chunks:
+                async for chunk in chunks:
+                    await self._keep_pace(len(chunk))
+                    lines = log.feed(chunk)
+                    if log.has_gap:
+                        self._gaps.append(log.source)
+                        log.has_gap = False
+                    if lines:
+                        yield lines
+        except Stalled:
+            yield log.end()  # rotation may have split a line
+            raise
         if lines := log.end():
             yield lines
         if log.is_removed:
             raise errors.log_removed()
+
+    async def _has_newer_line(self, log: Log) -> bool:
+        """Return whether the last line that the node has of a container is one that was not read."""
+        query = {"container": log.source.container, "timestamps": "true", "tailLines": "1", "limitBytes": "100"}
+        answer = self.stream.text(f"{self.pods.path}/{log.source.pod}/log", query, quiet_seconds=STATUS_SECONDS)
+        try:
+            line = b"".join([chunk async for chunk in answer])
+        except GatewayError:
+            return False
+        return split_time(line.decode("utf-8", "replace"))[0] > log.position.latest
 
     async def _keep_pace(self, size: int) -> None:
         """Wait until a part may be taken. A short pause is made up for, as logs come in bursts and timers are late."""

@@ -2,7 +2,8 @@
 
 The peer is `kubectl logs --follow` on the same container. The cluster is that of $KUBECONFIG.
 
-containerd splits the line that is being written when it rotates a log. A part without the line's number is not counted.
+containerd splits the line that is being written when it rotates a log, and the kubelet may leave out its first part. A
+part without a number stands for one line, at most once a rotation.
 """
 
 from __future__ import annotations
@@ -28,6 +29,7 @@ WRITTEN = 5.25  # a little more, so that a reader who keeps up is above the goal
 GOAL_MS = 50.0
 LENGTH = 200  # of a line, with its end
 MOST_BEHIND = int(WRITTEN * 1e6 / LENGTH)  # lines that the page may have and not show yet: those of a second
+MOST_PARTS = SECONDS / 10 + 2  # a kubelet rotates every ten seconds at most
 IMAGE = "docker.io/library/python:3.13-slim"
 # Each line has its number; what is due is written at once, 20 times a second.
 WRITER = f"""
@@ -55,19 +57,24 @@ FRAMES = """
 """
 # The page draws few of its lines and drops old ones, so their numbers are counted where it decodes them.
 COUNTER = """
-window.logCount = { lines: 0, lost: 0, repeated: 0, last: null }
+window.logCount = { lines: 0, lost: 0, repeated: 0, last: null, parts: 0, afterPart: 0 }
 const parse = JSON.parse
 JSON.parse = (...given) => {
   const data = parse(...given)
   const count = window.logCount
   for (const line of Array.isArray(data?.lines) ? data.lines : []) {
     const number = Number(line.text.slice(0, 9))
-    if (Number.isNaN(number) || line.text.length < 9) continue
+    if (Number.isNaN(number) || line.text.length < 9) {
+      count.parts += 1
+      count.afterPart = 1
+      continue
+    }
     const step = count.last === null ? 1 : number - count.last
-    if (step > 0) count.lost += step - 1
+    if (step > 0) count.lost += Math.max(0, step - 1 - count.afterPart)
     else count.repeated += 1
     count.lines += 1
     count.last = number
+    count.afterPart = 0
   }
   return data
 }
@@ -134,29 +141,34 @@ def _results(name: str, ours: Read, peer: Read) -> Iterator[Result]:
 
 def _read_by_page(before: dict[str, Any], after: dict[str, Any]) -> Read:
     """Return what the page got between two counts, and what it has lost since it was opened."""
-    drawn = list(_numbers(after["drawn"]))
+    drawn = [number for number in map(_number, after["drawn"]) if number is not None]
+    assert after["parts"] <= MOST_PARTS, f"{after['parts']} lines came without their numbers"
     assert after["lines"] and not after["repeated"], f"{after['repeated']} of {after['lines']} lines came twice"
     assert drawn and after["last"] - drawn[-1] <= MOST_BEHIND, "the page does not show its newest lines"
-    assert after["lost"] or drawn == list(range(drawn[0], drawn[-1] + 1)), "the page leaves out lines that it has"
+    assert after["lost"] or drawn[-1] - drawn[0] < len(after["drawn"]), "the page leaves out lines that it has"
     return Read(after["lines"] - before["lines"], after["lost"], after["seconds"] - before["seconds"])
 
 
-def _numbers(texts: Iterable[str]) -> Iterator[int]:
-    return (int(text[:9]) for text in texts if len(text) >= 9 and text[:9].isdigit())
+def _number(text: str) -> int | None:
+    return int(text[:9]) if len(text) >= 9 and text[:9].isdigit() else None
 
 
 def _count(texts: Iterable[str]) -> Read:
     """Return what came in the given time, from the first line on."""
-    numbers = _numbers(texts)
-    first = last = next(numbers)
-    begun, count, lost = time.monotonic(), 1, 0
+    numbers = map(_number, texts)
+    last = next(number for number in numbers if number is not None)
+    begun, count, lost, parts, after_part = time.monotonic(), 1, 0, 0, 0
     for number in numbers:
+        if number is None:
+            parts, after_part = parts + 1, 1
+            continue
+        assert number > last, "a line came twice"
         count += 1
-        lost += max(0, number - last - 1)
-        last = number
+        lost += max(0, number - last - 1 - after_part)
+        last, after_part = number, 0
         if count % 1000 == 0 and time.monotonic() - begun > SECONDS:
             break
-    assert last - first + 1 == count + lost, "a line came twice"
+    assert parts <= MOST_PARTS, f"{parts} lines came without their numbers"
     return Read(count, lost, time.monotonic() - begun)
 
 

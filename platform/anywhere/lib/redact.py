@@ -32,7 +32,7 @@ _RULES = (
     _Rule(("eyj",), re.compile(_JWT), MASK),
     _Rule(("private key",), re.compile(_KEY), MASK),
     _Rule(_NAMES, re.compile(_NAMED), rf"\1{MASK}"),
-    _Rule(("@",), re.compile(r"(?i)([a-z][a-z0-9+.-]{0,30}://[^\s/:@]+:)[^\s/@]+@"), rf"\1{MASK}@"),
+    _Rule(("@",), re.compile(r"(://[^\s/:@]+:)[^\s/@]+@"), rf"\1{MASK}@"),
     _Rule(("/join/",), re.compile(r"(/join/)[A-Za-z0-9_-]+"), rf"\1{MASK}"),
 )
 _HINTS = tuple((hint, rule) for rule in _RULES for hint in rule.hints)

@@ -26,6 +26,11 @@ class Cleaner:
         self.longest_form = max((len(form.encode(errors="replace")) for form in self._forms), default=0)  # in bytes
         self._key_lines_left = 0
 
+    def expect_repeats(self) -> None:
+        """Count the lines of a private key that has begun anew, as some of them may come again."""
+        if self._key_lines_left:
+            self._key_lines_left = KEY_LINES
+
     def clean_all(self, texts: list[str]) -> list[str]:
         """Return the next lines cleaned. Most need nothing, and one search of them all is much quicker to tell so."""
         joined = " ".join(texts)

@@ -69,7 +69,7 @@ class Log:
         self.position = position.copy() if position else Position()
         self.has_gap = False  # the last line one had was not there any more
         self.is_removed = False  # the node has no log of this run any more
-        self._secrets = list(secrets)
+        self._cleaner = Cleaner(secrets)
         self._level = ""
         self.begin()
 
@@ -80,7 +80,7 @@ class Log:
         the log of the next run: its lines are left out.
         """
         self._until = second_prefix(require_time(ended) + _END_SLACK) if ended else ""
-        self._cleaner = Cleaner(self._secrets)
+        self._cleaner.expect_repeats()
         self._cutter = LineCutter(_TIME + LONGEST + self._cleaner.longest_form)
         self._sought = self.position.copy() if self.position.last else None
         self._met = 0

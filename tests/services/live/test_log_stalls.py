@@ -12,30 +12,52 @@ STALL = 0.05
 MUCH, LITTLE, SILENCE = b"x" * BUSY_BYTES, b"x", None
 
 
-async def read(parts, has_new_lines=True):
-    async def node():
-        for part in parts:
-            if part is SILENCE:
-                await asyncio.sleep(4 * STALL)
-            else:
-                yield part
+class Node:
+    def __init__(self, parts, has_newer_line, answers_after=0.0):
+        self.parts, self.newer, self.answers_after = parts, has_newer_line, answers_after
+        self.probes, self.is_closed = 0, False
 
-    return [chunk async for chunk in until_stalled(node(), lambda: has_new_lines, STALL)]
+    async def chunks(self):
+        try:
+            for part in self.parts:
+                if part is SILENCE:
+                    await asyncio.sleep(10 * STALL)
+                else:
+                    yield part
+        finally:
+            self.is_closed = True
+
+    async def has_newer_line(self):
+        self.probes += 1
+        await asyncio.sleep(self.answers_after)
+        return self.newer
+
+    async def read(self):
+        return [chunk async for chunk in until_stalled(self.chunks(), self.has_newer_line, STALL)]
 
 
-@pytest.mark.parametrize("parts", [[MUCH, SILENCE, LITTLE], [SILENCE, MUCH, SILENCE, LITTLE]])
-async def test_a_busy_log_that_falls_silent_is_given_up(parts):
+async def test_a_busy_log_that_is_silent_behind_its_node_is_given_up():
+    node = Node([MUCH, SILENCE, LITTLE], True)
     with pytest.raises(Stalled):
-        await read(parts)
+        await node.read()
+    assert node.is_closed
 
 
 @pytest.mark.parametrize(
-    ("parts", "has_new_lines"),
+    ("node", "probes"),
     [
-        pytest.param([LITTLE, SILENCE, LITTLE], True, id="quiet"),
-        pytest.param([MUCH, SILENCE, LITTLE], False, id="only known lines"),
-        pytest.param([LITTLE, SILENCE, MUCH, SILENCE, MUCH], True, id="continued before"),
+        pytest.param(Node([LITTLE, SILENCE, LITTLE], True), 0, id="quiet"),
+        pytest.param(Node([MUCH, SILENCE, MUCH, SILENCE, MUCH], False), 1, id="bursts"),
+        pytest.param(Node([MUCH, SILENCE, MUCH], True, answers_after=12 * STALL), 1, id="the network pauses"),
     ],
 )
-async def test_other_logs_may_be_silent(parts, has_new_lines):
-    assert await read(parts, has_new_lines) == [part for part in parts if part]
+async def test_other_silences_keep_the_request(node, probes):
+    assert await node.read() == [part for part in node.parts if part]
+    assert node.probes == probes
+
+
+async def test_a_reader_who_leaves_closes_the_request():
+    node = Node([MUCH, SILENCE, MUCH], False)
+    with pytest.raises(TimeoutError):
+        await asyncio.wait_for(node.read(), 3 * STALL)
+    assert node.is_closed

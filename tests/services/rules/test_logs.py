@@ -143,6 +143,8 @@ def test_a_private_key_is_masked_in_chunks_that_look_plain():
     log = Log(SOURCE)
     log.feed(f"{at(1)} -----BEGIN PRIVATE KEY-----\n".encode())
     assert [line.text for line in log.feed(f"{at(2)} canary\n".encode())] == ["••••"]
+    log.begin()
+    assert [line.text for line in log.feed(f"{at(3)} canary\n".encode())] == ["••••"], "also in the next request"
 
 
 # levels

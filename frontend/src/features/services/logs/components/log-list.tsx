@@ -1,7 +1,7 @@
 /** The lines, of which only those in view are drawn. It follows the end while the reader is there. */
 import { useVirtualizer, type Virtualizer } from '@tanstack/react-virtual'
 import { type ReactElement, type UIEvent, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { type LogBuffer, type LogRow, maxLines } from '../rules/buffer'
+import { indexAt, type LogBuffer, type LogRow, maxLines } from '../rules/buffer'
 import { Line, type LineView } from './log-line'
 
 type Lines = Virtualizer<HTMLDivElement, HTMLDivElement, number>
@@ -107,7 +107,7 @@ export function LogList(props: Props): ReactElement {
   const shown = useRef<string>(undefined)
   useLayoutEffect(() => {
     if (!show || shown.current === show) return
-    const found = buffer.indexAt(show)
+    const found = indexAt(rows, show)
     if (found < 0) return
     shown.current = show
     goTo(found)

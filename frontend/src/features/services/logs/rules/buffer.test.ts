@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { LogLine } from '../../../../api/types'
-import { LogBuffer } from './buffer'
+import { indexAt, LogBuffer } from './buffer'
 
 const line = (text: string, second = 0, pod = 'db-0'): LogLine => ({
   time: `2026-12-23T15:40:${String(second).padStart(2, '0')}.000000000Z`,
@@ -74,9 +74,9 @@ test('missing lines are told in their place, and are no match', () => {
 test('a moment is found by the first line that is not older', () => {
   const buffer = new LogBuffer()
   buffer.add({ lines: [line('a', 1), line('b', 3)], skipped: 5, gaps: [] })
-  expect(buffer.indexAt('2026-12-23T15:40:02Z')).toBe(2)
-  expect(buffer.indexAt('2026-12-23T15:40:03.000000000Z')).toBe(2)
-  expect(buffer.indexAt('2026-12-23T15:41:00Z')).toBe(-1)
+  expect(indexAt(buffer.rows, '2026-12-23T15:40:02Z')).toBe(2)
+  expect(indexAt(buffer.rows, '2026-12-23T15:40:03.000000000Z')).toBe(2)
+  expect(indexAt(buffer.rows, '2026-12-23T15:41:00Z')).toBe(-1)
 })
 
 test('every container of every pod is a source of its own', () => {

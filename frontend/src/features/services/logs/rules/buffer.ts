@@ -23,6 +23,11 @@ export interface LogRow {
   text: string
 }
 
+/** The place of the first row that is not older than a time; -1 when there is none yet. */
+export function indexAt(rows: readonly LogRow[], time: string): number {
+  return rows.findIndex((row) => row.time >= time && row.source !== null)
+}
+
 export class LogBuffer {
   readonly rows: LogRow[] = []
   /** The numbers of the rows that match, in their order. */
@@ -95,11 +100,6 @@ export class LogBuffer {
   indexOf(seq: number): number {
     const index = seq - (this.rows[0]?.seq ?? this.next)
     return index >= 0 && index < this.rows.length ? index : -1
-  }
-
-  /** The place of the first row that is not older than a time; -1 when there is none yet. */
-  indexAt(time: string): number {
-    return this.rows.findIndex((row) => row.time >= time && row.source !== null)
   }
 
   private note(text: string): void {
