@@ -9,17 +9,18 @@ mkdir -p /tmp/run /tmp/logs
 printf '%s\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=PLAIN \
   "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=\"node\" password=\"$(cat /etc/kafka/auth/internal-password)\";" >$login
 
-# Each command of Kafka starts Java, so ports are tried first: until all nodes listen, or one has for ten rounds.
-listening() {
-  local node
-  for node in ${servers//,/ }; do if timeout 2 bash -c ">/dev/tcp/${node%:*}/${node#*:}" 2>/dev/null; then echo "$node"; fi; done
+# Waits until each of the addresses takes a connection, for 60 tries in all: a command of Kafka that waited would start Java each time.
+wait_for() {
+  local address tries=60
+  for address in "$@"; do
+    until [ $tries = 0 ] || timeout 2 bash -c ">/dev/tcp/${address%:*}/${address#*:}" 2>/dev/null; do tries=$((tries - 1)); sleep 1; done
+  done
 }
+
+# By the name that all nodes share. DNS remembers a pod's name that is asked for too early as unknown, also for the nodes.
 say "waiting for the nodes"
-rounds=0
-until found=$(listening | paste -sd,); [ "$found" = "$servers" ] || [ $rounds = 10 ]; do
-  if [ -n "$found" ]; then rounds=$((rounds + 1)); fi
-  sleep 1
-done
+any=${servers%%,*}
+wait_for "${any#*.}"
 
 while read -r what name first second; do
   case $what in
@@ -42,7 +43,10 @@ while read -r what name first second; do
       case $resource in ?*'*') resource=${resource%'*'} pattern=prefixed ;; esac
       kafka acls --add --allow-principal "User:$name" "${operations[@]}" "--$first" "$resource" --resource-pattern-type $pattern >/dev/null ;;
     topic)
-      [ -v topics ] || topics=$(kafka topics --list)
+      if [ ! -v topics ]; then
+        wait_for ${servers//,/ }  # a new topic needs a node for each replica
+        topics=$(kafka topics --list)
+      fi
       if ! grep -qxF "$name" <<<"$topics"; then
         say "topic $name"
         kafka topics --create --if-not-exists --topic "$name" --partitions "$first" --replication-factor "$second" >/dev/null

@@ -87,6 +87,7 @@ ended() {
 # others have no data, there is none; and one that has data and cannot say so listens within a minute, also on a busy machine.
 found_or_join() {
   local refused=0 told=
+  [ "$REPLICAS" = 1 ] || sleep 2  # pods that start together get their names meanwhile; DNS remembers an unknown name for 5 to 30 s
   until [ "$REPLICAS" = 1 ] || [ $refused = 60 ]; do
     case $(others) in
       there) how=--no-initial-controllers; return ;;
