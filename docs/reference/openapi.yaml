@@ -29,6 +29,13 @@ paths:
     patch:
       operationId: account_change
       description: Change the person's name.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       tags:
       - accounts
       requestBody:
@@ -1012,6 +1019,12 @@ paths:
       description: Keep these corrections in place of all that there were, for this
         version and later ones; an owner does it.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: path
         name: name
         schema:
@@ -1148,6 +1161,12 @@ paths:
       operationId: channels_change
       description: Return the changed channel; what is left out stays.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: path
         name: id
         schema:
@@ -1181,6 +1200,12 @@ paths:
       operationId: channels_delete
       description: Delete the channel with what waits for it.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: path
         name: id
         schema:
@@ -1268,6 +1293,12 @@ paths:
       operationId: clusters_rename
       description: Rename the cluster, or set the address of its log store.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: path
         name: id
         schema:
@@ -1301,6 +1332,12 @@ paths:
       operationId: clusters_remove
       description: 'Remove the cluster: our account there goes, nothing is uninstalled.'
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: query
         name: forget
         schema:
@@ -1457,6 +1494,12 @@ paths:
       description: 'Forget the Prometheus that was named. An installed package stays:
         uninstall it as any service.'
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: path
         name: id
         schema:
@@ -1545,6 +1588,12 @@ paths:
       description: Tell the practice cluster to fail, to stop failing, or how fast
         to be.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: path
         name: id
         schema:
@@ -2061,6 +2110,12 @@ paths:
       description: Change the organization's name, or who may open consoles of its
         services.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: path
         name: org
         schema:
@@ -2579,6 +2634,12 @@ paths:
       operationId: clusters_join_cancel
       description: Make the command worthless; one that was run stays as it is.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: path
         name: id
         schema:
@@ -4837,6 +4898,12 @@ paths:
       description: Keep these corrections in place of all that there were, for this
         version and later ones; an owner does it.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: path
         name: name
         schema:
@@ -5790,6 +5857,12 @@ paths:
       operationId: repositories_change
       description: Return the changed repository; what is left out stays.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: path
         name: id
         schema:
@@ -5824,6 +5897,12 @@ paths:
       description: Remove the repository and its packages from the catalogue; installed
         services stay as they are.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address as you saw it. When it has another one
+          now, the answer is 412.
       - in: path
         name: id
         schema:
@@ -6304,6 +6383,13 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header no state is required.
       - in: path
         name: id
         schema:
@@ -6639,6 +6725,13 @@ paths:
       operationId: services_label
       description: Return the service with its labels; nothing is changed on the cluster.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header no state is required.
       - in: path
         name: id
         schema:

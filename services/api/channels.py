@@ -13,7 +13,9 @@ from anywhere.lib.api.views import ApiRequest, ApiView
 from catalog import access as catalog
 from services import access
 from services.actions.followed_channel import follow_channel
+from services.actions.preconditions import require_unchanged
 from services.api.serializers import ServiceOut
+from services.api.views import IF_MATCH
 
 
 class FollowChannelIn(In):
@@ -25,10 +27,14 @@ class FollowChannelIn(In):
 class ServiceChannel(ApiView):
     """The channel that a service follows."""
 
-    @extend_schema(operation_id="services_follow_channel", request=FollowChannelIn, responses=ServiceOut)
+    @extend_schema(
+        operation_id="services_follow_channel", request=FollowChannelIn, parameters=[IF_MATCH], responses=ServiceOut
+    )
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Follow a channel of the package: its versions are offered as upgrades, and nothing is applied by itself."""
         service = access.get_service(request.user, id, to="change")
         name = self.read(FollowChannelIn)["channel"]
         channel = catalog.get_channel(service.package, name) if name else None
-        return self.show(ServiceOut, follow_channel(service, request.user, channel))
+        with require_unchanged(service, request.headers.get("If-Match")):
+            changed = follow_channel(service, request.user, channel)
+        return self.show(ServiceOut, changed)

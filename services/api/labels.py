@@ -13,7 +13,9 @@ from anywhere.lib.api.serializers import In
 from anywhere.lib.api.views import ApiRequest, ApiView
 from services import access
 from services.actions.label_requests import label_service
+from services.actions.preconditions import require_unchanged
 from services.api.serializers import ServiceOut
+from services.api.views import IF_MATCH
 
 
 class LabelsIn(In):
@@ -27,8 +29,12 @@ class ServiceLabels(ApiView):
 
     parser_classes = (StrictJSONParser, MergePatchParser)
 
-    @extend_schema(operation_id="services_label", request=LabelsIn, responses=ServiceOut)
+    @extend_schema(
+        operation_id="services_label", request=LabelsIn, parameters=[IF_MATCH], responses=ServiceOut
+    )
     def patch(self, request: ApiRequest, id: UUID) -> Response:
         """Return the service with its labels; nothing is changed on the cluster."""
         service = access.get_service(request.user, id, to="change")
-        return self.show(ServiceOut, label_service(service, request.user, self.read(LabelsIn)["labels"]))
+        with require_unchanged(service, request.headers.get("If-Match")):
+            changed = label_service(service, request.user, self.read(LabelsIn)["labels"])
+        return self.show(ServiceOut, changed)

@@ -72,6 +72,7 @@ class Stacks(ApiView):
 class StackDetail(ApiView):
     """One stack."""
 
+    has_generation = True
     keyed_methods = ("PATCH",)
     parser_classes = (StrictJSONParser, MergePatchParser)
 

@@ -201,6 +201,7 @@ class Preflight(ApiView):
 class ServiceDetail(ApiView):
     """One service."""
 
+    has_generation = True
     keyed_methods = ("PATCH",)
     parser_classes = (StrictJSONParser, MergePatchParser)
 

@@ -20,7 +20,7 @@ table{width:100%;border-collapse:collapse}th,td{padding:.4rem 0;text-align:left;
 th+th,td+td{padding-left:1rem;text-align:right;overflow-wrap:normal}input{font:inherit;max-width:100%}
 """
 _SCRIPT = """
-const input = document.querySelector('input'), said = document.querySelector('output')
+const input = document.querySelector('input'), output = document.querySelector('output')
 const here = new URLSearchParams(location.search)
 input.onchange = async () => {
   input.disabled = true
@@ -29,13 +29,13 @@ input.onchange = async () => {
       const key = (here.get('prefix') ?? '') + file.name
       const address = '/file?' + new URLSearchParams({ bucket: here.get('bucket'), key })
       if ((await fetch(address, { method: 'HEAD' })).ok && !confirm(`Replace ${file.name}?`)) continue
-      said.value = `Uploading ${file.name}…`
+      output.value = `Uploading ${file.name}…`
       const answer = await fetch(address, { method: 'PUT', body: file })
       if (!answer.ok) throw new Error(await answer.text())
     }
     location.reload()
   } catch (error) {
-    said.value = `Not uploaded. ${error.message}`
+    output.value = `Not uploaded. ${error.message}`
   }
   input.disabled = false
   input.value = ''

@@ -51,7 +51,8 @@ def record_traffic(page: Page) -> tuple[list[int], Counter[str]]:
 
 def test_idle_pages_load_next_to_nothing(sit: Callable[..., Seat], api: Any, org: str) -> None:
     service = api.call("GET", f"organizations/{org}/services/?q=cache-one")["results"][0]["id"]
-    own = ["", "/services", "/activity", "/operations", "/clusters", f"/services/{service}"]
+    own = ["", "/services", "/activity", "/operations", "/clusters", "/alerts"]
+    own += [f"/services/{service}{tab}" for tab in ("", "/metrics", "/timeline", "/console")]
     pages: dict[str, Page] = {}
     for path in [*(f"/o/{org}{one}" for one in own), "/p/anywhere/packages", "/p/anywhere/rollouts"]:
         seat = sit()

@@ -6319,7 +6319,10 @@ export interface operations {
     account_change: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -7190,7 +7193,10 @@ export interface operations {
     packages_correct: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 name: string;
                 version: string;
@@ -7357,7 +7363,10 @@ export interface operations {
     channels_delete: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };
@@ -7386,7 +7395,10 @@ export interface operations {
     channels_change: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };
@@ -7486,7 +7498,10 @@ export interface operations {
             query?: {
                 forget?: boolean;
             };
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };
@@ -7516,7 +7531,10 @@ export interface operations {
     clusters_rename: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };
@@ -7662,7 +7680,10 @@ export interface operations {
     clusters_monitoring_forget: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };
@@ -7752,7 +7773,10 @@ export interface operations {
     clusters_practice_configure: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };
@@ -8226,7 +8250,10 @@ export interface operations {
     organizations_change: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 org: string;
             };
@@ -8655,7 +8682,10 @@ export interface operations {
     clusters_join_cancel: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
                 org: string;
@@ -10358,7 +10388,10 @@ export interface operations {
     provider_packages_correct: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 name: string;
                 provider: string;
@@ -11245,7 +11278,10 @@ export interface operations {
     repositories_remove: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };
@@ -11274,7 +11310,10 @@ export interface operations {
     repositories_change: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };
@@ -11709,6 +11748,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -12025,7 +12066,10 @@ export interface operations {
     services_label: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };

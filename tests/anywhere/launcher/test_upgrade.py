@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import subprocess
@@ -13,7 +14,7 @@ import venv
 from collections.abc import Iterator
 from importlib.metadata import PackageNotFoundError, distribution
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import httpx2 as httpx
 import pytest
@@ -73,9 +74,18 @@ def ask(client: httpx.Client, path: str, **body: Any) -> dict[str, Any]:
     return done(client, answer.json())
 
 
+class Released(NamedTuple):
+    """The released version, the home that it left, and the credentials that it showed for the service there."""
+
+    python: Path
+    source: Path
+    home: Path
+    credentials: Any
+
+
 @pytest.fixture(scope="module")
-def home() -> Iterator[Path]:
-    """Return the home that the released version left: a practice cluster with a service on it, changed once."""
+def released() -> Iterator[Released]:
+    """Return the released version after it has made a practice cluster with a service on it, changed once."""
     with tempfile.TemporaryDirectory(prefix="anywhere-upgrade-", dir="/tmp") as name:
         folder = Path(name)
         folder.chmod(0o755)
@@ -91,13 +101,15 @@ def home() -> Iterator[Path]:
             ask(client, f"organizations/{org}/services/", cluster="lab", package="valkey", name="cache")
             service = client.get(f"/api/v1/organizations/{org}/services/").json()["results"][0]
             ask(client, f"services/{service['id']}/change/", values={"settings": {"databases": 12}})
+            reveal = f"/api/v1/services/{service['id']}/connect/reveal/"
+            credentials = client.post(reveal, json={}).json()["credentials"]
         finally:
             before.stop()
-        yield folder / "home"
+        yield Released(program[0], source, folder / "home", credentials)
 
 
-def test_everything_is_there_and_can_be_changed_and_uninstalled(home: Path) -> None:
-    now = Portal(home, free_ports())
+def test_everything_is_there_and_can_be_changed_and_uninstalled(released: Released) -> None:
+    now = Portal(released.home, free_ports())
     try:
         now.start()
         client = now.client()
@@ -106,11 +118,44 @@ def test_everything_is_there_and_can_be_changed_and_uninstalled(home: Path) -> N
         assert (service["name"], service["namespace"]) == ("cache", "cache")
         reveal = f"/api/v1/services/{service['id']}/connect/reveal/"
         revealed = client.post(reveal, json={}).json()["credentials"]
-        assert revealed
+        assert revealed and released.credentials.items() <= revealed.items()
         ask(client, f"services/{service['id']}/change/", values={"settings": {"databases": 8}})
         assert client.post(reveal, json={}).json()["credentials"] == revealed
         assert len(client.get(f"/api/v1/services/{service['id']}/history/").json()["results"]) == 3
         ask(client, f"services/{service['id']}/uninstall/", delete_data=True, confirm="cache")
         assert client.get(f"/api/v1/organizations/{org}/services/").json()["results"] == []
+    finally:
+        now.stop()
+
+
+def test_the_released_command_works_with_todays_portal(released: Released, tmp_path: Path) -> None:
+    now = Portal(released.home, free_ports())
+    try:
+        now.start()
+        environment = {
+            "PYTHONPATH": str(released.source / "platform"), "ANYWHERE_CONFIG": str(tmp_path / "config"),
+            "ANYWHERE_SERVER": now.address, "ANYWHERE_TOKEN": now.token(),
+        }  # fmt: skip
+
+        def python(*arguments: str) -> str:
+            ended = subprocess.run(
+                [released.python, *arguments],
+                env=environment, cwd=tmp_path, capture_output=True, text=True, timeout=120,
+            )
+            assert ended.returncode == 0, ended.stdout + ended.stderr
+            return ended.stdout
+
+        def anywhere(command: str) -> str:
+            return python("-m", "anywhere.cli", *command.split())
+
+        assert python("-c", "import anywhere; print(anywhere.__file__)").startswith(str(released.source))
+        assert "valkey" in anywhere("catalog search valkey")
+        assert "lab" in anywhere("clusters list")
+        anywhere("install valkey sessions --cluster lab --wait")
+        anywhere("services change sessions --set settings.databases=4 --wait")
+        assert "sessions" in anywhere("services list")
+        assert json.loads(anywhere("services show sessions --json"))["name"] == "sessions"
+        anywhere("services uninstall sessions --wait")
+        assert "sessions" not in anywhere("services list")
     finally:
         now.stop()

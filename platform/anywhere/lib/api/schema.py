@@ -17,6 +17,12 @@ KEY = OpenApiParameter(
     OpenApiParameter.HEADER,
     description="The same key with the same body gives the first answer again, for 24 hours.",
 )
+IF_MATCH = OpenApiParameter(
+    "If-Match",
+    str,
+    OpenApiParameter.HEADER,
+    description="The ETag of this address as you saw it. When it has another one now, the answer is 412.",
+)
 
 
 class Schema(AutoSchema):
@@ -25,6 +31,8 @@ class Schema(AutoSchema):
     def get_override_parameters(self) -> list[Any]:
         """Return the parameters that every address of its kind takes."""
         found = list(super().get_override_parameters())
+        if hasattr(self.view, "takes_if_match") and self.view.takes_if_match(self.method):
+            found.append(IF_MATCH)
         keyed = getattr(self.view, "keyed_methods", ("POST",))
         if self.method in keyed and getattr(self.view, "keep_answers", "no") != "no":
             found.append(KEY)

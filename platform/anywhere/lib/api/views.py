@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Mapping
 from typing import Any, ClassVar
 
@@ -14,7 +13,7 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 from rest_framework.views import APIView
 
-from anywhere.lib.api import idempotency, parameters
+from anywhere.lib.api import conditions, idempotency, parameters
 from anywhere.lib.api.pagination import CursorPages
 from anywhere.lib.api.schema import Schema
 from anywhere.lib.errors import AppError
@@ -35,8 +34,9 @@ class ApiView(APIView):
     - Query parameters are declared with `@extend_schema(parameters=…)`: others are refused, and so are values outside
       of a parameter's `enum`.
     - `self.accepted(operation_data)` gives 202 with `Location` of the operation.
-    - Every GET answer has an ETag and is 304 when `If-None-Match` fits (`has_etag = False` turns it off). Where a
-      change goes by `If-Match`, set `self.generation`: the ETag begins with it.
+    - Every GET answer has an ETag and is 304 when `If-None-Match` fits (`has_etag = False` turns it off). PUT, PATCH
+      and DELETE of the same address take it as `If-Match`. A view that checks that header against a generation
+      sets `has_generation = True` and `self.generation`: the ETag begins with it.
     - Every POST takes an Idempotency-Key, and so does each method in `keyed_methods`. `keep_answers` says how its
       answer is kept for 24 hours: "clear", "sealed" (the answer has a secret) or "no" (nothing is done by it, or
       nothing may be kept). With a key the whole request is one transaction: queue work with `transaction.on_commit`.
@@ -48,6 +48,7 @@ class ApiView(APIView):
     keep_answers: ClassVar[idempotency.Keep] = "clear"
     keyed_methods: ClassVar[tuple[str, ...]] = ("POST",)
     has_etag: ClassVar[bool] = True
+    has_generation: ClassVar[bool] = False
     is_paged: ClassVar[bool] = False
     is_compressed: ClassVar[bool] = False
     ordering: ClassVar[str | tuple[str, ...]] = ("-created_at", "-id")
@@ -56,9 +57,9 @@ class ApiView(APIView):
     _refused: AppError | None = None
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        """Return the answer; a request with a key runs in one transaction with the record of its answer."""
+        """Return the answer; a request with a key or a condition runs in one transaction."""
         keyed = request.method in self.keyed_methods and idempotency.HEADER in request.headers
-        if not keyed or self.keep_answers == "no":
+        if (not keyed or self.keep_answers == "no") and not self._is_conditional(request):
             response = super().dispatch(request, *args, **kwargs)
         else:
             with transaction.atomic():
@@ -75,6 +76,20 @@ class ApiView(APIView):
         parameters.check(self, request)
         if request.method in self.keyed_methods:
             self._held = idempotency.begin(request, request.user, self.keep_answers)
+        if self._is_conditional(request._request):
+            conditions.require_match(request.path, request.headers[conditions.HEADER], self._current_content)
+
+    def takes_if_match(self, method: str | None) -> bool:
+        """Return whether `If-Match` of a request with this method is compared with the ETag of the address."""
+        return method in conditions.METHODS and hasattr(self, "get") and self.has_etag and not self.has_generation
+
+    def _is_conditional(self, request: HttpRequest) -> bool:
+        return conditions.HEADER in request.headers and self.takes_if_match(request.method)
+
+    def _current_content(self) -> bytes:
+        """Return the body that a GET of the address would have."""
+        shown = self.get(self.request, *self.args, **self.kwargs)  # type: ignore[attr-defined]  # see takes_if_match
+        return bytes(self.request.accepted_renderer.render(shown.data, self.request.accepted_media_type))
 
     def handle_exception(self, exc: Exception) -> Response:
         """Return the stored answer of a repeated POST, or the problem of a refusal."""
@@ -132,7 +147,5 @@ def _with_etag(request: Request, response: Response, generation: int | None) -> 
     """Return 304 when the asker has this very answer, else the answer with its ETag."""
     if response.status_code != 200:
         return None
-    digest = hashlib.sha256(response.content).hexdigest()[:32]
-    etag = f'W/"{digest}"' if generation is None else f'W/"{generation}.{digest}"'
-    response["ETag"] = etag
+    response["ETag"] = etag = conditions.etag_of(response.content, generation)
     return get_conditional_response(request._request, etag=etag, response=response)

@@ -7,8 +7,8 @@ export function homeTitle(overview: Pick<Overview, 'needs_attention' | 'counts'>
   const needs = overview.needs_attention.length
   const all = Object.values(overview.counts).reduce((sum, n) => sum + n, 0)
   const isAllHealthy = overview.counts.healthy === all
-  const calm = isAllHealthy ? 'Everything is running' : 'Nothing needs attention'
-  const title = needs === 0 ? calm : `${count(needs, 'item')} ${needs === 1 ? 'needs' : 'need'} attention`
+  const fineTitle = isAllHealthy ? 'Everything is running' : 'Nothing needs attention'
+  const title = needs === 0 ? fineTitle : `${count(needs, 'item')} ${needs === 1 ? 'needs' : 'need'} attention`
   if (all === 0)
     return needs === 0
       ? { title: 'No services yet', lead: 'Install the first one from the catalogue.' }
