@@ -32,7 +32,7 @@ def test_logs_of_several_pods_are_followed_searched_and_paused(sit: Callable[...
 
     page.keyboard.press("/")
     page.keyboard.type("coordinator")
-    expect(page.get_by_text(re.compile(r"^\d+ lines?$"))).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_text(re.compile(r"^\d+ match(es)?$"))).to_be_visible(timeout=PATIENT)
     page.get_by_role("searchbox", name="Search the log").fill("")
 
     log.hover()

@@ -140,7 +140,7 @@ def test_the_released_command_works_with_todays_portal(released: Released, tmp_p
         def python(*arguments: str) -> str:
             ended = subprocess.run(
                 [released.python, *arguments],
-                env=environment, cwd=tmp_path, capture_output=True, text=True, timeout=120,
+                env=environment, cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False,
             )
             assert ended.returncode == 0, ended.stdout + ended.stderr
             return ended.stdout

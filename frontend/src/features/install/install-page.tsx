@@ -141,6 +141,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
               version={version}
               check={state.nameCheck}
               checking={state.nameChecking}
+              cluster={checked?.cluster.id ?? null}
               options={state.options}
               errors={state.ownErrors}
               onName={state.setName}

@@ -8,6 +8,7 @@ from typing import Any, ClassVar
 from django.db import transaction
 from django.http import HttpRequest, HttpResponseBase
 from django.utils.cache import get_conditional_response
+from django.utils.encoding import force_bytes
 from rest_framework import serializers
 from rest_framework.request import Request
 from rest_framework.response import Response
@@ -89,7 +90,7 @@ class ApiView(APIView):
     def _current_content(self) -> bytes:
         """Return the body that a GET of the address would have."""
         shown = self.get(self.request, *self.args, **self.kwargs)  # type: ignore[attr-defined]  # see takes_if_match
-        return bytes(self.request.accepted_renderer.render(shown.data, self.request.accepted_media_type))
+        return force_bytes(self.request.accepted_renderer.render(shown.data, self.request.accepted_media_type))
 
     def handle_exception(self, exc: Exception) -> Response:
         """Return the stored answer of a repeated POST, or the problem of a refusal."""

@@ -10,6 +10,8 @@ export interface NameBlockProps {
   version: string
   check: NameCheck | undefined
   checking: boolean
+  /** The id of the chosen cluster. */
+  cluster: string | null
   options: ClusterOptions | null
   errors: Record<string, string[]>
   onName: (name: string) => void
@@ -53,6 +55,12 @@ export function NameBlock(props: NameBlockProps): ReactElement {
           : 'It is part of the address of the service.'}{' '}
         It cannot be changed later.
       </p>
+      {check?.kept?.cluster === props.cluster && check.kept.namespace === namespace && (
+        <p className="note small v-degraded" role="status">
+          An earlier service of this name left its data. This install uses that data and its passwords, so choose the
+          plan it had. To start empty, choose another name.
+        </p>
+      )}
       <div className="fields">
         <div className={`field${nameError ? ' err' : ''}`}>
           <label htmlFor="service-name">{item.kind === 'stack' ? 'Stack name' : 'Service name'}</label>

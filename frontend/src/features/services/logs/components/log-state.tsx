@@ -56,7 +56,7 @@ export function NoLines({
   if (isFiltered)
     return (
       <Empty title="No line matches" action={<Button onClick={onClear}>Clear filters</Button>}>
-        Other lines may be there. New ones that match appear here.
+        The filters hide the other lines. New ones that match appear here.
       </Empty>
     )
   const { title, text } = emptyTexts(containers)
@@ -83,7 +83,7 @@ export function LogNotes({
       <div className="note v-degraded" role="status">
         <VerdictIcon verdict="degraded" />
         <p className="grow break">
-          <b>{reason.title}</b> {reason.detail} {line !== 'ended' && 'Trying again.'}
+          <b>{reason.title}.</b> {reason.detail} {line !== 'ended' && 'Trying again.'}
         </p>
         {line === 'ended' && (
           <Button small onClick={onRetry}>

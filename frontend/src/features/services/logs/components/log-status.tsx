@@ -9,7 +9,7 @@ import type { LogStream } from '../use-log-stream'
 const number = (count: number): string => count.toLocaleString('en-GB')
 
 function stateWord({ line, refusal, problem }: LogStream, isFollowing: boolean): string {
-  if (refusal || (problem && line === 'ended')) return 'Not live'
+  if (refusal || problem) return 'Not live'
   if (line === 'ended') return 'Complete'
   if (line === 'connecting') return 'Connecting'
   if (line === 'lost') return 'Not live'

@@ -50,7 +50,7 @@ export function LogSearch({
         <>
           <span className="small dim num" role="status">
             {place > 0 ? `${place.toLocaleString('en-GB')} of ` : ''}
-            {matches.toLocaleString('en-GB')} {matches === 1 ? 'line' : 'lines'}
+            {matches.toLocaleString('en-GB')} {matches === 1 ? 'match' : 'matches'}
           </span>
           <button
             type="button"
