@@ -35,7 +35,7 @@ spec:
             - {name: FIRST_ID, value: "0"}
             - {name: DOMAIN, value: {{ include "common.podDomain" $part }}}
             - {name: REPLICAS, value: {{ .Values.controllers | quote }}}
-            {{- include "kafka.javaEnv" (dict "context" . "resources" .Values.controller.resources) | nindent 12 }}
+            {{- include "kafka.javaEnv" (dict "context" . "resources" .Values.controller.resources "role" "controller") | nindent 12 }}
           ports:
             - {name: controller, containerPort: 9093}
           startupProbe:
