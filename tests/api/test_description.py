@@ -25,6 +25,7 @@ def test_a_portal_does_what_its_description_says():
         command = [sys.executable, "-m", "schemathesis.cli", "run", f"{portal.address}/api/v1/openapi.json"]
         command += ["--header", f"Authorization: Bearer {token}", "--phases", "examples,coverage", "--seed", "1"]
         command += ["--max-time", str(SECONDS), "--request-timeout", "20"]
+        command += ["--header", "If-Match: *"]  # a made-up ETag is refused before the body is read
         command += [part for name in LEFT_OUT for part in ("--exclude-operation-id", name)]
         done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=SECONDS + 300, check=False)
         assert done.returncode == 0, done.stdout.partition("FAILURES")[2][:6000] or done.stdout[-6000:]

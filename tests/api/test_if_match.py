@@ -35,3 +35,8 @@ def test_a_stranger_learns_nothing(place):
     _, address = place
     answer = factories.client(factories.user()).patch(address, {"name": "new"}, headers={"If-Match": '"other"'})
     assert answer.status_code == 404
+
+
+def test_a_method_that_the_address_lacks_stays_405(place):
+    client, address = place
+    assert client.put(address, {}, headers={"If-Match": '"other"'}).status_code == 405

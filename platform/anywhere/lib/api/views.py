@@ -82,7 +82,8 @@ class ApiView(APIView):
 
     def takes_if_match(self, method: str | None) -> bool:
         """Return whether `If-Match` of a request with this method is compared with the ETag of the address."""
-        return method in conditions.METHODS and hasattr(self, "get") and self.has_etag and not self.has_generation
+        is_change = method in conditions.METHODS and {"GET", method} <= set(self.allowed_methods)
+        return is_change and self.has_etag and not self.has_generation
 
     def _is_conditional(self, request: HttpRequest) -> bool:
         return conditions.HEADER in request.headers and self.takes_if_match(request.method)
