@@ -74,11 +74,17 @@ def share_with(package: Package, actor: User, slug: str) -> PackageShare:
     return share
 
 
-def end_share(package: Package, actor: User, slug: str) -> None:
-    """Let an organization find the package no longer. Its installed services stay, and with them what it sees."""
+def get_share(package: Package, slug: str) -> PackageShare:
+    """Return the share of a package with an organization; raise NotFoundFault when there is none."""
     share = PackageShare.objects.filter(package=package, organization__slug=slug).first()
     if share is None:
         raise errors.organization_not_found(slug)
+    return share
+
+
+def end_share(package: Package, actor: User, slug: str) -> None:
+    """Let an organization find the package no longer. Its installed services stay, and with them what it sees."""
+    share = get_share(package, slug)
     with transaction.atomic():
         write_audit(package.provider.organization, actor, "package.end_share", package, {"organization": slug})
         share.delete()

@@ -99,6 +99,11 @@ class Shares(ApiView):
 class OneShare(ApiView):
     """One organization that finds a package."""
 
+    @extend_schema(operation_id="packages_show_share", responses=PackageShareOut)
+    def get(self, request: ApiRequest, name: str, org: str) -> Response:
+        """Return since when the organization finds the package."""
+        return self.show(PackageShareOut, listing.get_share(access.get_own_package(request.user, name, to="view"), org))
+
     @extend_schema(operation_id="packages_end_share", responses={204: None})
     def delete(self, request: ApiRequest, name: str, org: str) -> Response:
         """Let the organization find the package no longer. The services that it has of it stay."""

@@ -17,6 +17,12 @@ from catalog.api.publish_authentication import PUBLISHERS
 class OneVersion(ApiView):
     """One version of a package."""
 
+    @extend_schema(operation_id="packages_show_version", responses=shapes.PublishedOut)
+    def get(self, request: ApiRequest, name: str, version: str) -> Response:
+        """Return the version as its publisher sees it."""
+        package = access.get_own_package(request.user, name, to="view")
+        return self.show(shapes.PublishedOut, access.get_version(request.user, package, version))
+
     @extend_schema(
         operation_id="packages_describe_version", request=shapes.DescribeVersionIn, responses=shapes.PublishedOut
     )
@@ -86,6 +92,11 @@ class ReleaseChannels(ApiView):
 
 class OneChannel(ApiView):
     """One channel of a package."""
+
+    @extend_schema(operation_id="packages_show_channel", responses=shapes.ReleaseChannelOut)
+    def get(self, request: ApiRequest, name: str, channel: str) -> Response:
+        """Return the channel with the version it points to."""
+        return self.show(shapes.ReleaseChannelOut, access.get_channel(access.get_package(request.user, name), channel))
 
     @extend_schema(operation_id="packages_remove_channel", responses={204: None})
     def delete(self, request: ApiRequest, name: str, channel: str) -> Response:

@@ -39,6 +39,12 @@ class TrustedJobs(ApiView):
 class OneTrustedJob(ApiView):
     """One CI job that may publish."""
 
+    @extend_schema(operation_id="providers_show_job", responses=shapes.TrustedJobOut)
+    def get(self, request: ApiRequest, slug: str, id: UUID) -> Response:
+        """Return the job."""
+        jobs = access.get_provider(request.user, slug).trusted_jobs
+        return self.show(shapes.TrustedJobOut, found(jobs.select_related("created_by").filter(pk=id)))
+
     @extend_schema(operation_id="providers_end_trust", responses={204: None})
     def delete(self, request: ApiRequest, slug: str, id: UUID) -> Response:
         """Let the job publish no longer, at once; an owner does it."""

@@ -28,14 +28,14 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: account_change
-      description: Change the person's name.
+      description: Change the person's name or time zone; what is left out stays.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       tags:
       - accounts
       requestBody:
@@ -43,7 +43,6 @@ paths:
           application/json:
             schema:
               $ref: '#/components/schemas/AccountRequest'
-        required: true
       security:
       - token: []
       - cookieAuth: []
@@ -132,6 +131,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       tags:
       - accounts
       requestBody:
@@ -156,10 +161,44 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/account/tokens/{id}/:
+    get:
+      operationId: tokens_show
+      description: Return the token's name and times.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Token'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     delete:
       operationId: tokens_delete
       description: Delete the token.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -223,6 +262,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -483,6 +528,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -565,6 +616,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -595,10 +652,48 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/catalog/packages/{name}/channels/{channel}/:
+    get:
+      operationId: packages_show_channel
+      description: Return the channel with the version it points to.
+      parameters:
+      - in: path
+        name: channel
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      tags:
+      - catalog
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ReleaseChannel'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     delete:
       operationId: packages_remove_channel
       description: Remove a channel; its version stays. An owner does it.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: channel
         schema:
@@ -638,6 +733,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -753,6 +854,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -783,11 +890,49 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/catalog/packages/{name}/organizations/{org}/:
+    get:
+      operationId: packages_show_share
+      description: Return since when the organization finds the package.
+      parameters:
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - catalog
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PackageShare'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     delete:
       operationId: packages_end_share
       description: Let the organization find the package no longer. The services that
         it has of it stay.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -866,6 +1011,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -895,11 +1046,49 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/catalog/packages/{name}/versions/{version}/:
+    get:
+      operationId: packages_show_version
+      description: Return the version as its publisher sees it.
+      parameters:
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: version
+        schema:
+          type: string
+        required: true
+      tags:
+      - catalog
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Published'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     patch:
       operationId: packages_describe_version
       description: List, deprecate or withdraw a version, or write its release notes;
         an owner of its organization does it.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -981,6 +1170,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -1023,8 +1218,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -1165,8 +1360,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1204,8 +1399,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1297,8 +1492,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1336,8 +1531,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: query
         name: forget
         schema:
@@ -1381,6 +1576,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1454,6 +1655,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1498,8 +1705,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1592,8 +1799,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1637,6 +1844,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1711,6 +1924,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1791,6 +2010,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1834,6 +2059,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1860,10 +2091,44 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/mutes/{id}/:
+    get:
+      operationId: mutes_show
+      description: Return the mute.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - alerts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Mute'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     delete:
       operationId: mutes_delete
       description: End the mute.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -1928,6 +2193,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -2053,6 +2324,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       tags:
       - accounts
       requestBody:
@@ -2114,8 +2391,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -2402,6 +2679,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -2488,6 +2771,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -2567,6 +2856,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -2638,8 +2933,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -2679,6 +2974,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -2760,6 +3061,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -2884,6 +3191,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -2914,10 +3227,49 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/organizations/{org}/members/{id}/:
+    get:
+      operationId: members_show
+      description: Return the person with their role.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Member'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     patch:
       operationId: members_change_role
       description: Change the person's role.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -2958,6 +3310,12 @@ paths:
       description: Remove the person, or withdraw the invitation; everybody may remove
         themselves.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -3036,6 +3394,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -3299,6 +3663,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -3383,6 +3753,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -3551,6 +3927,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -3890,6 +4272,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -4085,6 +4473,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       tags:
       - catalog
       requestBody:
@@ -4161,6 +4555,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -4253,6 +4653,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -4288,10 +4694,53 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/providers/{provider}/packages/{name}/channels/{channel}/:
+    get:
+      operationId: provider_packages_show_channel
+      description: Return the channel with the version it points to.
+      parameters:
+      - in: path
+        name: channel
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: provider
+        schema:
+          type: string
+        required: true
+      tags:
+      - catalog
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ReleaseChannel'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     delete:
       operationId: provider_packages_remove_channel
       description: Remove a channel; its version stays. An owner does it.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: channel
         schema:
@@ -4336,6 +4785,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -4466,6 +4921,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -4501,11 +4962,54 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/providers/{provider}/packages/{name}/organizations/{org}/:
+    get:
+      operationId: provider_packages_show_share
+      description: Return since when the organization finds the package.
+      parameters:
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: provider
+        schema:
+          type: string
+        required: true
+      tags:
+      - catalog
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PackageShare'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     delete:
       operationId: provider_packages_end_share
       description: Let the organization find the package no longer. The services that
         it has of it stay.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -4597,6 +5101,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -4632,10 +5142,54 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/providers/{provider}/packages/{name}/prices/{id}/:
+    get:
+      operationId: prices_show
+      description: Return the price.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: provider
+        schema:
+          type: string
+        required: true
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Price'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     delete:
       operationId: prices_remove
       description: Remove a price that does not hold yet; who may set one does it.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -4725,6 +5279,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -4759,11 +5319,54 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/providers/{provider}/packages/{name}/versions/{version}/:
+    get:
+      operationId: provider_packages_show_version
+      description: Return the version as its publisher sees it.
+      parameters:
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: provider
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: version
+        schema:
+          type: string
+        required: true
+      tags:
+      - catalog
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Published'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     patch:
       operationId: provider_packages_describe_version
       description: List, deprecate or withdraw a version, or write its release notes;
         an owner of its organization does it.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -4855,6 +5458,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -4902,8 +5511,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -5212,6 +5821,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: slug
         schema:
@@ -5242,10 +5857,49 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/providers/{slug}/jobs/{id}/:
+    get:
+      operationId: providers_show_job
+      description: Return the job.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - catalog
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TrustedJob'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     delete:
       operationId: providers_end_trust
       description: Let the job publish no longer, at once; an owner does it.
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -5365,6 +6019,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: slug
         schema:
@@ -5523,6 +6183,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -5708,6 +6374,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: slug
         schema:
@@ -5791,6 +6463,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: slug
         schema:
@@ -5861,8 +6539,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -5901,8 +6579,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address as you saw it. When it has another one
-          now, the answer is 412.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -5938,6 +6616,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -6035,6 +6719,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -6078,6 +6768,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -6121,6 +6817,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -6165,6 +6867,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -7073,6 +7781,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -7514,6 +8228,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -7743,6 +8463,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -7905,6 +8631,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -8099,11 +8831,45 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/support/{id}/:
+    get:
+      operationId: support_show
+      description: Return the request with its messages, and who looked at what.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SupportRequest'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     delete:
       operationId: support_end
       description: 'End the request: the provider sees nothing from now on. Messages
         and views stay.'
       parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -8138,6 +8904,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -8211,6 +8983,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -8281,8 +9059,11 @@ components:
         name:
           type: string
           maxLength: 120
-      required:
-      - name
+        time_zone:
+          type: string
+          minLength: 1
+          description: Such as Europe/Berlin. The person's quiet hours follow it.
+          maxLength: 60
       additionalProperties: false
     AcknowledgeRequest:
       type: object
@@ -9126,16 +9907,50 @@ components:
             type: string
             format: uuid
           description: Support requests of the organization, or to one of its providers.
+        audit:
+          type: array
+          items:
+            type: string
+            format: uuid
+          description: New entries of the audit trail.
+        repositories:
+          type: array
+          items:
+            type: string
+            format: uuid
+          description: Those that were refreshed.
+        joins:
+          type: array
+          items:
+            type: string
+            format: uuid
+        installs:
+          type: array
+          items:
+            type: string
+            format: uuid
+          description: Packages of the organization's providers whose installs changed.
+        steps:
+          type: array
+          items:
+            type: string
+            format: uuid
+          description: Operations within another one whose steps have advanced.
       required:
       - alerts
+      - audit
       - clusters
       - events
       - everything
       - id
+      - installs
+      - joins
       - operations
+      - repositories
       - rollouts
       - services
       - stacks
+      - steps
       - support
     Channel:
       type: object
@@ -11414,6 +12229,9 @@ components:
           format: email
         name:
           type: string
+        time_zone:
+          type: string
+          description: Empty until it is set.
         is_staff:
           type: boolean
         organizations:
@@ -11437,6 +12255,7 @@ components:
       - name
       - organization
       - organizations
+      - time_zone
     Member:
       type: object
       description: A person in an organization, or one who is invited and has not
@@ -14015,7 +14834,8 @@ components:
       - waiting
     QuietHoursRequest:
       type: object
-      description: When only critical messages arrive.
+      description: 'When only critical messages arrive: in the time zone of `person`,
+        else in `time_zone`, else in your own.'
       properties:
         from:
           type: string
@@ -14027,9 +14847,13 @@ components:
           type: string
           minLength: 1
           maxLength: 60
+        person:
+          type: string
+          format: email
+          minLength: 1
+          description: A member; the hours follow their account.
       required:
       - from
-      - time_zone
       - to
       additionalProperties: false
     Reachability:

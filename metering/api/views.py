@@ -189,6 +189,12 @@ class Prices(ApiView):
 class OnePrice(ApiView):
     """One price of a package."""
 
+    @extend_schema(operation_id="prices_show", responses=PriceOut)
+    def get(self, request: ApiRequest, provider: str, name: str, id: UUID) -> Response:
+        """Return the price."""
+        rows = selectors.prices(catalog.get_package(request.user, f"{provider}/{name}"))
+        return self.show(PriceOut, organizations.found(rows.filter(pk=id)))
+
     @extend_schema(operation_id="prices_remove", responses={204: None})
     def delete(self, request: ApiRequest, provider: str, name: str, id: UUID) -> Response:
         """Remove a price that does not hold yet; who may set one does it."""

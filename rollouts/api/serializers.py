@@ -8,7 +8,7 @@ from typing import Any
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
-from anywhere.alerts.api.serializers import QuietHoursIn
+from anywhere.lib.api.clock_fields import HoursIn
 from anywhere.lib.api.serializers import In, Out
 from rollouts import selectors
 from rollouts.models import OfferState, Rollout, RolloutState, StopReason
@@ -107,7 +107,7 @@ class RolloutOut(Out):
         return self._tally(row).causes
 
 
-class UpdateWindowIn(QuietHoursIn):
+class UpdateWindowIn(HoursIn):
     """Hours of the week."""
 
     def get_fields(self) -> Any:

@@ -27,6 +27,8 @@ class FollowChannelIn(In):
 class ServiceChannel(ApiView):
     """The channel that a service follows."""
 
+    has_generation = True
+
     @extend_schema(
         operation_id="services_follow_channel", request=FollowChannelIn, parameters=[IF_MATCH], responses=ServiceOut
     )

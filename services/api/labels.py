@@ -27,6 +27,7 @@ class LabelsIn(In):
 class ServiceLabels(ApiView):
     """The labels of a service."""
 
+    has_generation = True
     parser_classes = (StrictJSONParser, MergePatchParser)
 
     @extend_schema(

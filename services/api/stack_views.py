@@ -109,6 +109,8 @@ class StackPlan(ApiView):
 class StackRetry(ApiView):
     """Going on with a stack."""
 
+    has_generation = True
+
     @extend_schema(operation_id="stacks_retry", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that installs what is not installed."""
@@ -121,6 +123,8 @@ class StackRetry(ApiView):
 
 class StackUninstall(ApiView):
     """Uninstalling a stack."""
+
+    has_generation = True
 
     @extend_schema(operation_id="stacks_removal", responses=RemovalOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:

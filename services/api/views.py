@@ -264,6 +264,8 @@ def _with_version(request: ApiRequest, service: Any, body: dict[str, Any]) -> di
 class ServiceChange(ApiView):
     """A change of values, plan or version."""
 
+    has_generation = True
+
     @extend_schema(operation_id="services_change", request=shapes.ChangeIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that changes it."""
@@ -276,6 +278,8 @@ class ServiceChange(ApiView):
 
 class ServiceRollback(ApiView):
     """Going back to a revision."""
+
+    has_generation = True
 
     @extend_schema(
         operation_id="services_rollback", request=shapes.RollbackIn, parameters=[IF_MATCH], responses=ACCEPTED
@@ -292,6 +296,8 @@ class ServiceRollback(ApiView):
 class ServiceScale(ApiView):
     """Scaling."""
 
+    has_generation = True
+
     @extend_schema(operation_id="services_scale", request=shapes.ScaleIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that scales it."""
@@ -304,6 +310,8 @@ class ServiceScale(ApiView):
 
 class ServiceRetry(ApiView):
     """Applying the same again."""
+
+    has_generation = True
 
     @extend_schema(operation_id="services_retry", request=shapes.RetryIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
@@ -319,6 +327,8 @@ class ServiceRetry(ApiView):
 
 class ServiceRestart(ApiView):
     """A rolling restart."""
+
+    has_generation = True
 
     @extend_schema(operation_id="services_restart", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
@@ -343,6 +353,8 @@ class ServiceProcedures(ApiView):
 class ServiceProcedure(ApiView):
     """A procedure of the package."""
 
+    has_generation = True
+
     @extend_schema(operation_id="services_run", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID, name: str) -> Response:
         """Return the operation that runs it."""
@@ -365,6 +377,8 @@ class ServiceNodes(ApiView):
 
 class ServiceUninstall(ApiView):
     """Uninstalling."""
+
+    has_generation = True
 
     @extend_schema(operation_id="services_removal", responses=shapes.RemovalOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:

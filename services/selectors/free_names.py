@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
-from django.db import connection
 from django.db.models import QuerySet
 
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.lib.compiled import OneOf, Parameter, compiled
+from anywhere.lib.locks import lock_until_commit
 from anywhere.operations.models import ACTIVE
 from services import errors
 from services.models import ReleaseState, Service, ServiceState, Volume
@@ -25,10 +24,7 @@ def lock_namespace(cluster: Cluster, namespace: str) -> None:
 
     To be called in a transaction, before `name_conflict`: its result holds until the transaction ends.
     """
-    place = f"{cluster.identity or cluster.server} {namespace}"
-    key = int.from_bytes(hashlib.blake2b(place.encode(), digest_size=8).digest(), signed=True)
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT pg_advisory_xact_lock(%s)", [key])
+    lock_until_commit(f"{cluster.identity or cluster.server} {namespace}")
 
 
 def name_conflict(

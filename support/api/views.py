@@ -143,6 +143,11 @@ class ServiceSupport(ApiView):
 class OneSupport(ApiView):
     """A support request, for the organization of its service."""
 
+    @extend_schema(operation_id="support_show", responses=SupportRequestOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the request with its messages, and who looked at what."""
+        return self.show(SupportRequestOut, access.get_own(request.user, id, to="view"))
+
     @extend_schema(operation_id="support_end", request=EmptyIn, responses=SupportRequestOut)
     def delete(self, request: ApiRequest, id: UUID) -> Response:
         """End the request: the provider sees nothing from now on. Messages and views stay."""

@@ -4,7 +4,19 @@ from __future__ import annotations
 
 import pytest
 
+from tests.api.cases import ADMINISTRATOR, EVERY, INVITED, PUBLIC
+from tests.api.test_tenancy import address as address_of
 from tests.support import factories
+
+NOTHING_READABLE_CHANGES = ("/password/", "/inspect/", "/received/", "/test/", "/names/", "/reveal/", "/open/")
+READ_FROM_A_CLUSTER = ("/adopt/", ">/practice/")
+WITHOUT_ETAG = ("/accept/", "/decline/", "/verification/", "/messages/")
+BODIES = {"/channel/": {"channel": ""}, "/rollback/": {"revision": 1}, "/scale/": {"component": "node", "replicas": 2}}
+CHANGES = [
+    pytest.param(path, method, id=f"{method} {path}")
+    for (path, method), kind in EVERY.items()
+    if method != "get" and kind != PUBLIC and not path.endswith(NOTHING_READABLE_CHANGES + READ_FROM_A_CLUSTER)
+]
 
 
 @pytest.fixture(params=["cluster", "organization"])
@@ -40,3 +52,23 @@ def test_a_stranger_learns_nothing(place):
 def test_a_method_that_the_address_lacks_stays_405(place):
     client, address = place
     assert client.put(address, {}, headers={"If-Match": '"other"'}).status_code == 405
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(("path", "method"), CHANGES)
+def test_every_change_refuses_a_stale_etag_and_takes_the_current_one(world, path, method):
+    person = {ADMINISTRATOR: "administrator", INVITED: "invited"}.get(EVERY[path, method], "owner")
+    client, address = factories.client(world.people[person]), address_of(path, world.names)
+    if "<uuid:token>" in path:
+        address = address_of(path, {"token": client.post("/api/v1/account/tokens/", {}).json()["id"]})
+    body = next((body for end, body in BODIES.items() if path.endswith(end)), {})
+
+    def change(etag):
+        return getattr(client, method)(address, body, headers={"If-Match": etag}).status_code
+
+    assert change('"987654.stale"') == 412
+    read = "/".join(address.split("/")[:5]) + "/" if path.startswith(("services/", "stacks/")) else address
+    for own in (address, address.rstrip("/").rpartition("/")[0] + "/", read):
+        if (etag := client.get(own).get("ETag")) and change(etag) != 412:
+            return
+    assert path.endswith(WITHOUT_ETAG)

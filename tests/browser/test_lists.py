@@ -14,7 +14,8 @@ from tests.support.browser import Seat
 
 PATIENT = 60_000
 MOST_BYTES = 20_000  # a minute, of a page that nobody touches while nothing happens
-MOST_REQUESTS = 6  # of one address in that minute; the clock of a page also runs while the test waits
+MOST_REQUESTS = 2  # of one address in that minute; the clock of a page also runs while the test waits
+SAMPLED = re.compile(r"/(metrics|status)/")  # measurements, which are read by a timer
 
 
 @pytest.fixture(scope="module")
@@ -51,10 +52,10 @@ def record_traffic(page: Page) -> tuple[list[int], Counter[str]]:
 
 def test_idle_pages_load_next_to_nothing(sit: Callable[..., Seat], api: Any, org: str) -> None:
     service = api.call("GET", f"organizations/{org}/services/?q=cache-one")["results"][0]["id"]
-    own = ["", "/services", "/activity", "/operations", "/clusters", "/alerts"]
+    own = ["", "/services", "/activity", "/operations", "/clusters", "/alerts", "/repositories", "/people"]
     own += [f"/services/{service}{tab}" for tab in ("", "/metrics", "/timeline", "/console")]
     pages: dict[str, Page] = {}
-    for path in [*(f"/o/{org}{one}" for one in own), "/p/anywhere/packages", "/p/anywhere/rollouts"]:
+    for path in [*(f"/o/{org}{one}" for one in own), "/p/anywhere/packages", "/p/anywhere/rollouts", "/status"]:
         seat = sit()
         seat.page.clock.install()
         pages[path] = seat.open(path)
@@ -72,7 +73,8 @@ def test_idle_pages_load_next_to_nothing(sit: Callable[..., Seat], api: Any, org
         run_for(5_000, 100)
     run_for(0, 2_000)
     assert {path: sum(loaded) for path, (loaded, _) in traffic.items() if sum(loaded) >= MOST_BYTES} == {}
-    assert [url for _, requests in traffic.values() for url, times in requests.items() if times > MOST_REQUESTS] == []
+    polled = [url for _, requests in traffic.values() for url, times in requests.items() if times > MOST_REQUESTS]
+    assert [url for url in polled if not SAMPLED.search(url)] == []
 
 
 def test_several_services_are_uninstalled_with_one_question(sit: Callable[..., Seat], org: str) -> None:

@@ -18,7 +18,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** @description Change the person's name. */
+        /** @description Change the person's name or time zone; what is left out stays. */
         patch: operations["account_change"];
         trace?: never;
     };
@@ -64,7 +64,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the token's name and times. */
+        get: operations["tokens_show"];
         put?: never;
         post?: never;
         /** @description Delete the token. */
@@ -225,7 +226,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the channel with the version it points to. */
+        get: operations["packages_show_channel"];
         put?: never;
         post?: never;
         /** @description Remove a channel; its version stays. An owner does it. */
@@ -294,7 +296,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return since when the organization finds the package. */
+        get: operations["packages_show_share"];
         put?: never;
         post?: never;
         /** @description Let the organization find the package no longer. The services that it has of it stay. */
@@ -345,7 +348,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the version as its publisher sees it. */
+        get: operations["packages_show_version"];
         put?: never;
         post?: never;
         delete?: never;
@@ -643,7 +647,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the mute. */
+        get: operations["mutes_show"];
         put?: never;
         post?: never;
         /** @description End the mute. */
@@ -1000,7 +1005,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the person with their role. */
+        get: operations["members_show"];
         put?: never;
         post?: never;
         /** @description Remove the person, or withdraw the invitation; everybody may remove themselves. */
@@ -1347,7 +1353,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the channel with the version it points to. */
+        get: operations["provider_packages_show_channel"];
         put?: never;
         post?: never;
         /** @description Remove a channel; its version stays. An owner does it. */
@@ -1416,7 +1423,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return since when the organization finds the package. */
+        get: operations["provider_packages_show_share"];
         put?: never;
         post?: never;
         /** @description Let the organization find the package no longer. The services that it has of it stay. */
@@ -1455,7 +1463,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the price. */
+        get: operations["prices_show"];
         put?: never;
         post?: never;
         /** @description Remove a price that does not hold yet; who may set one does it. */
@@ -1506,7 +1515,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the version as its publisher sees it. */
+        get: operations["provider_packages_show_version"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1662,7 +1672,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the job. */
+        get: operations["providers_show_job"];
         put?: never;
         post?: never;
         /** @description Let the job publish no longer, at once; an owner does it. */
@@ -2703,7 +2714,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the request with its messages, and who looked at what. */
+        get: operations["support_show"];
         put?: never;
         post?: never;
         /** @description End the request: the provider sees nothing from now on. Messages and views stay. */
@@ -2780,7 +2792,9 @@ export interface components {
         };
         /** @description What a person may change of their account. */
         AccountRequest: {
-            name: string;
+            name?: string;
+            /** @description Such as Europe/Berlin. The person's quiet hours follow it. */
+            time_zone?: string;
         };
         /** @description Whether somebody takes care of it. */
         AcknowledgeRequest: {
@@ -3113,6 +3127,15 @@ export interface components {
             rollouts: string[];
             /** @description Support requests of the organization, or to one of its providers. */
             support: string[];
+            /** @description New entries of the audit trail. */
+            audit: string[];
+            /** @description Those that were refreshed. */
+            repositories: string[];
+            joins: string[];
+            /** @description Packages of the organization's providers whose installs changed. */
+            installs: string[];
+            /** @description Operations within another one whose steps have advanced. */
+            steps: string[];
         };
         /** @description A channel. Secrets are not shown: `secrets_set` names those that are there. */
         Channel: {
@@ -3995,6 +4018,8 @@ export interface components {
             /** Format: email */
             email: string;
             name: string;
+            /** @description Empty until it is set. */
+            time_zone: string;
             is_staff: boolean;
             readonly organizations: components["schemas"]["OwnOrganization"][];
             readonly organization: string | null;
@@ -5010,11 +5035,16 @@ export interface components {
             waiting: number;
             running: number;
         };
-        /** @description When only critical messages arrive. */
+        /** @description When only critical messages arrive: in the time zone of `person`, else in `time_zone`, else in your own. */
         QuietHoursRequest: {
             from: string;
             to: string;
-            time_zone: string;
+            time_zone?: string;
+            /**
+             * Format: email
+             * @description A member; the hours follow their account.
+             */
+            person?: string;
         };
         /** @description Whether the cluster answers, and since when. */
         Reachability: {
@@ -6320,13 +6350,13 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["AccountRequest"];
             };
@@ -6421,6 +6451,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6450,10 +6482,43 @@ export interface operations {
             };
         };
     };
-    tokens_delete: {
+    tokens_show: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Token"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    tokens_delete: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };
@@ -6515,6 +6580,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -6747,6 +6814,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -6819,6 +6888,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -6850,10 +6921,44 @@ export interface operations {
             };
         };
     };
-    packages_remove_channel: {
+    packages_show_channel: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                channel: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReleaseChannel"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    packages_remove_channel: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 channel: string;
                 name: string;
@@ -6886,6 +6991,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -6991,6 +7098,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -7022,10 +7131,44 @@ export interface operations {
             };
         };
     };
-    packages_end_share: {
+    packages_show_share: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                name: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PackageShare"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    packages_end_share: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 name: string;
                 org: string;
@@ -7093,6 +7236,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -7124,10 +7269,44 @@ export interface operations {
             };
         };
     };
-    packages_describe_version: {
+    packages_show_version: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                name: string;
+                version: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Published"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    packages_describe_version: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 name: string;
                 version: string;
@@ -7194,7 +7373,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7234,6 +7413,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -7364,7 +7545,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7396,7 +7577,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7499,7 +7680,7 @@ export interface operations {
                 forget?: boolean;
             };
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7532,7 +7713,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7571,6 +7752,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -7638,6 +7821,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -7681,7 +7866,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7774,7 +7959,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7813,6 +7998,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -7880,6 +8067,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -7950,6 +8139,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -7987,6 +8178,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -8017,10 +8210,43 @@ export interface operations {
             };
         };
     };
-    mutes_delete: {
+    mutes_show: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Mute"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    mutes_delete: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };
@@ -8082,6 +8308,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -8188,6 +8416,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8251,7 +8481,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8473,6 +8703,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -8546,6 +8778,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -8617,6 +8851,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -8683,7 +8919,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8718,6 +8954,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -8789,6 +9027,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -8896,6 +9136,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -8927,10 +9169,44 @@ export interface operations {
             };
         };
     };
-    members_remove: {
+    members_show: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Member"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    members_remove: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
                 org: string;
@@ -8960,7 +9236,10 @@ export interface operations {
     members_change_role: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
                 org: string;
@@ -9033,6 +9312,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -9188,6 +9469,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -9260,6 +9543,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -9350,6 +9635,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -9580,6 +9867,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -9755,6 +10044,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -9824,6 +10115,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -9898,6 +10191,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -9930,10 +10225,45 @@ export interface operations {
             };
         };
     };
-    provider_packages_remove_channel: {
+    provider_packages_show_channel: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                channel: string;
+                name: string;
+                provider: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReleaseChannel"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    provider_packages_remove_channel: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 channel: string;
                 name: string;
@@ -9967,6 +10297,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -10075,6 +10407,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -10107,10 +10441,45 @@ export interface operations {
             };
         };
     };
-    provider_packages_end_share: {
+    provider_packages_show_share: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                name: string;
+                org: string;
+                provider: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PackageShare"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    provider_packages_end_share: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 name: string;
                 org: string;
@@ -10180,6 +10549,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -10212,10 +10583,45 @@ export interface operations {
             };
         };
     };
-    prices_remove: {
+    prices_show: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                id: string;
+                name: string;
+                provider: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Price"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    prices_remove: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
                 name: string;
@@ -10285,6 +10691,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -10317,10 +10725,45 @@ export interface operations {
             };
         };
     };
-    provider_packages_describe_version: {
+    provider_packages_show_version: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                name: string;
+                provider: string;
+                version: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Published"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    provider_packages_describe_version: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 name: string;
                 provider: string;
@@ -10389,7 +10832,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -10430,6 +10873,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -10698,6 +11143,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 slug: string;
@@ -10729,10 +11176,44 @@ export interface operations {
             };
         };
     };
-    providers_end_trust: {
+    providers_show_job: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                id: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TrustedJob"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    providers_end_trust: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
                 slug: string;
@@ -10835,6 +11316,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 slug: string;
@@ -10972,6 +11455,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -11141,6 +11626,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 slug: string;
@@ -11213,6 +11700,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 slug: string;
@@ -11279,7 +11768,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -11311,7 +11800,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address as you saw it. When it has another one now, the answer is 412. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -11350,6 +11839,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -11445,6 +11936,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -11482,6 +11975,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -11519,6 +12014,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -11556,6 +12053,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -12324,6 +12823,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -12695,6 +13196,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -12878,6 +13381,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -13023,6 +13528,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -13206,10 +13713,43 @@ export interface operations {
             };
         };
     };
-    support_end: {
+    support_show: {
         parameters: {
             query?: never;
             header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SupportRequest"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    support_end: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path: {
                 id: string;
             };
@@ -13241,6 +13781,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -13308,6 +13850,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;

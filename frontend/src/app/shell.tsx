@@ -9,6 +9,7 @@ import { Menu, type MenuItem } from '../components/menu'
 import { clearToasts } from '../components/toasts'
 import { useSignOut } from '../features/auth/api/sign-out'
 import { overviewQuery } from '../features/home/api/overview'
+import { useFillTimeZone } from '../lib/account'
 import { useFollowOrganization } from '../lib/follow-organization'
 import { count } from '../lib/format'
 import { PORTAL } from '../lib/packages'
@@ -85,6 +86,7 @@ export function Shell(): ReactElement {
   const queryClient = useQueryClient()
   const line = useFollowOrganization(org)
   useFocusInView()
+  useFillTimeZone()
   useKeys(org, { palette: () => setOpen('palette'), keys: () => setOpen('keys') })
 
   const orgName = me.organizations.find((each) => each.slug === org)?.name ?? 'No organization'

@@ -23,6 +23,15 @@ test.each<[string, unknown[], Partial<Changes>, boolean]>([
   ['those of a service', ['service', 's1', 'support'], { support: ['q1'] }, true],
   ['a look at a service, which is recorded', ['provider', 'acme', 'support', 'q1'], { everything: true }, false],
   ['the updates of a service after it', ['service', 's1', 'updates'], { services: ['s1'] }, true],
+  ['the consoles of a service after it', ['service', 's1', 'consoles'], { services: ['s1'] }, true],
+  ['its alert rules after an alert', ['service', 's1', 'alert-rules'], { alerts: ['a1'] }, true],
+  ['members after an audited action', ['org', 'tern', 'members'], { audit: ['e1'] }, true],
+  ['repositories after a refresh', ['org', 'tern', 'repositories'], { repositories: ['r1'] }, true],
+  ['installs after one', ['provider', 'acme', 'installs', true], { installs: ['p1'] }, true],
+  ['an upload after its operation', ['provider', 'acme', 'uploads', 'o1'], { operations: ['o1'] }, true],
+  ['a join after itself', ['join', 'j1'], { joins: ['j1'] }, true],
+  ['an operation after its step', ['operation', 'o1'], { steps: ['o1'] }, true],
+  ['the list of operations after a step', ['org', 'tern', 'operations', {}], { steps: ['o1'] }, false],
   ['everything', ['cluster', 'c1'], { everything: true }, true],
 ])('%s: %j', (_, key, part, expected) => {
   expect(isOld(key, 'tern', changes(part))).toBe(expected)

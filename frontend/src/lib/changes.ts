@@ -14,7 +14,17 @@ export interface Changes {
   rollouts: string[]
   /** Support requests. */
   support: string[]
+  /** New entries of the audit trail: somebody has changed something, such as a member or a channel. */
+  audit: string[]
+  repositories: string[]
+  joins: string[]
+  /** Packages of the organization's providers whose installs changed. */
+  installs: string[]
+  /** Operations within another one whose steps have advanced. */
+  steps: string[]
 }
+
+type Kind = Exclude<keyof Changes, 'everything'>
 
 export const allChanged: Changes = {
   everything: true,
@@ -26,6 +36,11 @@ export const allChanged: Changes = {
   events: [],
   rollouts: [],
   support: [],
+  audit: [],
+  repositories: [],
+  joins: [],
+  installs: [],
+  steps: [],
 }
 
 const listOf = (value: unknown): string[] =>
@@ -35,23 +50,12 @@ const listOf = (value: unknown): string[] =>
 export function readChanges(data: string): Changes {
   try {
     const body = JSON.parse(data) as Record<string, unknown>
-    return {
-      everything: body.everything === true,
-      services: listOf(body.services),
-      operations: listOf(body.operations),
-      stacks: listOf(body.stacks),
-      clusters: listOf(body.clusters),
-      alerts: listOf(body.alerts),
-      events: listOf(body.events),
-      rollouts: listOf(body.rollouts),
-      support: listOf(body.support),
-    }
+    const lists = Object.keys(allChanged).map((kind) => [kind, listOf(body[kind])])
+    return { ...Object.fromEntries(lists), everything: body.everything === true }
   } catch {
     return allChanged
   }
 }
-
-type Kind = Exclude<keyof Changes, 'everything'>
 
 /**
  * What each list of an organization shows; other answers below its key are questions, which are never asked by
@@ -63,10 +67,14 @@ const lists: Record<string, Kind[]> = {
   stacks: ['stacks', 'services'],
   clusters: ['clusters', 'services'],
   operations: ['operations'],
-  audit: ['operations', 'clusters'],
-  alerts: ['alerts'],
-  mutes: ['alerts'],
-  channels: ['alerts'],
+  audit: ['audit'],
+  alerts: ['alerts', 'audit'],
+  mutes: ['alerts', 'audit'],
+  channels: ['alerts', 'audit'],
+  members: ['audit'],
+  invitations: ['audit'],
+  repositories: ['repositories', 'audit'],
+  volumes: ['operations'],
 }
 const things: Record<string, Kind> = {
   service: 'services',
@@ -74,9 +82,23 @@ const things: Record<string, Kind> = {
   cluster: 'clusters',
   operation: 'operations',
   alert: 'alerts',
+  join: 'joins',
 }
 /** What is seen of a thing. Its values are left alone: somebody may be changing them. */
-const seen = new Set([undefined, 'objects', 'connection', 'events', 'timeline', 'history', 'options', 'updates'])
+const seen = new Set([
+  undefined,
+  'objects',
+  'connection',
+  'events',
+  'timeline',
+  'history',
+  'options',
+  'updates',
+  'nodes',
+  'consoles',
+  'alert-rules',
+  'monitoring',
+])
 
 /** Lists below a provider or a service that are read again whichever of their rows changed. */
 const parts: Record<string, Kind> = {
@@ -85,24 +107,36 @@ const parts: Record<string, Kind> = {
   'service/support': 'support',
 }
 
-/** What shows more of a service than its own row tells. */
+/** What shows more of a thing than its own row tells. */
 const also: Record<string, (id: string, changes: Changes) => boolean> = {
-  events: (id, { events }) => events.includes(id),
-  timeline: (id, { events, alerts }) => events.includes(id) || alerts.length > 0,
+  'service/events': (id, { events }) => events.includes(id),
+  'service/timeline': (id, { events, alerts }) => events.includes(id) || alerts.length > 0,
+  'service/alert-rules': (_, { alerts }) => alerts.length > 0,
+  'cluster/monitoring': (_, { operations }) => operations.length > 0,
+  'operation/': (id, { steps }) => steps.includes(id),
+}
+
+/** What a provider sees of its packages, with every filter. */
+const ofProvider: Record<string, Kind[]> = {
+  packages: ['installs', 'audit', 'operations'],
+  installs: ['installs', 'audit'],
+  uploads: ['operations'],
 }
 
 /** Whether the answer kept under a key shows something that changed. */
 export function isOld([kind, id, part, ...rest]: QueryKey, org: string, changes: Changes): boolean {
-  if (kind === 'org')
-    return id === org && (lists[String(part)] ?? []).some((each) => changes.everything || changes[each].length > 0)
-  const listed = parts[`${String(kind)}/${String(part)}`]
+  const anyOf = (kinds: Kind[] = []) => kinds.some((each) => changes.everything || changes[each].length > 0)
+  if (kind === 'org') return id === org && anyOf(lists[String(part)])
+  if (kind === 'provider' && anyOf(ofProvider[String(part)])) return true
+  const place = `${String(kind)}/${String(part ?? '')}`
+  const listed = parts[place]
   // What is below a list, such as the look at a service that is shown to its provider, is recorded: it is never asked
   // by itself.
-  if (listed) return rest.length === 0 && (changes.everything || changes[listed].length > 0)
+  if (listed) return rest.length === 0 && anyOf([listed])
   const thing = things[String(kind)]
   return (
     thing !== undefined &&
     seen.has(part as string | undefined) &&
-    (changes.everything || changes[thing].includes(String(id)) || also[String(part)]?.(String(id), changes) === true)
+    (changes.everything || changes[thing].includes(String(id)) || also[place]?.(String(id), changes) === true)
   )
 }

@@ -8,7 +8,6 @@ export const monitoringQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['cluster', cluster, 'monitoring'],
     queryFn: ({ signal }) => api.get<Monitoring>(`clusters/${cluster}/monitoring/`, { signal }),
-    refetchInterval: ({ state }) => (state.data?.state === 'installing' ? 3_000 : false),
   })
 
 /** After a change of the monitoring every service of the cluster may have other metrics. */

@@ -26,5 +26,4 @@ export const providerPackagesQuery = (provider: string) =>
       }
       return found
     },
-    refetchInterval: 60_000,
   })

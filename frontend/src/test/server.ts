@@ -1,18 +1,28 @@
 /** The fake API of the tests: `answer` declares what one address says, for one test. */
+
 import { HttpResponse, http, type JsonBodyType } from 'msw'
 import { setupServer } from 'msw/node'
 import type { Session } from '../api/types'
+import type { Changes } from '../lib/changes'
 
 export const session: Session = {
   user: {
     id: 'u1',
     email: 'mira@tern.example',
     name: 'Mira Koch',
+    time_zone: 'Europe/Berlin',
     is_staff: false,
     organizations: [{ slug: 'tern', name: 'Tern Logistics', role: 'owner' }],
   },
   csrf_token: 'csrf',
   features: { loopback_clusters: true, insecure_tls: false, practice: true },
+}
+
+let stream: ReadableStreamDefaultController | undefined
+
+/** Sends an event on the organization's stream. */
+export function announce(changes: Partial<Changes>): void {
+  stream?.enqueue(new TextEncoder().encode(`event: changed\ndata: ${JSON.stringify(changes)}\n\n`))
 }
 
 const page = (results: JsonBodyType[]) => ({ results, next: null, previous: null })
@@ -22,7 +32,10 @@ const always = [
   http.get('*/api/v1/auth/session/', () => HttpResponse.json(session as unknown as JsonBodyType)),
   http.get(
     '*/api/v1/organizations/tern/events/',
-    () => new HttpResponse(new ReadableStream(), { headers: { 'Content-Type': 'text/event-stream' } }),
+    () =>
+      new HttpResponse(new ReadableStream({ start: (opened) => (stream = opened) }), {
+        headers: { 'Content-Type': 'text/event-stream' },
+      }),
   ),
   http.get('*/api/v1/providers/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/installs/', () => HttpResponse.json(page([]))),

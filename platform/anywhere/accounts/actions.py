@@ -119,10 +119,11 @@ def change_password(user: User, current: str, new: str) -> None:
         write_audit(None, user, "account.change_password", user, {"tokens_ended": ended})
 
 
-def rename_account(user: User, name: str) -> User:
-    """Return the person with a new name."""
-    user.name = name
-    user.save(update_fields=["name"])
+def change_account(user: User, **changes: str) -> User:
+    """Return the person with a new name or time zone."""
+    for field, value in changes.items():
+        setattr(user, field, value)
+    user.save(update_fields=list(changes))
     return user
 
 

@@ -31,6 +31,7 @@ class User(Row, AbstractBaseUser, PermissionsMixin):
 
     email = models.EmailField(unique=True)
     name = models.CharField(max_length=120, blank=True)
+    time_zone = models.CharField(max_length=60, blank=True, db_default="")  # of the IANA database
     is_active = models.BooleanField(default=True)
     is_staff = models.BooleanField(default=False)
 

@@ -68,6 +68,7 @@ def create_channel(
     if Channel.objects.filter(organization=organization).count() >= MAX_CHANNELS:
         raise errors.too_many_channels(MAX_CHANNELS)
     row = Channel(organization=organization, kind=kind, **fields)
+    _set_quiet_hours(row, user, row.quiet_hours)
     row.made_secrets = _set_up(row, given)  # type: ignore[attr-defined]
     _save(row, user, "channel.create")
     return row
@@ -77,6 +78,8 @@ def change_channel(row: Channel, user: User, given: Mapping[str, Any] | None = N
     """Return the changed channel; settings that are left out stay. It has `made_secrets` as a new one does."""
     for name, value in fields.items():
         setattr(row, name, value)
+    if "quiet_hours" in fields:
+        _set_quiet_hours(row, user, fields["quiet_hours"])
     if given is not None:
         row.made_secrets = _set_up(row, given)  # type: ignore[attr-defined]
         row.failing_since, row.retry_at, row.last_error = None, None, ""
@@ -85,6 +88,18 @@ def change_channel(row: Channel, user: User, given: Mapping[str, Any] | None = N
         waiting = Notice.objects.filter(channel=row, state=NoticeState.WAITING)
         waiting.update(state=NoticeState.FAILED, error="The channel was turned off.")
     return row
+
+
+def _set_quiet_hours(row: Channel, user: User, hours: Mapping[str, str] | None) -> None:
+    """Set the quiet hours and whose time zone they follow: that of `person`, none with `time_zone`, else the user's."""
+    if hours is None or ("time_zone" in hours and "person" not in hours):
+        row.quiet_hours, row.quiet_for = hours, None
+        return
+    email = hours.get("person", user.email)
+    person = User.objects.filter(email__iexact=email, memberships__organization=row.organization).first()
+    if person is None or not person.time_zone:
+        raise errors.no_time_zone(email) if person else errors.no_member(email)
+    row.quiet_hours, row.quiet_for = {"from": hours["from"], "to": hours["to"], "time_zone": person.time_zone}, person
 
 
 def _save(row: Channel, user: User, action: str) -> None:

@@ -75,3 +75,15 @@ class NotDelivered(UserFault):
     def __init__(self, detail: str, *, retryable: bool = False) -> None:
         super().__init__(detail)
         self.retryable = retryable
+
+
+def no_member(email: str) -> InvalidRequest:
+    """Return the refusal of quiet hours for somebody outside of the organization."""
+    reason = f"{email} is no member of this organization."
+    return InvalidRequest(reason, fields={"quiet_hours.person": [reason]})
+
+
+def no_time_zone(email: str) -> InvalidRequest:
+    """Return the refusal of quiet hours for a person whose time zone is not known."""
+    reason = f"The account of {email} has no time zone. Have it set there, or choose a time zone for these hours."
+    return InvalidRequest(reason, fields={"quiet_hours.person": [reason]})

@@ -49,6 +49,7 @@ app = typer.Typer(
 app.command("up")(up.up)
 app.command("login")(auth.login)
 app.command("logout")(auth.logout)
+app.command("account")(auth.account)
 app.command("install")(install.install)
 app.command("logs")(logs.logs)
 app.command("connect")(connect.connect)

@@ -11,11 +11,11 @@ import typer
 from rich.text import Text
 
 from anywhere.cli import errors, output
-from anywhere.cli.auth import connected
+from anywhere.cli.auth import connected, fill_time_zone
 from anywhere.cli.client import Client
 from anywhere.cli.completion import clusters, services
 from anywhere.cli.errors import NOT_FOUND, USAGE, CliError
-from anywhere.cli.moments import length, local, moment, own_time_zone
+from anywhere.cli.moments import length, local, moment
 from anywhere.lib.times import format_time
 
 app = typer.Typer(help="List the open alerts; acknowledge and mute them.")
@@ -188,11 +188,14 @@ def channels() -> None:
 def quiet(
     channel: Annotated[str, typer.Argument(help="The channel, by its name or id.")],
     hours: Annotated[str, typer.Argument(help="From when to when, such as 22:00-07:00; or off.")],
-    time_zone: Annotated[str, typer.Option(help="Such as Europe/Berlin; left out: that of this machine.")] = "",
+    time_zone: Annotated[str, typer.Option(help="A fixed time zone, such as Europe/Berlin.")] = "",
+    person: Annotated[str, typer.Option(help="The member whose time zone they follow; left out: you.")] = "",
 ) -> None:
     """Set the quiet hours of a channel: only critical alerts are sent then, the others afterwards."""
-    wanted = None if hours == "off" else _parse_quiet_hours(hours, time_zone)
+    wanted = None if hours == "off" else _parse_quiet_hours(hours, time_zone, person)
     client = connected()
+    if wanted and not (time_zone or person) and not fill_time_zone(client, client.get("account/")):
+        raise errors.time_zone_unknown()
     known = client.pages(f"{client.org}channels/")
     found = next((one for one in known if channel in (one["name"], one["id"])), None)
     if found is None:
@@ -201,18 +204,21 @@ def quiet(
     output.result(changed, f"Quiet hours of {changed['name']}: {_quiet_hours(changed)}")
 
 
-def _parse_quiet_hours(hours: str, time_zone: str) -> dict[str, str]:
+def _parse_quiet_hours(hours: str, time_zone: str, person: str) -> dict[str, str]:
     """Return quiet hours as the API takes them."""
     given = re.fullmatch(r"(\d\d:\d\d)-(\d\d:\d\d)", hours)
     if given is None:
         raise errors.no_quiet_hours(hours)
-    zone = time_zone or own_time_zone()
-    if zone is None:
-        raise errors.time_zone_unknown()
-    return {"from": given[1], "to": given[2], "time_zone": zone}
+    if time_zone and person:
+        raise typer.BadParameter("Give --time-zone or --person, not both.")
+    whose = {"time_zone": time_zone} if time_zone else {"person": person} if person else {}
+    return {"from": given[1], "to": given[2], **whose}
 
 
 def _quiet_hours(channel: dict[str, Any]) -> str:
     """Return the quiet hours of a channel with their time zone."""
     hours = channel["quiet_hours"]
-    return f"{hours['from']}-{hours['to']} ({hours['time_zone']})" if hours else "none"
+    if not hours:
+        return "none"
+    whose = f", for {hours['person']}" if "person" in hours else ""
+    return f"{hours['from']}-{hours['to']} ({hours['time_zone']}{whose})"

@@ -1,15 +1,16 @@
-"""Signing in and out."""
+"""Signing in and out, and the account."""
 
 from __future__ import annotations
 
 import socket
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 
 from anywhere.cli import config, errors, files, output
 from anywhere.cli.client import Client
 from anywhere.cli.errors import CliError
+from anywhere.cli.moments import own_time_zone
 
 
 def connected() -> Client:
@@ -53,6 +54,24 @@ def _organization(client: Client) -> str:
     me = client.get("account/")
     first = me["organizations"][0]["slug"] if me["organizations"] else ""
     return me.get("organization") or first  # an older portal does not tell
+
+
+def fill_time_zone(client: Client, me: dict[str, Any]) -> str:
+    """Return the time zone of the account; one that has none gets that of this machine."""
+    if me.get("time_zone") == "" and (zone := own_time_zone()):
+        me = client.call("PATCH", "account/", {"time_zone": zone})
+    return str(me.get("time_zone", ""))
+
+
+def account(
+    name: Annotated[str | None, typer.Option(help="Change your name.")] = None,
+    time_zone: Annotated[str | None, typer.Option(help="Change your time zone, such as Europe/Berlin.")] = None,
+) -> None:
+    """Show or change your name and time zone."""
+    client = connected()
+    changes = {field: value for field, value in (("name", name), ("time_zone", time_zone)) if value is not None}
+    me = client.call("PATCH", "account/", changes) if changes else client.get("account/")
+    output.result(me, f"{me['name'] or me['email']}; time zone {me['time_zone'] or 'not set'}.")
 
 
 def logout() -> None:

@@ -17,7 +17,8 @@ from anywhere.operations.models import RowChange
 RETENTION = timedelta(minutes=10)
 KINDS = {
     "service": "services", "operation": "operations", "stack": "stacks", "cluster": "clusters", "alert": "alerts",
-    "event": "events", "rollout": "rollouts", "support": "support",
+    "event": "events", "rollout": "rollouts", "support": "support", "audit": "audit", "repository": "repositories",
+    "join": "joins", "install": "installs", "step": "steps",
 }  # fmt: skip
 URGENT_CHANNEL = "aw:changes"  # a message here has the changes read at once
 MAX_ROWS = 500  # listed by id; with more, `everything` is set

@@ -113,6 +113,26 @@ def test_quiet_hours_hold_back_what_is_not_critical(channel, hook):
     assert list(held.entries.order_by("created_at").values_list("event", flat=True)) == ["opened", "resolved"]
 
 
+def test_quiet_hours_follow_the_time_zone_of_their_person(channel):
+    person = factories.user()
+    channel.organization.memberships.create(user=person, role=Role.OWNER)
+    client, address = factories.client(person), f"/api/v1/channels/{channel.pk}/"
+    night = {"from": "22:00", "to": "07:00"}
+    assert list(client.patch(address, {"quiet_hours": night}).json()["fields"]) == ["quiet_hours.person"]
+    assert client.patch("/api/v1/account/", {"time_zone": "Mars/Base"}).status_code == 400
+    client.patch("/api/v1/account/", {"time_zone": "Europe/Berlin"})
+    assert client.patch(address, {"quiet_hours": night}).status_code == 200
+    client.patch("/api/v1/account/", {"time_zone": "Asia/Tokyo"})
+    shown = client.get(address).json()["quiet_hours"]
+    assert shown == {**night, "time_zone": "Asia/Tokyo", "person": person.email}
+    assert client.patch(address, {"quiet_hours": shown}).json()["quiet_hours"] == shown
+    tell(channel, "slow", severity="warning", now=datetime(2026, 1, 2, 14, tzinfo=UTC))
+    assert Notice.objects.get().due_at == datetime(2026, 1, 2, 22, tzinfo=UTC)
+    stranger = factories.user()
+    assert client.patch(address, {"quiet_hours": {**night, "person": stranger.email}}).status_code == 400
+    assert client.patch(address, {"quiet_hours": NIGHT}).json()["quiet_hours"] == NIGHT
+
+
 @pytest.mark.parametrize(
     ("moment", "ends"),
     [

@@ -67,11 +67,13 @@ def test_quiet_hours_are_in_the_time_zone_of_who_sets_them(aw: CommandLine, monk
     channel = {"name": "Pager", "kind": "pagerduty", "enabled": False, "settings": {"key": "k" * 32}}
     address = f"{aw.portal.address}/api/v1/organizations/{config['organization']}/channels/"
     assert httpx.post(address, json=channel, headers={"Authorization": f"Bearer {config['token']}"}).is_success
-    monkeypatch.setitem(aw.env, "TZ", "Asia/Tokyo")
-    assert "Asia/Tokyo" in aw.run("alerts", "quiet", "Pager", "22:00-07:00")
-    assert "22:00-07:00 (Asia/Tokyo)" in aw.run("alerts", "channels")
     monkeypatch.setitem(aw.env, "TZ", "XYZ-3")
     aw.run("alerts", "quiet", "Pager", "22:00-07:00", code=2)
+    monkeypatch.setitem(aw.env, "TZ", "Asia/Tokyo")
+    assert "Asia/Tokyo" in aw.run("alerts", "quiet", "Pager", "22:00-07:00")
+    assert aw.json("account", "--time-zone", "America/Lima")["time_zone"] == "America/Lima"
+    assert "22:00-07:00 (America/Lima," in aw.run("alerts", "channels")
+    aw.run("alerts", "quiet", "Pager", "22:00-07:00", "--time-zone", "UTC", "--person", "a@example.com", code=2)
     changed = aw.json("alerts", "quiet", "Pager", "23:00-06:00", "--time-zone", "Europe/Berlin")
     assert changed["quiet_hours"] == {"from": "23:00", "to": "06:00", "time_zone": "Europe/Berlin"}
     aw.run("alerts", "quiet", "Pager", "nights", code=2)

@@ -14,9 +14,9 @@ from django.db import connection, connections, transaction
 from django.test import AsyncClient
 from django.utils import timezone
 
-from anywhere.accounts.actions import create_token
+from anywhere.accounts.actions import create_token, write_audit
 from anywhere.accounts.models import Membership
-from anywhere.clusters.models import Cluster
+from anywhere.clusters.models import Cluster, Join
 from anywhere.operations import changes, pubsub
 from anywhere.operations.api import changes as live
 from anywhere.operations.api import stream
@@ -68,6 +68,25 @@ def test_every_change_that_lists_show_is_told_whoever_writes_it(acme):
     with connection.cursor() as cursor:
         cursor.execute("UPDATE services_stack SET state = 'uninstalled' WHERE id = %s", [stack.pk])
     assert told(acme, begun) == {whole}
+
+
+def test_a_provider_hears_of_its_package_and_not_of_the_service(acme):
+    service = factories.service(acme)
+    begun = changes.now()
+    Service.objects.filter(pk=service.pk).update(verdict="failed")
+    assert told(service.package.provider.organization, begun) == {("install", service.package_id)}
+
+
+def test_audited_actions_joins_and_steps_within_an_operation_are_changes(acme):
+    owner = acme.memberships.get().user
+    child = factories.operation(acme, state="running", parent=factories.operation(acme, state="running"))
+    join = Join.objects.create(organization=acme, requested_by=owner, name="edge", expires_at=NOON)
+    begun = changes.now()
+    entry = write_audit(acme, owner, "mute.create")
+    write_audit(None, owner, "token.create")
+    Join.objects.update(refusal={"code": "x"})
+    Operation.objects.update(steps=[{"name": "a"}])
+    assert told(acme, begun) == {("audit", entry.pk), ("join", join.pk), ("step", child.pk)}
 
 
 def test_signs_of_life_and_questions_are_no_change(acme):
@@ -170,7 +189,8 @@ async def test_a_reader_hears_of_each_change_once_and_goes_on_after_a_lost_line(
     await update("failed")
     assert await reader.next() == {
         "everything": False, "services": [str(service.pk)], "operations": [], "stacks": [], "clusters": [],
-        "alerts": [], "events": [], "rollouts": [], "support": [],
+        "alerts": [], "events": [], "rollouts": [], "support": [], "audit": [], "repositories": [], "joins": [],
+        "installs": [], "steps": [],
     }  # fmt: skip
     elsewhere = await sync_to_async(factories.organization)("elsewhere")
     await sync_to_async(factories.service)(elsewhere)

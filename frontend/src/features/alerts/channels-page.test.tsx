@@ -85,7 +85,7 @@ test('a failing channel says why, and a test shows its result', async () => {
   expect(await violations()).toEqual([])
 })
 
-test('a change keeps the secret that nobody typed; quiet hours begin with the time zone of the browser', async () => {
+test('a change keeps the secret that nobody typed; quiet hours follow the time zone of who sets them', async () => {
   portal([chat])
   const calls = answer('patch', 'channels/k1/', chat)
   const { user } = renderAt('/o/tern/alerts/channels')
@@ -104,7 +104,7 @@ test('a change keeps the secret that nobody typed; quiet hours begin with the ti
     clusters: [],
     packages: [],
     labels: {},
-    quiet_hours: { from: '22:00', to: '07:00', time_zone: Intl.DateTimeFormat().resolvedOptions().timeZone },
+    quiet_hours: { from: '22:00', to: '07:00', person: 'mira@tern.example' },
   })
   await user.click(screen.getByRole('button', { name: 'More for Chat' }))
   await user.click(await screen.findByRole('menuitem', { name: 'Disable' }))

@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import type { Cluster, KubeconfigInspection, NewJoin } from '../../api/types'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
-import { answer, listOf, problem, session } from '../../test/server'
+import { announce, answer, listOf, problem, session } from '../../test/server'
 
 const GiB = 1024 ** 3
 const cluster: Cluster = {
@@ -241,6 +241,7 @@ describe('connecting', () => {
     expect(screen.getByText('anywhere-system')).toBeInTheDocument()
     expect(await violations()).toEqual([])
     answer('get', 'organizations/tern/clusters/join/j1/', { ...join, state: 'joined', cluster: 'c1', operation: 'o1' })
+    announce({ joins: ['j1'] })
     await waitFor(() => expect(path()).toBe('/o/tern/clusters/c1'), { timeout: 5000 })
   })
 
@@ -257,6 +258,7 @@ describe('connecting', () => {
     expect(screen.getByRole('link', { name: 'Open that cluster' })).toHaveAttribute('href', '/o/tern/clusters/c1')
     expect(screen.getByText(join.command)).toBeInTheDocument()
     answer('get', 'organizations/tern/clusters/join/j1/', { ...join, state: 'expired' })
+    announce({ joins: ['j1'] })
     expect(await screen.findByText('The command has expired', {}, { timeout: 5000 })).toBeInTheDocument()
     expect(screen.queryByText(join.command)).not.toBeInTheDocument()
     await user.click(screen.getByRole('button', { name: 'Get a new command' }))

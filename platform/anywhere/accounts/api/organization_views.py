@@ -85,6 +85,11 @@ class Member(ApiView):
         rows = Membership.objects.select_related("user", "organization")
         return invited or access.found(rows.filter(organization=organization, pk=id))
 
+    @extend_schema(operation_id="members_show", responses=shapes.MemberOut)
+    def get(self, request: ApiRequest, org: str, id: UUID) -> Response:
+        """Return the person with their role."""
+        return self.show(shapes.MemberOut, self._member(request, org, id, "view"))
+
     @extend_schema(operation_id="members_change_role", request=shapes.RoleIn, responses=shapes.MemberOut)
     def patch(self, request: ApiRequest, org: str, id: UUID) -> Response:
         """Change the person's role."""

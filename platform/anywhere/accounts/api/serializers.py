@@ -9,6 +9,7 @@ from rest_framework import serializers
 
 from anywhere.accounts.models import ApiToken, Role, User
 from anywhere.accounts.selectors import last_used
+from anywhere.lib.api.clock_fields import TimeZoneField
 from anywhere.lib.api.serializers import In, Out
 
 ROLES = [role.label for role in Role]
@@ -44,6 +45,7 @@ class MeOut(Out):
     id = serializers.UUIDField()
     email = serializers.EmailField()
     name = serializers.CharField()
+    time_zone = serializers.CharField(help_text="Empty until it is set.")
     is_staff = serializers.BooleanField()
     organizations = serializers.SerializerMethodField()
     organization = serializers.SerializerMethodField()
@@ -123,7 +125,8 @@ class NewTokenOut(TokenOut):
 class AccountIn(In):
     """What a person may change of their account."""
 
-    name = serializers.CharField(max_length=120, allow_blank=True)
+    name = serializers.CharField(max_length=120, allow_blank=True, required=False)
+    time_zone = TimeZoneField(required=False, help_text="Such as Europe/Berlin. The person's quiet hours follow it.")
 
 
 class PasswordIn(In):

@@ -120,11 +120,18 @@ class Tokens(ApiView):
 class Token(ApiView):
     """One token of the person who asks."""
 
+    def _token(self, request: ApiRequest, id: UUID) -> ApiToken:
+        return access.found(ApiToken.objects.filter(user=request.user, pk=id))
+
+    @extend_schema(operation_id="tokens_show", responses=shapes.TokenOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the token's name and times."""
+        return self.show(shapes.TokenOut, self._token(request, id))
+
     @extend_schema(operation_id="tokens_delete", responses={204: None})
     def delete(self, request: ApiRequest, id: UUID) -> Response:
         """Delete the token."""
-        row = access.found(ApiToken.objects.filter(user=request.user, pk=id))
-        actions.delete_token(request.user, row)
+        actions.delete_token(request.user, self._token(request, id))
         return Response(status=204)
 
 
@@ -138,8 +145,8 @@ class Account(ApiView):
 
     @extend_schema(operation_id="account_change", request=shapes.AccountIn, responses=shapes.MeOut)
     def patch(self, request: ApiRequest) -> Response:
-        """Change the person's name."""
-        return self.show(shapes.MeOut, actions.rename_account(request.user, **self.read(shapes.AccountIn)))
+        """Change the person's name or time zone; what is left out stays."""
+        return self.show(shapes.MeOut, actions.change_account(request.user, **self.read(shapes.AccountIn)))
 
 
 class Password(ApiView):

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import datetime, time
+from datetime import datetime
 from typing import Any
-from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
@@ -12,6 +11,7 @@ from rest_framework import serializers
 from anywhere.alerts import selectors
 from anywhere.alerts.models import Alert, Channel, ChannelKind, Event, NoticeState, Severity
 from anywhere.alerts.senders import SENDERS
+from anywhere.lib.api.clock_fields import HoursIn, TimeZoneField
 from anywhere.lib.api.serializers import In, Out
 
 STATES = ("open", "resolved")
@@ -168,46 +168,13 @@ class MuteOut(Out):
     created_at = serializers.DateTimeField()
 
 
-class TimeOfDayField(serializers.CharField):
-    """A time like 22:00."""
-
-    def to_internal_value(self, data: Any) -> str:
-        """Return the text when it is such a time."""
-        text = super().to_internal_value(data)
-        try:
-            if len(text) != 5:
-                raise ValueError
-            time.fromisoformat(text)
-        except ValueError:
-            raise serializers.ValidationError("Give a time like 22:00.") from None
-        return text
-
-
-class TimeZoneField(serializers.CharField):
-    """A time zone of the IANA database."""
-
-    def to_internal_value(self, data: Any) -> str:
-        """Return the name when there is such a zone."""
-        text = super().to_internal_value(data)
-        try:
-            ZoneInfo(text)
-        except (ZoneInfoNotFoundError, ValueError, OSError):
-            raise serializers.ValidationError("Give a time zone like Europe/Berlin.") from None
-        return text
-
-
-class QuietHoursIn(In):
-    """When only critical messages arrive."""
+class QuietHoursIn(HoursIn):
+    """When only critical messages arrive: in the time zone of `person`, else in `time_zone`, else in your own."""
 
     def get_fields(self) -> Any:
-        """Return the fields; `from` is no name in Python."""
-        return {"from": TimeOfDayField(), "to": TimeOfDayField(), "time_zone": TimeZoneField(max_length=60)}
-
-    def validate(self, attrs: Any) -> Any:
-        """Return the hours when they have a length."""
-        if attrs["from"] == attrs["to"]:
-            raise serializers.ValidationError({"to": ["This has to be another time than `from`."]})
-        return dict(attrs)
+        """Return the fields."""
+        person = serializers.EmailField(required=False, help_text="A member; the hours follow their account.")
+        return {**super().get_fields(), "time_zone": TimeZoneField(required=False), "person": person}
 
 
 class ChannelFields(In):
@@ -257,7 +224,7 @@ class ChannelOut(Out):
     clusters = serializers.ListField(child=serializers.UUIDField())
     packages = serializers.ListField(child=serializers.CharField())
     labels = serializers.DictField(child=serializers.CharField())
-    quiet_hours = serializers.DictField(child=serializers.CharField(), allow_null=True)
+    quiet_hours = serializers.DictField(child=serializers.CharField(), allow_null=True, source="current_quiet_hours")
     failing_since = serializers.DateTimeField(allow_null=True)
     last_error = serializers.CharField()
     last_delivered_at = serializers.DateTimeField(allow_null=True)

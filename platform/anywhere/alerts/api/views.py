@@ -115,6 +115,11 @@ class Mutes(ApiView):
 class MuteDetail(ApiView):
     """One mute."""
 
+    @extend_schema(operation_id="mutes_show", responses=shapes.MuteOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the mute."""
+        return self.show(shapes.MuteOut, access.get_mute(request.user, id))
+
     @extend_schema(operation_id="mutes_delete", responses={204: None})
     def delete(self, request: ApiRequest, id: UUID) -> Response:
         """End the mute."""

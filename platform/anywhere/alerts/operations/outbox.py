@@ -40,6 +40,7 @@ from anywhere.alerts.senders.sender import Delivery
 from anywhere.lib import redact
 from anywhere.lib.encryption import CannotDecrypt
 from anywhere.lib.times import format_time
+from anywhere.operations import changes
 
 logger = logging.getLogger(__name__)
 SINGLE = 3  # more alerts than this at once are one message
@@ -106,7 +107,7 @@ def _who_knows(alerts: Collection[Alert]) -> dict[UUID, set[UUID]]:
 
 
 def _write_for(channel: Channel, events: AlertEvents, now: datetime) -> None:
-    until = quiet_until(channel.quiet_hours, now)
+    until = quiet_until(channel.current_quiet_hours, now)
     later = [one for one in events if until and not _is_urgent(*one)]
     woken = _sent_as_critical(channel, [alert.pk for alert, event in later if event == Event.RESOLVED])
     later = [(alert, event) for alert, event in later if str(alert.pk) not in woken]
@@ -226,7 +227,13 @@ def deliver(notice: Notice, now: datetime | None = None) -> bool:
     with transaction.atomic():
         Notice.objects.filter(pk=notice.pk).update(state=NoticeState.DELIVERED, delivered_at=now, error="")
         _works(channel, now)
+        _announce(notice)
     return True
+
+
+def _announce(notice: Notice) -> None:
+    """Put the alerts of a notice on the event stream: their pages show what became of it."""
+    changes.announce("alert", set(notice.entries.values_list("alert__organization", "alert")))
 
 
 def _works(channel: Channel, now: datetime) -> None:
@@ -248,6 +255,7 @@ def _failed(notice: Notice, error: NotDelivered, now: datetime) -> bool:
         Notice.objects.filter(pk=notice.pk).update(state=state, error=reason, claimed_until=None)
         Channel.objects.filter(pk=channel.pk, failing_since=None).update(failing_since=now)
         Channel.objects.filter(pk=channel.pk).update(last_error=reason, retry_at=None if is_over else now + wait)
+        _announce(notice)
     return is_over
 
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Callable
 
-from django.db import connection
 from django.utils.http import parse_etags
 
 from anywhere.lib.errors import ConflictFault
+from anywhere.lib.locks import lock_until_commit
 
 HEADER = "If-Match"
-METHODS = ("PUT", "PATCH", "DELETE")
+METHODS = ("POST", "PUT", "PATCH", "DELETE")
 
 
 class ChangedMeanwhile(ConflictFault):
@@ -28,13 +28,22 @@ def etag_of(content: bytes, generation: int | None = None) -> str:
     return f'W/"{digest}"' if generation is None else f'W/"{generation}.{digest}"'
 
 
-def require_match(path: str, if_match: str, read: Callable[[], bytes]) -> None:
-    """Raise ChangedMeanwhile unless the header names the ETag of what `read` returns.
+def parent_of(address: str) -> str:
+    """Return the address of what an action changes: `rollouts/1/` for `rollouts/1/pause/`."""
+    return address.rstrip("/").rpartition("/")[0] + "/"
 
-    Other conditional requests for the path wait until the caller's transaction ends.
+
+def require_match(address: str, if_match: str, read_etag: Callable[[], str | None]) -> None:
+    """Raise ChangedMeanwhile unless the header is `*` or names the ETag that the address has now.
+
+    Other conditional requests for the address wait until the caller's transaction ends.
     """
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT pg_advisory_xact_lock(hashtextextended(%s, 0))", [path])
     named = {tag.removeprefix("W/") for tag in parse_etags(if_match)}
-    if not named & {"*", etag_of(read()).removeprefix("W/")}:
-        raise ChangedMeanwhile("Nothing was done. Read it again, and send the new ETag as If-Match.")
+    if "*" in named:
+        return
+    lock_until_commit(address)
+    etag = read_etag()
+    if etag is None:
+        raise ChangedMeanwhile("Nothing was done. This address has no ETag: send the request without If-Match.")
+    if etag.removeprefix("W/") not in named:
+        raise ChangedMeanwhile(f"Nothing was done. Read {address} again, and send its ETag as If-Match.")

@@ -18,7 +18,6 @@ from typing import Any, Literal
 
 from django.apps import apps
 from django.conf import settings
-from django.db import connection
 from django.db.models import Model
 from django.utils import timezone
 from rest_framework.renderers import JSONRenderer
@@ -27,6 +26,7 @@ from rest_framework.response import Response
 
 from anywhere.lib.encryption import seal, unseal
 from anywhere.lib.errors import UserFault
+from anywhere.lib.locks import try_lock_until_commit
 
 HEADER = "Idempotency-Key"
 KEPT = timedelta(hours=24)
@@ -100,13 +100,6 @@ def _digest(request: Request) -> str:
     return hasher.hexdigest()
 
 
-def _lock(text: str) -> bool:
-    number = int.from_bytes(hashlib.sha256(text.encode()).digest()[:8], "big", signed=True)
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT pg_try_advisory_xact_lock(%s)", [number])
-        return bool(cursor.fetchone()[0])
-
-
 def _record() -> type[Model]:
     return apps.get_model("accounts", "IdempotencyRecord")
 
@@ -120,7 +113,7 @@ def begin(request: Request, user: Any, keep: Keep) -> Reservation | None:
     if not key or keep == "no" or user is None:
         return None
     held = Reservation(user, request.path[:300], key, _digest(request), keep)
-    if not _lock(f"{user.pk}\n{held.route}\n{key}"):
+    if not try_lock_until_commit(f"{user.pk}\n{held.route}\n{key}"):
         raise InFlight("Wait for its answer, or ask again in a moment.")
     rows = _record()._default_manager.filter(user=user, route=held.route, key=key)
     found: Any = rows.first()

@@ -21,7 +21,7 @@ IF_MATCH = OpenApiParameter(
     "If-Match",
     str,
     OpenApiParameter.HEADER,
-    description="The ETag of this address as you saw it. When it has another one now, the answer is 412.",
+    description="The ETag of this address, or for an action of the one above it. With another one now, it is 412.",
 )
 
 

@@ -7,6 +7,7 @@ from typing import Any, ClassVar
 
 from django.db import transaction
 from django.http import HttpRequest, HttpResponseBase
+from django.urls import Resolver404, resolve
 from django.utils.cache import get_conditional_response
 from django.utils.encoding import force_bytes
 from rest_framework import serializers
@@ -35,9 +36,9 @@ class ApiView(APIView):
     - Query parameters are declared with `@extend_schema(parameters=…)`: others are refused, and so are values outside
       of a parameter's `enum`.
     - `self.accepted(operation_data)` gives 202 with `Location` of the operation.
-    - Every GET answer has an ETag and is 304 when `If-None-Match` fits (`has_etag = False` turns it off). PUT, PATCH
-      and DELETE of the same address take it as `If-Match`. A view that checks that header against a generation
-      sets `has_generation = True` and `self.generation`: the ETag begins with it.
+    - Every GET answer has an ETag and is 304 when `If-None-Match` fits (`has_etag = False` turns it off). Every change
+      of the same address takes it as `If-Match`, and so does an action below it, such as `…/pause/`. A view that checks
+      that header against a generation sets `has_generation = True` and `self.generation`: the ETag begins with it.
     - Every POST takes an Idempotency-Key, and so does each method in `keyed_methods`. `keep_answers` says how its
       answer is kept for 24 hours: "clear", "sealed" (the answer has a secret) or "no" (nothing is done by it, or
       nothing may be kept). With a key the whole request is one transaction: queue work with `transaction.on_commit`.
@@ -78,20 +79,30 @@ class ApiView(APIView):
         if request.method in self.keyed_methods:
             self._held = idempotency.begin(request, request.user, self.keep_answers)
         if self._is_conditional(request._request):
-            conditions.require_match(request.path, request.headers[conditions.HEADER], self._current_content)
+            address = request.path_info if "GET" in self.allowed_methods else conditions.parent_of(request.path_info)
+            conditions.require_match(address, request.headers[conditions.HEADER], lambda: self._current_etag(address))
 
     def takes_if_match(self, method: str | None) -> bool:
-        """Return whether `If-Match` of a request with this method is compared with the ETag of the address."""
-        is_change = method in conditions.METHODS and {"GET", method} <= set(self.allowed_methods)
+        """Return whether `If-Match` of a request with this method is compared with the ETag of what it changes."""
+        is_question = method == "POST" and self.keep_answers == "no"
+        is_change = method in conditions.METHODS and method in self.allowed_methods and not is_question
         return is_change and self.has_etag and not self.has_generation
 
     def _is_conditional(self, request: HttpRequest) -> bool:
         return conditions.HEADER in request.headers and self.takes_if_match(request.method)
 
-    def _current_content(self) -> bytes:
-        """Return the body that a GET of the address would have."""
-        shown = self.get(self.request, *self.args, **self.kwargs)  # type: ignore[attr-defined]  # see takes_if_match
-        return force_bytes(self.request.accepted_renderer.render(shown.data, self.request.accepted_media_type))
+    def _current_etag(self, address: str) -> str | None:
+        """Return the ETag that a GET of the address would have, None when it would have none."""
+        try:
+            kind = getattr(resolve(address).func, "cls", None)
+        except Resolver404:
+            return None
+        if kind is None or not hasattr(kind, "get") or not kind.has_etag:
+            return None
+        view = kind(request=self.request, args=self.args, kwargs=self.kwargs)
+        shown = view.get(self.request, *self.args, **self.kwargs)
+        content = self.request.accepted_renderer.render(shown.data, self.request.accepted_media_type)
+        return conditions.etag_of(force_bytes(content), view.generation)
 
     def handle_exception(self, exc: Exception) -> Response:
         """Return the stored answer of a repeated POST, or the problem of a refusal."""

@@ -198,10 +198,19 @@ class ChangesOut(Out):
     support = serializers.ListField(
         child=serializers.UUIDField(), help_text="Support requests of the organization, or to one of its providers."
     )
+    audit = serializers.ListField(child=serializers.UUIDField(), help_text="New entries of the audit trail.")
+    repositories = serializers.ListField(child=serializers.UUIDField(), help_text="Those that were refreshed.")
+    joins = serializers.ListField(child=serializers.UUIDField())
+    installs = serializers.ListField(
+        child=serializers.UUIDField(), help_text="Packages of the organization's providers whose installs changed."
+    )
+    steps = serializers.ListField(
+        child=serializers.UUIDField(), help_text="Operations within another one whose steps have advanced."
+    )
 
 
 class OrganizationChanges(ApiView):
-    """What changed in an organization lately."""
+    """What changed in an organization recently."""
 
     @extend_schema(
         operation_id="organizations_events",

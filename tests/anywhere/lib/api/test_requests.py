@@ -184,7 +184,7 @@ def test_while_the_first_request_works_a_second_one_is_told_so(alice):
     def first():
         try:
             with transaction.atomic():
-                assert idempotency._lock(f"{alice.pk}\n{ORGANIZATIONS}\nk1")
+                assert idempotency.try_lock_until_commit(f"{alice.pk}\n{ORGANIZATIONS}\nk1")
                 holds.set()
                 finish.wait(10)
         finally:

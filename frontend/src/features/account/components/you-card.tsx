@@ -1,12 +1,14 @@
-/** Name and password of the one who is signed in. */
-import { type FormEvent, type ReactElement, useState } from 'react'
+/** Name, time zone and password of the one who is signed in. */
+import { type FormEvent, type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import { Button } from '../../../components/button'
 import { Field } from '../../../components/field'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { toast } from '../../../components/toasts'
+import { useChangeAccount } from '../../../lib/account'
 import { useMe } from '../../../lib/session'
-import { useChangePassword, useRename } from '../api/account'
+import { ownTimeZone, timeZones } from '../../../lib/time-zones'
+import { useChangePassword } from '../api/account'
 
 function PasswordForm(): ReactElement {
   const change = useChangePassword()
@@ -59,11 +61,14 @@ function PasswordForm(): ReactElement {
 
 export function YouCard(): ReactElement {
   const me = useMe()
-  const rename = useRename()
+  const change = useChangeAccount()
+  const zoneId = useId()
   const [name, setName] = useState(me.name)
+  const [chosenZone, setZone] = useState('')
+  const zone = chosenZone || me.time_zone || ownTimeZone()
   const submit = (event: FormEvent) => {
     event.preventDefault()
-    rename.mutate(name.trim(), { onSuccess: () => toast('Your name was changed.') })
+    change.mutate({ name: name.trim(), time_zone: zone }, { onSuccess: () => toast('Your account was changed.') })
   }
   return (
     <section className="card" aria-labelledby="you-head">
@@ -80,12 +85,21 @@ export function YouCard(): ReactElement {
               maxLength={120}
               autoComplete="name"
               onChange={(event) => setName(event.target.value)}
-              errors={rename.error ? asProblem(rename.error).fields.name : undefined}
+              errors={change.error ? asProblem(change.error).fields.name : undefined}
             />
+            <div className="field">
+              <label htmlFor={zoneId}>Time zone</label>
+              <select className="in" id={zoneId} value={zone} onChange={(event) => setZone(event.target.value)}>
+                {timeZones(zone).map((each) => (
+                  <option key={each}>{each}</option>
+                ))}
+              </select>
+              <span className="help">Your quiet hours follow it.</span>
+            </div>
           </div>
-          {rename.error ? <ProblemPanel problem={rename.error} alert /> : null}
-          <Button type="submit" busy={rename.isPending} disabled={name.trim() === me.name}>
-            Change name
+          {change.error ? <ProblemPanel problem={change.error} alert /> : null}
+          <Button type="submit" busy={change.isPending} disabled={name.trim() === me.name && zone === me.time_zone}>
+            Save
           </Button>
         </form>
         <PasswordForm />

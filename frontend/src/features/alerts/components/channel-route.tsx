@@ -4,10 +4,12 @@ import { type ReactElement, useId } from 'react'
 import { Field } from '../../../components/field'
 import { FilterMenu } from '../../../components/filter-menu'
 import { labelFilter, labelsOf, labelText } from '../../../lib/labels'
+import { membersQuery } from '../../../lib/members'
 import { totalsQuery } from '../../../lib/services'
+import { useMe } from '../../../lib/session'
 import { severities, severityLabels } from '../../../lib/severities'
+import { timeZones } from '../../../lib/time-zones'
 import type { ChannelForm } from '../rules/channel'
-import { ownTimeZone, timeZones } from '../rules/time-zones'
 
 type Change = (part: Partial<ChannelForm>) => void
 
@@ -41,8 +43,12 @@ function Severities({ form, errors, change }: { form: ChannelForm; errors?: stri
   )
 }
 
-function QuietHoursFields({ form, change }: { form: ChannelForm; change: Change }): ReactElement {
+function QuietHoursFields(props: { org: string; form: ChannelForm; errors?: string[]; change: Change }): ReactElement {
+  const { org, form, errors, change } = props
   const { quiet } = form
+  const me = useMe()
+  const members = useQuery({ ...membersQuery(org), enabled: quiet !== null }).data ?? []
+  const people = new Set([me.email, quiet?.person ?? me.email, ...members.map(({ email }) => email)])
   const id = useId()
   return (
     <>
@@ -54,7 +60,7 @@ function QuietHoursFields({ form, change }: { form: ChannelForm; change: Change 
           checked={quiet !== null}
           onChange={(event) =>
             change({
-              quiet: event.target.checked ? { from: '22:00', to: '07:00', time_zone: ownTimeZone() } : null,
+              quiet: event.target.checked ? { from: '22:00', to: '07:00', person: me.email } : null,
             })
           }
         />
@@ -78,18 +84,31 @@ function QuietHoursFields({ form, change }: { form: ChannelForm; change: Change 
             value={quiet.to}
             onChange={(event) => change({ quiet: { ...quiet, to: event.target.value } })}
           />
-          <div className="field">
+          <div className={`field${errors ? ' err' : ''}`}>
             <label htmlFor={id}>Time zone</label>
             <select
               className="in"
               id={id}
-              value={quiet.time_zone}
-              onChange={(event) => change({ quiet: { ...quiet, time_zone: event.target.value } })}
+              value={quiet.person ?? quiet.time_zone}
+              onChange={({ target: { value } }) => {
+                const whose = people.has(value) ? { person: value } : { time_zone: value }
+                change({ quiet: { from: quiet.from, to: quiet.to, ...whose } })
+              }}
             >
-              {timeZones(quiet.time_zone, ownTimeZone()).map((zone) => (
-                <option key={zone}>{zone}</option>
-              ))}
+              <optgroup label="That of a person">
+                {[...people].map((email) => (
+                  <option key={email} value={email}>
+                    {email === me.email ? `Yours (${me.time_zone})` : `That of ${email}`}
+                  </option>
+                ))}
+              </optgroup>
+              <optgroup label="Fixed">
+                {timeZones(quiet.time_zone ?? 'UTC').map((zone) => (
+                  <option key={zone}>{zone}</option>
+                ))}
+              </optgroup>
             </select>
+            <span className="help">{errors?.join(' ')}</span>
           </div>
         </div>
       )}
@@ -142,7 +161,7 @@ export function ChannelRoute({
           Choose none for the alerts of all. A service has to have every label that you choose.
         </span>
       </div>
-      <QuietHoursFields form={form} change={change} />
+      <QuietHoursFields org={org} errors={errors['quiet_hours.person']} form={form} change={change} />
     </>
   )
 }

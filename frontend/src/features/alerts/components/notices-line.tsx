@@ -4,7 +4,7 @@ import { Fragment, type ReactElement } from 'react'
 import type { Notice } from '../../../api/types'
 import { Moment } from '../../../components/time'
 import { alertQuery } from '../../../lib/alerts'
-import { isBeingSent, lastNotices } from '../rules/notices'
+import { lastNotices } from '../rules/notices'
 
 function NoticeState({ notice }: { notice: Notice }): ReactElement {
   const { name } = notice.channel
@@ -25,11 +25,7 @@ function NoticeState({ notice }: { notice: Notice }): ReactElement {
 }
 
 export function NoticesLine({ id }: { id: string }): ReactElement {
-  // No event tells that a message was sent.
-  const { data } = useQuery({
-    ...alertQuery(id),
-    refetchInterval: ({ state }) => (state.data && isBeingSent(state.data, Date.now()) ? 3_000 : false),
-  })
+  const { data } = useQuery(alertQuery(id))
   const notices = lastNotices(data?.notices ?? [])
   return (
     <p className="small notices">

@@ -86,7 +86,8 @@ export function routeText(channel: Channel): string {
     counted(clusters.length, 'cluster'),
     counted(packages.length, 'package'),
     ...Object.entries(labels).map(([name, value]) => labelText(name, value)),
-    quiet && `quiet from ${quiet.from} to ${quiet.to} (${quiet.time_zone})`,
+    quiet &&
+      `quiet from ${quiet.from} to ${quiet.to} (${quiet.time_zone}${quiet.person ? `, for ${quiet.person}` : ''})`,
   ]
   return parts.filter(Boolean).join(', ')
 }

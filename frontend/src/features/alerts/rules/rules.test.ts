@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { AlertDetail, Channel, Notice } from '../../../api/types'
+import type { Channel, Notice } from '../../../api/types'
 import { draftOf, formErrors, formOf, routeText } from './channel'
 import { readAlertFilters } from './filters'
-import { isBeingSent, lastNotices } from './notices'
+import { lastNotices } from './notices'
 
 const channel: Channel = {
   id: 'k1',
@@ -61,16 +61,11 @@ test('the address holds known filters only', () => {
   })
 })
 
-test('the last notice over each channel counts; a fresh alert is read again until all are sent', () => {
+test('the last notice over each channel counts', () => {
   const notice = (id: string, state: Notice['state']) => ({ channel: { id }, state }) as Notice
   const notices = [notice('k1', 'failed'), notice('k2', 'delivered'), notice('k1', 'waiting')]
   expect(lastNotices(notices).map(({ channel, state }) => [channel.id, state])).toEqual([
     ['k1', 'waiting'],
     ['k2', 'delivered'],
   ])
-  const alert = { changed_at: '2026-11-21T14:00:00Z', notices } as AlertDetail
-  const then = Date.parse(alert.changed_at)
-  expect(isBeingSent(alert, then + 5_000)).toBe(true)
-  expect(isBeingSent(alert, then + 600_000)).toBe(false)
-  expect(isBeingSent({ ...alert, notices: [notice('k1', 'delivered')] }, then + 5_000)).toBe(false)
 })

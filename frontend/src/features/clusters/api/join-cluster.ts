@@ -2,7 +2,6 @@
 import { queryOptions, useMutation } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Join, NewJoin } from '../../../api/types'
-import { isRefused } from '../../../lib/query-client'
 
 export interface JoinRequest {
   name?: string
@@ -21,13 +20,11 @@ export function useAskJoin(org: string) {
   })
 }
 
-/** Asked every two seconds until the cluster has come or the command has ended. */
 export const joinQuery = (org: string, join: Join) =>
   queryOptions({
     queryKey: ['join', join.id],
     queryFn: ({ signal }) => api.get<Join>(`organizations/${org}/clusters/join/${join.id}/`, { signal }),
     initialData: join,
-    refetchInterval: (query) => (query.state.data?.state === 'waiting' && !isRefused(query) ? 2000 : false),
   })
 
 export function useCancelJoin(org: string) {

@@ -12,7 +12,6 @@ export const uploadQuery = (provider: string, id: string) =>
   queryOptions({
     queryKey: ['provider', provider, 'uploads', id],
     queryFn: ({ signal }) => api.get<Upload>(`providers/${provider}/uploads/${id}/`, { signal }),
-    refetchInterval: (query) => (query.state.data && !active.includes(query.state.data.state) ? false : 1000),
   })
 
 /** The bytes of a file as base64. */

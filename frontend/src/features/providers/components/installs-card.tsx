@@ -15,7 +15,6 @@ const installsQuery = (provider: string, affected: boolean) =>
         query: { limit: 100, affected: affected ? 'true' : '' },
         signal,
       }),
-    refetchInterval: 60_000,
   })
 
 export function InstallsCard({ provider }: { provider: string }): ReactElement {

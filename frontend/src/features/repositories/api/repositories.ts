@@ -10,8 +10,6 @@ export const repositoriesQuery = (org: string) =>
     queryFn: async ({ signal }) =>
       (await api.get<Page<Repository>>(`organizations/${org}/repositories/`, { query: { limit: 200 }, signal }))
         .results,
-    // One that was added elsewhere is being read.
-    refetchInterval: (query) => (query.state.data?.some((each) => each.state === 'new') ? 2000 : 60_000),
   })
 
 export const suggestionsQuery = queryOptions({

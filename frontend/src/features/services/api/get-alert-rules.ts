@@ -7,5 +7,4 @@ export const alertRulesQuery = (service: string) =>
   queryOptions({
     queryKey: ['service', service, 'alert-rules'],
     queryFn: ({ signal }) => api.get<AlertRules>(`services/${service}/alert-rules/`, { signal }),
-    refetchInterval: 30_000,
   })

@@ -159,7 +159,7 @@ function Console({ service, consoles }: { service: string; consoles: Consoles })
 
 export function ConsolePage(): ReactElement {
   const { id } = useParams({ from: '/app/o/$org/services/$id/console' })
-  const query = useQuery({ ...consolesQuery(id), refetchInterval: 15_000 })
+  const query = useQuery(consolesQuery(id))
   return (
     <QueryView query={query} what="consoles" skeleton={<SkeletonCard lines={8} />}>
       {(consoles) =>

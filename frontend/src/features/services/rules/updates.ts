@@ -1,5 +1,6 @@
 /** How a service gets its updates, in words. */
 import type { Updates, UpdateWindow, VerdictName } from '../../../api/types'
+import { ownTimeZone } from '../../../lib/time-zones'
 
 export const days = [
   ['mon', 'Monday'],
@@ -17,7 +18,7 @@ export const usualWindow = (): UpdateWindow => ({
   days: ['sat', 'sun'],
   from: '02:00',
   to: '05:00',
-  time_zone: Intl.DateTimeFormat().resolvedOptions().timeZone || 'UTC',
+  time_zone: ownTimeZone(),
 })
 
 export function windowText({ days: chosen, from, to, time_zone }: UpdateWindow): string {

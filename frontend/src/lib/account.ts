@@ -1,0 +1,24 @@
+/** Changes of the user's own account. */
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useEffect } from 'react'
+import { api } from '../api/client'
+import type { Me } from '../api/types'
+import { sessionQuery, useMe } from './session'
+import { ownTimeZone } from './time-zones'
+
+export function useChangeAccount() {
+  const queryClient = useQueryClient()
+  return useMutation({
+    mutationFn: (changes: Partial<Pick<Me, 'name' | 'time_zone'>>) => api.patch<Me>('account/', changes),
+    onSuccess: () => queryClient.invalidateQueries({ queryKey: sessionQuery.queryKey }),
+  })
+}
+
+/** Gives an account without a time zone that of the browser. */
+export function useFillTimeZone(): void {
+  const isMissing = useMe().time_zone === ''
+  const { mutate } = useChangeAccount()
+  useEffect(() => {
+    if (isMissing) mutate({ time_zone: ownTimeZone() })
+  }, [isMissing, mutate])
+}

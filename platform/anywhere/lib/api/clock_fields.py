@@ -1,0 +1,56 @@
+"""Times of day and time zones in request bodies."""
+
+from __future__ import annotations
+
+from datetime import time
+from typing import Any
+from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+
+from rest_framework import serializers
+
+from anywhere.lib.api.serializers import In
+
+
+class TimeOfDayField(serializers.CharField):
+    """A time like 22:00."""
+
+    def to_internal_value(self, data: Any) -> str:
+        """Return the text when it is such a time."""
+        text = super().to_internal_value(data)
+        try:
+            if len(text) != 5:
+                raise ValueError
+            time.fromisoformat(text)
+        except ValueError:
+            raise serializers.ValidationError("Give a time like 22:00.") from None
+        return text
+
+
+class TimeZoneField(serializers.CharField):
+    """A time zone of the IANA database."""
+
+    def __init__(self, **kwargs: Any) -> None:
+        super().__init__(max_length=60, **kwargs)
+
+    def to_internal_value(self, data: Any) -> str:
+        """Return the name when there is such a zone."""
+        text = super().to_internal_value(data)
+        try:
+            ZoneInfo(text)
+        except (ZoneInfoNotFoundError, ValueError, OSError):
+            raise serializers.ValidationError("Give a time zone like Europe/Berlin.") from None
+        return text
+
+
+class HoursIn(In):
+    """Hours of the day in a time zone."""
+
+    def get_fields(self) -> Any:
+        """Return the fields; `from` is no name in Python."""
+        return {"from": TimeOfDayField(), "to": TimeOfDayField(), "time_zone": TimeZoneField()}
+
+    def validate(self, attrs: Any) -> Any:
+        """Return the hours when they have a length."""
+        if attrs["from"] == attrs["to"]:
+            raise serializers.ValidationError({"to": ["This has to be another time than `from`."]})
+        return dict(attrs)

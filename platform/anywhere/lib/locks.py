@@ -1,0 +1,18 @@
+"""Advisory locks of PostgreSQL, named by a text and held until the transaction ends."""
+
+from __future__ import annotations
+
+from django.db import connection
+
+
+def lock_until_commit(name: str) -> None:
+    """Wait until no other transaction has the lock, and take it."""
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT pg_advisory_xact_lock(hashtextextended(%s, 0))", [name])
+
+
+def try_lock_until_commit(name: str) -> bool:
+    """Take the lock unless another transaction has it, and return whether it was taken."""
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT pg_try_advisory_xact_lock(hashtextextended(%s, 0))", [name])
+        return bool(cursor.fetchone()[0])

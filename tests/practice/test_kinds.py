@@ -1,0 +1,19 @@
+"""The practice cluster plays the server, so it has its own list of what it serves: it agrees with the registry."""
+
+from __future__ import annotations
+
+from anywhere.kubernetes.kinds import KINDS, Resource
+from practice.kinds import BY_KEY
+
+SERVED = {(one.group_version, one.kind): one for one in BY_KEY.values()}
+
+
+def test_it_serves_every_kind_that_is_watched():
+    assert [kind.name for kind in KINDS if kind.watched and (kind.api_version, kind.name) not in SERVED] == []
+
+
+def test_plurals_and_scopes_are_those_of_the_registry():
+    both = [(kind, SERVED[key]) for kind in KINDS if (key := (kind.api_version, kind.name)) in SERVED]
+    assert len(both) > 10
+    for kind, served in both:
+        assert kind.resource == Resource(served.group_version, served.plural, served.namespaced)
