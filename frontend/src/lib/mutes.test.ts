@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Mute } from '../api/types'
 import { mutedThings, muteOf, refusedEnd, toLocalField, tomorrowMorning } from './mutes'
+import { sharedTexts } from './texts'
 
 const mute: Mute = {
   id: 'm1',
@@ -38,6 +39,6 @@ test('the mute of a service is the longest that keeps all its alerts quiet', () 
 test('a mute ends in the future, within 90 days', () => {
   expect(toLocalField(tomorrowMorning(now))).toBe('2026-11-22T08:00')
   expect(refusedEnd(tomorrowMorning(now), now)).toBe('')
-  expect(refusedEnd(now - 1, now)).toBe('Choose a time that is still to come.')
-  expect(refusedEnd(now + 91 * 86_400_000, now)).toBe('A mute ends after 90 days at most.')
+  expect(refusedEnd(now - 1, now)).toBe(sharedTexts.muteEndsInPast)
+  expect(refusedEnd(now + 91 * 86_400_000, now)).toBe(sharedTexts.muteTooLong(90))
 })

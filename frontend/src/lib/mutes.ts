@@ -1,6 +1,8 @@
 /** Until when a mute lasts, and what it is about. */
+
 import type { Mute, Service } from '../api/types'
 import { capital, listed } from './format'
+import { sharedTexts } from './texts'
 
 const hour = 3_600_000
 /** The lengths one click away. */
@@ -29,9 +31,9 @@ export function tomorrowMorning(now: number): number {
 
 /** Why a mute cannot end then; empty when it can. */
 export function refusedEnd(ms: number, now: number): string {
-  if (Number.isNaN(ms)) return 'Choose a date and a time.'
-  if (ms <= now) return 'Choose a time that is still to come.'
-  return ms > now + longestMute * 24 * hour ? `A mute ends after ${longestMute} days at most.` : ''
+  if (Number.isNaN(ms)) return sharedTexts.muteWithoutEnd
+  if (ms <= now) return sharedTexts.muteEndsInPast
+  return ms > now + longestMute * 24 * hour ? sharedTexts.muteTooLong(longestMute) : ''
 }
 
 /** What a mute is about, with the names of its service and cluster. */

@@ -9,6 +9,7 @@ import {
   operationWord,
   whoseSentence,
 } from './operations'
+import { operationVerbs, sharedTexts } from './texts'
 
 const about = (kind: string, state: Operation['state']) => ({
   kind,
@@ -26,18 +27,24 @@ const step = (name: string, state: Step['state']): Step => ({
 
 test.each([
   [about('install', 'running'), 'Installing orders-db'],
-  [about('install', 'succeeded'), 'orders-db is installed'],
-  [about('install', 'failed'), 'orders-db was not installed'],
-  [about('rollback', 'cancelled'), 'orders-db was not rolled back'],
+  [about('install', 'succeeded'), `orders-db ${operationVerbs.install.done}`],
+  [about('install', 'failed'), `orders-db ${operationVerbs.install.undone}`],
+  [about('rollback', 'cancelled'), `orders-db ${operationVerbs.rollback.undone}`],
   [about('scale', 'cancelling'), 'Cancelling: scaling orders-db'],
-  [about('replace_credential', 'succeeded'), 'orders-db has a new credential'],
-  [about('change', 'superseded'), 'Change of orders-db was replaced by a newer request'],
-  [{ ...about('change', 'failed'), applied: true }, 'orders-db is changed, but does not work'],
-  [{ ...about('change', 'failed'), applied: false }, 'orders-db was not changed'],
-  [{ ...about('scale', 'cancelled'), applied: true }, 'orders-db is scaled, but the check that it works was cancelled'],
-  [about('retry', 'failed'), 'orders-db was not applied again'],
+  [about('replace_credential', 'succeeded'), `orders-db ${operationVerbs.replace_credential.done}`],
+  [about('change', 'superseded'), sharedTexts.superseded(operationVerbs.change.noun, 'orders-db')],
+  [
+    { ...about('change', 'failed'), applied: true },
+    sharedTexts.appliedButBroken(`orders-db ${operationVerbs.change.done}`),
+  ],
+  [{ ...about('change', 'failed'), applied: false }, `orders-db ${operationVerbs.change.undone}`],
+  [
+    { ...about('scale', 'cancelled'), applied: true },
+    sharedTexts.appliedUnchecked(`orders-db ${operationVerbs.scale.done}`),
+  ],
+  [about('retry', 'failed'), `orders-db ${operationVerbs.retry.undone}`],
   [about('grow_volume', 'running'), 'Grow volume: orders-db'],
-  [about('procedure', 'running'), 'Running a procedure of orders-db'],
+  [about('procedure', 'running'), `${operationVerbs.procedure.doing} orders-db`],
   [{ ...about('procedure', 'running'), summary: 'Change the primary' }, 'Running “Change the primary” of orders-db'],
   [{ ...about('procedure', 'succeeded'), summary: 'Change the primary' }, 'orders-db has run “Change the primary”'],
   [

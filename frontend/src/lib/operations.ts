@@ -1,52 +1,11 @@
 /** What an operation is called, by its kind and state. */
+
 import type { Operation, OperationState, Step } from '../api/types'
+import { operationVerbs, sharedTexts, type Verb } from './texts'
 
 /** What an operation is called by. */
 export type Named = Pick<Operation, 'kind'> & Partial<Pick<Operation, 'summary'>>
-interface Verb {
-  doing: string
-  done: string
-  undone: string
-  noun: string
-}
-const verbs: Record<string, Verb> = {
-  install: { doing: 'Installing', done: 'is installed', undone: 'was not installed', noun: 'Install' },
-  change: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },
-  rollback: { doing: 'Rolling back', done: 'is rolled back', undone: 'was not rolled back', noun: 'Roll back' },
-  scale: { doing: 'Scaling', done: 'is scaled', undone: 'was not scaled', noun: 'Scale' },
-  install_stack: { doing: 'Installing', done: 'is installed', undone: 'was not installed', noun: 'Install' },
-  change_stack: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },
-  uninstall_stack: { doing: 'Uninstalling', done: 'is uninstalled', undone: 'was not uninstalled', noun: 'Uninstall' },
-  uninstall: { doing: 'Uninstalling', done: 'is uninstalled', undone: 'was not uninstalled', noun: 'Uninstall' },
-  delete_volume: { doing: 'Deleting', done: 'is deleted', undone: 'was not deleted', noun: 'Delete volume' },
-  register: { doing: 'Connecting', done: 'is connected', undone: 'was not connected', noun: 'Connect' },
-  remove: { doing: 'Removing', done: 'is removed', undone: 'was not removed', noun: 'Remove' },
-  refresh: { doing: 'Checking', done: 'is checked', undone: 'could not be checked', noun: 'Check' },
-  replace_credential: {
-    doing: 'Replacing the credential of',
-    done: 'has a new credential',
-    undone: 'kept its old credential',
-    noun: 'Replace credential',
-  },
-  retry: { doing: 'Retrying', done: 'is applied again', undone: 'was not applied again', noun: 'Retry' },
-  restart: { doing: 'Restarting', done: 'is restarted', undone: 'did not finish its restart', noun: 'Restart' },
-  finish: { doing: 'Publishing the address of', done: 'works now', undone: 'does not work yet', noun: 'Late start' },
-  procedure: {
-    doing: 'Running a procedure of',
-    done: 'has run its procedure',
-    undone: 'did not finish its procedure',
-    noun: 'Procedure',
-  },
-  refresh_repository: {
-    doing: 'Refreshing',
-    done: 'is refreshed',
-    undone: 'could not be refreshed',
-    noun: 'Refresh repository',
-  },
-  publish: { doing: 'Publishing', done: 'is published', undone: 'was not published', noun: 'Publish' },
-  preflight: { doing: 'Checking clusters for', done: 'is checked', undone: 'was not checked', noun: 'Check clusters' },
-  plan: { doing: 'Planning', done: 'is planned', undone: 'was not planned', noun: 'Plan' },
-}
+const verbs: Record<string, Verb> = operationVerbs
 
 function verb(kind: string): Verb {
   const plain = kind.replaceAll('_', ' ')
@@ -88,11 +47,11 @@ export function operationTitle(
     case 'succeeded':
       return after(texts.done)
     case 'failed':
-      return operation.applied ? `${after(texts.done)}, but does not work` : after(texts.undone)
+      return operation.applied ? sharedTexts.appliedButBroken(after(texts.done)) : after(texts.undone)
     case 'cancelled':
-      return operation.applied ? `${after(texts.done)}, but the check that it works was cancelled` : after(texts.undone)
+      return operation.applied ? sharedTexts.appliedUnchecked(after(texts.done)) : after(texts.undone)
     case 'superseded':
-      return `${texts.noun} of ${name} was replaced by a newer request`
+      return sharedTexts.superseded(texts.noun, name)
     case 'cancelling':
       return `Cancelling: ${texts.doing.charAt(0).toLowerCase()}${texts.doing.slice(1)} ${name}`
     default:

@@ -1,5 +1,7 @@
 /** The sizes a component may have, one step at a time, with the reason when a step is not allowed. */
+
 import type { Scaling } from '../api/types'
+import { sharedTexts } from './texts'
 
 /** Every size the package allows, smallest first. */
 export function sizes(part: Pick<Scaling, 'minimum' | 'maximum' | 'allowed'>): number[] {
@@ -30,5 +32,5 @@ export function limitSentence(part: Scaling, wanted: number = part.replicas): st
     return part.reason || 'The package cannot be made larger.'
   }
   const last = sizes(part).at(-1) ?? part.replicas
-  return up ? '' : `The package allows at most ${last}.`
+  return up ? '' : sharedTexts.largestSize(last)
 }

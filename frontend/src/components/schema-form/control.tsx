@@ -1,9 +1,11 @@
 /** Chooses the control of a field: its widget, else its type; pickers are fed by the cluster chosen. */
+
 import type { ReactElement } from 'react'
 import type { Bindable, Json } from '../../api/types'
 import { bindableLabel, isElsewhere } from '../../lib/bindable'
 import { hasFields } from '../../lib/form/entries'
 import { typeOf } from '../../lib/form/fields'
+import { formTexts } from '../../lib/form/texts'
 import { ProgramControl, SettingsControl } from './code'
 import { useSchemaForm } from './context'
 import type { ControlProps } from './control-props'
@@ -104,7 +106,7 @@ function BindingControl(props: ControlProps): ReactElement {
       />
       {chosen && isElsewhere(chosen) && (
         <span className="help" role="status">
-          The credentials of {chosen.service} are copied from {chosen.namespace} for this service and kept up to date.
+          {formTexts.credentialsCopied(chosen.service, chosen.namespace ?? '')}
         </span>
       )}
     </>

@@ -1,9 +1,11 @@
 /** One field: label, control, help or error, and the way back to the default. */
+
 import type { FieldProps } from '@rjsf/utils'
 import type { ReactElement } from 'react'
 import type { Json } from '../../api/types'
 import { type FormField, isWide, typeOf, valueText } from '../../lib/form/fields'
 import { pathOf } from '../../lib/form/flat'
+import { formTexts } from '../../lib/form/texts'
 import { errorsAt } from '../../lib/form/validate'
 import { VerdictIcon } from '../icon'
 import { type SchemaFormState, useSchemaForm } from './context'
@@ -56,8 +58,7 @@ export function SchemaField({ name, formData }: Pick<FieldProps, 'name' | 'formD
         {errors.length === 0 && lacksPassword(field, form) && (
           <>
             {' '}
-            <VerdictIcon verdict="degraded" label="Warning" /> This password is empty. Unless the chart generates one,
-            the service may not start, or be open without one.
+            <VerdictIcon verdict="degraded" label="Warning" /> {formTexts.emptyPassword}
           </>
         )}
         {changed && !field.secret && (

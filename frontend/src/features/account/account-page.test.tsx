@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
+import { accountTexts } from './rules/texts'
 
 const token = {
   id: 't1',
@@ -41,7 +42,7 @@ test('a token is ended after a sentence says what happens', async () => {
   await screen.findByRole('button', { name: 'Revoke token pipeline' })
   expect(await violations()).toEqual([])
   await user.click(screen.getByRole('button', { name: 'Revoke token pipeline' }))
-  expect(await screen.findByText(/Requests that use this token will be refused/)).toBeInTheDocument()
+  expect(await screen.findByText(accountTexts.revoking)).toBeInTheDocument()
   await user.click(screen.getByRole('button', { name: 'Revoke token' }))
   await waitFor(() => expect(calls).toHaveLength(1))
 })

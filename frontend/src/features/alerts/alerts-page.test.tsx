@@ -1,9 +1,11 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import type { Alert } from '../../api/types'
+import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, type Call, listOf, problem, session } from '../../test/server'
+import { alertTexts } from './rules/texts'
 
 const failed: Alert = {
   id: 'a1',
@@ -77,8 +79,8 @@ test('open alerts say cause, way out, place and who was told, worst first; what 
   const critical = await screen.findByRole('region', { name: 'Critical' })
   expect(critical).toHaveTextContent('Its pod crashes again and again.Raise the memory limit.')
   expect(within(critical).getByRole('link', { name: 'cache' })).toHaveAttribute('href', '/o/tern/services/s1')
-  expect(await within(critical).findByText(/^Sent to On call at/)).toBeInTheDocument()
-  expect(within(critical).getByText('Not sent to Chat: No answer.')).toBeInTheDocument()
+  expect(await within(critical).findByText((text) => text.startsWith(alertTexts.sent('On call')))).toBeInTheDocument()
+  expect(within(critical).getByText(alertTexts.notSent('Chat', 'No answer.'))).toBeInTheDocument()
   const warning = screen.getByRole('region', { name: 'Warning' })
   expect(warning).toHaveTextContent('Affects orders-db and 2 more')
   expect(screen.getAllByRole('heading', { level: 2 }).map((heading) => heading.textContent)).toEqual([
@@ -98,7 +100,7 @@ test('the alert of a package rule leads to the metrics of that time', async () =
   const address = new URL((link as HTMLAnchorElement).href)
   expect(address.pathname).toBe('/o/tern/services/s1/metrics')
   expect(Object.fromEntries(address.searchParams)).toEqual(metrics)
-  expect(screen.getByText(/alert rule of the package/)).toBeInTheDocument()
+  expect(screen.getByText(alertTexts.fromPackage, { exact: false })).toBeInTheDocument()
 })
 
 test('an alert of an Alertmanager says so, and leads to its rule', async () => {
@@ -138,10 +140,10 @@ test('a mute is about the service of the alert, else about its cluster, and can 
   const dialog = await screen.findByRole('dialog', { name: 'Mute alerts of production' })
   await user.clear(within(dialog).getByLabelText('Until'))
   await user.click(within(dialog).getByRole('button', { name: 'Mute' }))
-  expect(await within(dialog).findByText('Choose a date and a time.')).toBeInTheDocument()
+  expect(await within(dialog).findByText(sharedTexts.muteWithoutEnd)).toBeInTheDocument()
   await user.type(within(dialog).getByLabelText('Until'), '2001-01-01T08:00')
   await user.click(within(dialog).getByRole('button', { name: 'Mute' }))
-  expect(await within(dialog).findByText('Choose a time that is still to come.')).toBeInTheDocument()
+  expect(await within(dialog).findByText(sharedTexts.muteEndsInPast)).toBeInTheDocument()
   expect(made).toHaveLength(1)
 })
 
@@ -167,7 +169,7 @@ test('without a failure it says whom one would reach', async () => {
   unmount()
   portal([], [], [channel])
   renderAt('/o/tern/alerts')
-  expect(await screen.findByText('A failure is sent to On call.')).toBeInTheDocument()
+  expect(await screen.findByText(alertTexts.sentTo(['On call']))).toBeInTheDocument()
 })
 
 test('a viewer sees alerts and cannot act on them', async () => {
@@ -176,7 +178,7 @@ test('a viewer sees alerts and cannot act on them', async () => {
   answer('get', 'auth/session/', { ...session, user: { ...session.user, organizations: [viewer] } })
   renderAt('/o/tern/alerts')
   expect(await screen.findByText('cache has failed')).toBeInTheDocument()
-  expect(screen.getByText('Owners and members acknowledge and mute alerts.')).toBeInTheDocument()
+  expect(screen.getByText(alertTexts.whoMayAct)).toBeInTheDocument()
   expect(screen.queryByRole('button', { name: /Acknowledge|Mute/ })).not.toBeInTheDocument()
 })
 

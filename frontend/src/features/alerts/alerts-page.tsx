@@ -10,7 +10,6 @@ import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { Empty, Loading, SkeletonCard } from '../../components/states'
 import { alertsQuery, mutesQuery } from '../../lib/alerts'
-import { listed } from '../../lib/format'
 import { useLastError } from '../../lib/last-error'
 import { totalsQuery } from '../../lib/services'
 import { useMayChange, useRole } from '../../lib/session'
@@ -21,6 +20,7 @@ import { MutesCard } from './components/mutes-card'
 import { OpenAlerts } from './components/open-alerts'
 import { ResolvedAlerts } from './components/resolved-alerts'
 import { type AlertFilters, alertQueryOf } from './rules/filters'
+import { alertTexts } from './rules/texts'
 
 /** The channels that get messages now; `names` is null for people who may not see channels. */
 function useWorkingChannels(org: string): { names: string[] | null; isLoading: boolean } {
@@ -57,7 +57,7 @@ function AllWell({ org, channels }: { org: string; channels: string[] | null }):
         {nobody
           ? 'Nobody would be told of a failure yet.'
           : channels
-            ? `A failure is sent to ${listed(channels)}.`
+            ? alertTexts.sentTo(channels)
             : 'Failures of services and clusters appear here.'}
       </Empty>
     </section>
@@ -131,9 +131,7 @@ export function AlertsPage(): ReactElement {
           {past.length > 0 && <ResolvedAlerts org={org} alerts={past} more={more(resolved, 'Show earlier')} />}
         </>
       )}
-      {!mayAct && openAlerts.length > 0 && (
-        <p className="small faint">Owners and members acknowledge and mute alerts.</p>
-      )}
+      {!mayAct && openAlerts.length > 0 && <p className="small faint">{alertTexts.whoMayAct}</p>}
     </>
   )
 }

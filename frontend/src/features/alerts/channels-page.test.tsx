@@ -4,6 +4,7 @@ import type { Channel } from '../../api/types'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem, session } from '../../test/server'
+import { alertTexts } from './rules/texts'
 
 const chat: Channel = {
   id: 'k1',
@@ -39,7 +40,7 @@ test('the form says what is missing, and why a kind is not offered', async () =>
   expect(await within(dialog).findByRole('option', { name: 'Email (not available)' })).toBeDisabled()
   expect(within(dialog).getByText('Email: No mail server is set.')).toBeInTheDocument()
   await user.click(within(dialog).getByRole('button', { name: 'Add channel' }))
-  expect(await within(dialog).findByText('Enter a name.')).toBeInTheDocument()
+  expect(await within(dialog).findByText(alertTexts.noName)).toBeInTheDocument()
   await waitFor(() => expect(within(dialog).getByLabelText('Name')).toHaveFocus())
   expect(await violations(dialog)).toEqual([])
   expect(calls).toHaveLength(0)
@@ -133,7 +134,7 @@ test('a channel is deleted after a question', async () => {
   await user.click(await screen.findByRole('menuitem', { name: 'Delete' }))
   portal([])
   await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Delete' }))
-  expect(await screen.findByText('Nobody is told of a failure yet')).toBeInTheDocument()
+  expect(await screen.findByText(alertTexts.noChannels)).toBeInTheDocument()
   expect(calls).toHaveLength(1)
 })
 
@@ -157,6 +158,6 @@ test('members are told whom to ask', async () => {
     listOf([{ id: 'm1', email: 'a@tern.example', name: 'Anna Berg', role: 'owner' }]),
   )
   renderAt('/o/tern/alerts/channels')
-  expect(await screen.findByText('Ask Anna Berg to add or change one.')).toBeInTheDocument()
+  expect(await screen.findByText(alertTexts.askOwners(['Anna Berg']))).toBeInTheDocument()
   expect(screen.queryByRole('button', { name: 'Add a channel' })).not.toBeInTheDocument()
 })

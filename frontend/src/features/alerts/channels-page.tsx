@@ -9,7 +9,6 @@ import { Button } from '../../components/button'
 import { Icon } from '../../components/icon'
 import { PageHead } from '../../components/page'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
-import { listed } from '../../lib/format'
 import { useOwnerNames } from '../../lib/members'
 import { useMayChange, useRole } from '../../lib/session'
 import { channelKindsQuery, channelsQuery } from './api/channels'
@@ -17,15 +16,14 @@ import { AlertTabs } from './components/alert-tabs'
 import { AlertmanagerCard } from './components/alertmanager-card'
 import { ChannelDialog } from './components/channel-dialog'
 import { ChannelTable } from './components/channel-table'
+import { alertTexts } from './rules/texts'
 
 /** Who can be asked, for people who may not see channels. */
 function AskAnOwner({ org }: { org: string }): ReactElement {
   const owners = useOwnerNames(org)
   return (
     <section className="card">
-      <Empty title="Owners manage channels">
-        {owners.length > 0 ? `Ask ${listed(owners, 'or')} to add or change one.` : 'Ask an owner to add or change one.'}
-      </Empty>
+      <Empty title="Owners manage channels">{alertTexts.askOwners(owners)}</Empty>
     </section>
   )
 }
@@ -70,7 +68,7 @@ export function ChannelsPage(): ReactElement {
           isEmpty={(channels) => channels.length === 0}
           empty={
             <section className="card">
-              <Empty title="Nobody is told of a failure yet" action={addButton}>
+              <Empty title={alertTexts.noChannels} action={addButton}>
                 A channel sends alerts to email, Slack, Teams, PagerDuty, a webhook of your own and others.
               </Empty>
             </section>

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem, session } from '../../test/server'
+import { authTexts } from './rules/texts'
 
 const nobody = { ...session, user: null }
 const fill = async (user: ReturnType<typeof renderAt>['user']) => {
@@ -40,7 +41,7 @@ test('it names the field that is empty before asking the server', async () => {
   answer('get', 'auth/session/', nobody)
   const { user } = renderAt('/sign-in')
   await user.click(await screen.findByRole('button', { name: 'Sign in' }))
-  expect(screen.getByText('Enter your email address.')).toBeInTheDocument()
+  expect(screen.getByText(authTexts.noEmail)).toBeInTheDocument()
   expect(screen.getByLabelText('Email')).toHaveFocus()
   expect(await violations()).toEqual([])
 })

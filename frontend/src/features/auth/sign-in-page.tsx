@@ -1,4 +1,5 @@
 /** Sign in: email, password, and back to where one wanted to go. */
+
 import { useNavigate, useRouter, useSearch } from '@tanstack/react-router'
 import { type FormEvent, type ReactElement, useRef, useState } from 'react'
 import { asProblem } from '../../api/client'
@@ -6,6 +7,7 @@ import { Button } from '../../components/button'
 import { Logo, VerdictIcon } from '../../components/icon'
 import { useTitle } from '../../components/page'
 import { useSignIn } from './api/sign-in'
+import { authTexts } from './rules/texts'
 
 export function SignInPage(): ReactElement {
   useTitle('Sign in')
@@ -22,8 +24,8 @@ export function SignInPage(): ReactElement {
     const email = String(form.get('email') ?? '').trim()
     const secret = String(form.get('password') ?? '')
     const gaps = {
-      email: email ? undefined : 'Enter your email address.',
-      password: secret ? undefined : 'Enter your password.',
+      email: email ? undefined : authTexts.noEmail,
+      password: secret ? undefined : authTexts.noPassword,
     }
     setMissing(gaps)
     if (gaps.email || gaps.password) {

@@ -27,6 +27,7 @@ import { ServicesCard } from './components/services-card'
 import { abilities } from './rules/abilities'
 import { credentialLine, reach } from './rules/reach'
 import { factsLine } from './rules/room'
+import { clusterTexts } from './rules/texts'
 
 function Head({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
   const now = useNow()
@@ -136,7 +137,7 @@ function Notes({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
           <VerdictIcon verdict="unknown" label="Unknown" />
           <div className="grow">
             <p>
-              <b>{cluster.name} does not answer</b>
+              <b>{clusterTexts.silent(cluster.name)}</b>
             </p>
             <p className="dim">
               <TextWithTimes text={cluster.reachability.reason || 'No response from its address.'} /> Services on it
@@ -196,7 +197,7 @@ function Notes({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
       )}
       {cluster.is_practice && (
         <p className="note">
-          <span>This is a practice cluster: simulated, nothing really runs, and nothing is charged.</span>
+          <span>{clusterTexts.practice}</span>
         </p>
       )}
     </>

@@ -3,6 +3,7 @@ import type { Cluster, KubeconfigInspection, NewJoin } from '../../api/types'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { announce, answer, listOf, problem, session } from '../../test/server'
+import { clusterTexts } from './rules/texts'
 
 const GiB = 1024 ** 3
 const cluster: Cluster = {
@@ -69,7 +70,7 @@ test('the list says which answer, since when, and how much is asked for', async 
   answer('get', 'organizations/tern/clusters/', listOf([cluster, silent]))
   renderAt('/o/tern/clusters')
   expect(await screen.findByRole('link', { name: 'prod-eu' })).toHaveAttribute('href', '/o/tern/clusters/c1')
-  expect(screen.getByText(/2 clusters, 1 of them answers\./)).toBeInTheDocument()
+  expect(screen.getByText(clusterTexts.someAnswer(1, 2), { exact: false })).toBeInTheDocument()
   expect(screen.getAllByText('7 of 8')).toHaveLength(2)
   expect(screen.getByText('Connection refused.')).toBeInTheDocument()
   expect(await violations()).toEqual([])
@@ -96,7 +97,7 @@ test('a portal without practice clusters offers none, and shows one that is left
   answer('get', 'clusters/c1/', { ...cluster, is_practice: true })
   answer('get', 'organizations/tern/services/', listOf([]))
   renderAt('/o/tern/clusters/c1')
-  expect(await screen.findByText(/This is a practice cluster/)).toBeInTheDocument()
+  expect(await screen.findByText(clusterTexts.practice)).toBeInTheDocument()
   expect(screen.queryByRole('heading', { name: 'Practise failing' })).not.toBeInTheDocument()
 })
 
@@ -118,7 +119,11 @@ describe('connecting', () => {
     await user.click(within(dialog).getByRole('textbox', { name: 'Kubeconfig' }))
     await user.paste('apiVersion: v1')
     expect(
-      await within(dialog).findByText(/Read: server k8s.asia.example, user admin, by token\./, {}, { timeout: 3000 }),
+      await within(dialog).findByText(
+        clusterTexts.kubeconfigRead('k8s.asia.example', 'admin', 'token'),
+        {},
+        { timeout: 3000 },
+      ),
     ).toBeInTheDocument()
     expect(within(dialog).getByText('anywhere-system')).toBeInTheDocument()
     expect(within(dialog).getByRole('textbox', { name: 'Name' })).toHaveValue('asia')
@@ -237,7 +242,7 @@ describe('connecting', () => {
     answer('get', 'organizations/tern/clusters/join/j1/', join)
     answer('get', 'clusters/c1/', problem('x', 'On the way', ''), 404)
     const { path } = await askForCommand()
-    expect(screen.getByText('Waiting for your cluster…')).toBeInTheDocument()
+    expect(screen.getByText(clusterTexts.waiting)).toBeInTheDocument()
     expect(screen.getByText('anywhere-system')).toBeInTheDocument()
     expect(await violations()).toEqual([])
     answer('get', 'organizations/tern/clusters/join/j1/', { ...join, state: 'joined', cluster: 'c1', operation: 'o1' })
@@ -259,7 +264,7 @@ describe('connecting', () => {
     expect(screen.getByText(join.command)).toBeInTheDocument()
     answer('get', 'organizations/tern/clusters/join/j1/', { ...join, state: 'expired' })
     announce({ joins: ['j1'] })
-    expect(await screen.findByText('The command has expired', {}, { timeout: 5000 })).toBeInTheDocument()
+    expect(await screen.findByText(clusterTexts.commandExpired, {}, { timeout: 5000 })).toBeInTheDocument()
     expect(screen.queryByText(join.command)).not.toBeInTheDocument()
     await user.click(screen.getByRole('button', { name: 'Get a new command' }))
     expect(await screen.findByRole('button', { name: 'Get the command' })).toBeInTheDocument()
@@ -299,7 +304,7 @@ describe('one cluster', () => {
   })
   test('a silent one keeps its last numbers and says why', async () => {
     open(silent)
-    expect(await screen.findByText('plant-ham does not answer')).toBeInTheDocument()
+    expect(await screen.findByText(clusterTexts.silent('plant-ham'))).toBeInTheDocument()
     expect(screen.getByText(/Connection refused\./)).toBeInTheDocument()
     expect(screen.getByText('Was ready')).toBeInTheDocument()
   })
@@ -375,7 +380,7 @@ describe('one cluster', () => {
     answer('get', 'clusters/c1/practice/', { fail: null, ready_seconds: 5 })
     const calls = answer('patch', 'clusters/c1/practice/', { fail: 'quota', ready_seconds: 5 })
     const { user } = open({ ...cluster, is_practice: true })
-    expect(await screen.findByText(/This is a practice cluster/)).toBeInTheDocument()
+    expect(await screen.findByText(clusterTexts.practice)).toBeInTheDocument()
     await user.click(await screen.findByRole('radio', { name: /quota/ }))
     await waitFor(() => expect(calls[0]?.body).toEqual({ fail: 'quota' }))
     expect(await screen.findByRole('radio', { name: /quota/ })).toBeChecked()

@@ -1,9 +1,11 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { http } from 'msw'
 import { expect, test, vi } from 'vitest'
+import { formTexts } from '../../lib/form/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, type Call, problem, server } from '../../test/server'
+import { installTexts } from './rules/texts'
 
 const plan = (name: string, title: string, recommended = false) => ({
   name,
@@ -281,7 +283,7 @@ test('the cluster a person picked stays picked when it stops fitting, and nothin
   await user.click(await screen.findByRole('radio', { name: /prod-eu/ }))
   answer('get', 'operations/p1/', both('no', 'fits'))
   await user.click(screen.getByRole('radio', { name: /Standard/ }))
-  expect(await screen.findByText(/^It does not fit on prod-eu: No node has 4 cores free\./)).toBeInTheDocument()
+  expect(await screen.findByText(installTexts.doesNotFit('prod-eu', 'No node has 4 cores free'))).toBeInTheDocument()
   expect(screen.getByRole('radio', { name: /prod-eu/ })).toBeChecked()
   expect(await installButton()).toBeDisabled()
   expect(await violations()).toEqual([])
@@ -317,11 +319,12 @@ test('a refused value is shown at its field and in the bar, and keeps the cluste
   const detail = 'persistence.size needs persistence.storageClass, where the disk comes from.'
   answer('get', 'operations/p1/', refusedBy(detail))
   renderAt(address)
-  expect(await screen.findByText(`A value has errors: ${detail}`)).toBeInTheDocument()
+  expect(await screen.findByText(installTexts.valueRefused(detail))).toBeInTheDocument()
   expect(screen.getByRole('radio', { name: /prod-eu/ })).toBeChecked()
   expect(screen.getByText('Not checked yet')).toBeInTheDocument()
   expect(screen.queryByText('Does not fit')).not.toBeInTheDocument()
-  expect(screen.queryByText(/cannot be rendered|Choose a cluster|fits on none/)).not.toBeInTheDocument()
+  expect(screen.queryByText(/cannot be rendered/)).not.toBeInTheDocument()
+  expect(screen.queryByText(installTexts.fitsNowhere)).not.toBeInTheDocument()
   expect(await screen.findByLabelText('Disk')).toHaveAttribute('aria-invalid', 'true')
   expect(screen.getByLabelText('Disk')).toHaveAccessibleDescription(detail)
   expect(await screen.findByRole('combobox', { name: 'Storage class' })).toBeInTheDocument()
@@ -363,7 +366,7 @@ test('an only cluster that does not fit says so before the start', async () => {
   answer('get', 'clusters/c2/options/', { namespaces: [], storage_classes: [], ingress_classes: [] })
   renderAt(address)
   expect(await screen.findByText('Silent since 14:02')).toBeInTheDocument()
-  expect(screen.queryByText(/Choose a cluster/)).not.toBeInTheDocument()
+  expect(screen.getAllByText(installTexts.fitsNowhere)).not.toHaveLength(0)
 })
 
 test('pickers and findings stay with the cluster that did fit until now', async () => {
@@ -383,9 +386,7 @@ test('pickers and findings stay with the cluster that did fit until now', async 
   )
   await user.clear(screen.getByLabelText('Namespace'))
   await user.type(screen.getByLabelText('Namespace'), 'shop')
-  expect(
-    await screen.findByText('None of your clusters can run it. See the reason under each cluster.'),
-  ).toBeInTheDocument()
+  expect(await screen.findByText(installTexts.fitsNowhere)).toBeInTheDocument()
   const before = within(screen.getByRole('heading', { name: 'Checks' }).closest('section') as HTMLElement)
   expect(before.getByText('There is no Secret store')).toBeInTheDocument()
   expect(screen.getByRole('combobox', { name: 'Storage class' }).tagName).toBe('SELECT')
@@ -406,12 +407,14 @@ test('what is wrong inside a list is said at its field, without what was said of
   })
   answer('get', 'operations/p1/', refusedBy('models is empty. Name at least one version.'))
   const { user } = renderAt(address)
-  expect(await screen.findByText('A value has errors: models is empty. Name at least one version.')).toBeInTheDocument()
+  expect(
+    await screen.findByText(installTexts.valueRefused('models is empty. Name at least one version.')),
+  ).toBeInTheDocument()
   await user.click(await screen.findByRole('button', { name: 'Add to Versions' }))
   const weight = await screen.findByRole('spinbutton', { name: 'Weight' })
   await user.type(weight, '150')
   expect(weight).toHaveAttribute('aria-invalid', 'true')
-  expect(weight).toHaveAccessibleDescription('The largest possible value is 100.')
+  expect(weight).toHaveAccessibleDescription(formTexts.maximum(100))
   expect(screen.queryByText(/models is empty/)).not.toBeInTheDocument()
 })
 
@@ -435,9 +438,9 @@ test('a check that takes long says so and can be retried', async () => {
   const view = renderAt(address)
   await screen.findByLabelText('Disk')
   await waitFor(() => expect(preflights).toHaveLength(1))
-  expect(screen.queryByText(/takes longer than usual/)).not.toBeInTheDocument()
+  expect(screen.queryByText(installTexts.slow, { exact: false })).not.toBeInTheDocument()
   await act(() => vi.advanceTimersByTimeAsync(9_000))
-  expect(await screen.findByText(/Checking your clusters .* This takes longer than usual\./)).toBeInTheDocument()
+  expect(await screen.findByText(`${installTexts.checking} ${installTexts.slow}`, { exact: false })).toBeInTheDocument()
   vi.useRealTimers()
   await view.user.click(screen.getByRole('button', { name: 'Retry' }))
   await waitFor(() => expect(preflights.length).toBeGreaterThan(1))
@@ -558,10 +561,10 @@ test.each([
     const field = await screen.findByLabelText('Password')
     await waitFor(async () => expect(await installButton()).toBeEnabled())
     if (warns) {
-      expect(field).toHaveAccessibleDescription(/This password is empty/)
+      expect(field).toHaveAccessibleDescription(expect.stringContaining(formTexts.emptyPassword))
       await user.type(field, 'geheim')
     }
-    expect(field).not.toHaveAccessibleDescription(/This password is empty/)
+    expect(field).not.toHaveAccessibleDescription(expect.stringContaining(formTexts.emptyPassword))
   },
 )
 
@@ -616,9 +619,9 @@ test('form and YAML are one state: text changes the form, and an error blocks th
   const text = await screen.findByLabelText('Values as YAML')
   await user.type(text, 'auth:{enter}  database: shop{enter}wrong: 1')
   expect(screen.getByLabelText(/Database/)).toHaveValue('shop')
-  expect(await screen.findByText('The package has no such value.')).toBeInTheDocument()
+  expect(await screen.findByText(formTexts.unknown)).toBeInTheDocument()
   expect(await installButton()).toBeDisabled()
-  expect(screen.getByText('Some values are invalid. Correct them first.')).toBeInTheDocument()
+  expect(screen.getByText(installTexts.invalidValues)).toBeInTheDocument()
 })
 
 test('a list of things has rows with the fields of an entry, which are added and removed', async () => {
@@ -717,7 +720,7 @@ test('a text that cannot be read keeps the install from being sent, and says its
   await user.click(field)
   await user.paste('work: 4\nwork: 8')
   expect(await installButton()).toBeDisabled()
-  expect(screen.getByText('Settings, line 2: work appears twice. Remove one of them.')).toBeInTheDocument()
+  expect(screen.getByText(`Settings, line 2: ${formTexts.twice('work')}`)).toBeInTheDocument()
   await user.clear(field)
   await waitFor(async () => expect(await installButton()).toBeEnabled())
   await user.click(screen.getByRole('button', { name: 'Edit' }))
@@ -951,11 +954,7 @@ test('a service to be bound to is picked among those of the cluster that publish
     ).toEqual(['None', 'files', 'orders-store, in shop-files', 'archive']),
   )
   await user.selectOptions(picker, 'orders-store, in shop-files')
-  expect(
-    await screen.findByText(
-      'The credentials of orders-store are copied from shop-files for this service and kept up to date.',
-    ),
-  ).toBeVisible()
+  expect(await screen.findByText(formTexts.credentialsCopied('orders-store', 'shop-files'))).toBeVisible()
   await waitFor(async () => expect(await installButton()).toBeEnabled())
   await user.click(await installButton())
   await waitFor(() => expect(installs).toHaveLength(1))

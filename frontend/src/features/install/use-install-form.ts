@@ -1,4 +1,5 @@
 /** The state of the install page: choices, checks of name and clusters, values, and the click. */
+
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
@@ -30,6 +31,7 @@ import { canInstallOn, chooseCluster, choosePlan, clusterRefusal, pickedCluster 
 import { type Draft, serverErrors } from './rules/draft'
 import { refusalAtField } from './rules/refusal'
 import { withStandIns } from './rules/stand-ins'
+import { installTexts } from './rules/texts'
 import { forgetDraft } from './use-draft'
 
 type Checked = PreflightResult['clusters'][number]
@@ -186,14 +188,14 @@ export function useInstallForm({
 
   const blocked = ((): string | null => {
     if (unreadable) return unreadable
-    if (!valid) return 'Some values are invalid. Correct them first.'
+    if (!valid) return installTexts.invalidValues
     if (hookTimeoutError(draft.hookTimeout)) return 'The hook timeout is invalid. Correct it first.'
     if (name === '') return draft.name === '' ? 'Enter a name.' : 'A name is being suggested…'
     if (!nameFree) return names.data?.name.reason ?? 'This name cannot be used.'
     if (names.data?.namespace.reason) return names.data.namespace.reason
     if (check.error && !clusters) return 'Your clusters could not be checked.'
     if (!clusters) return 'Your clusters are being checked…'
-    if (refusal) return checking ? 'Your values are being checked…' : `A value has errors: ${refusal}`
+    if (refusal) return checking ? 'Your values are being checked…' : installTexts.valueRefused(refusal)
     return clusterRefusal(picked, clusters)
   })()
 

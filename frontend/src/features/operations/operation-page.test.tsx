@@ -1,6 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { HttpResponse, http } from 'msw'
 import type { Operation, OperationEvent } from '../../api/types'
+import { operationVerbs, sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem, server, session } from '../../test/server'
@@ -278,7 +279,10 @@ test('a change that is applied and does not work says so, and goes back by one c
   answer('get', 'operations/o2/', problem('x', 'On the way', ''), 404)
   const { user, path } = renderAt('/o/tern/operations/o1')
   expect(
-    await screen.findByRole('heading', { level: 1, name: 'orders-db is changed, but does not work' }),
+    await screen.findByRole('heading', {
+      level: 1,
+      name: sharedTexts.appliedButBroken(`orders-db ${operationVerbs.change.done}`),
+    }),
   ).toBeInTheDocument()
   const [first] = within(screen.getByRole('region', { name: failed.error?.title })).getAllByRole('button')
   expect(first).toHaveTextContent('Roll back')
@@ -438,7 +442,7 @@ test('the members of a stack are steps with their own progress and the way to th
   expect(await screen.findByText('Step 2 of 2: wait until it is healthy')).toBeInTheDocument()
   expect(screen.getByRole('img', { name: 'data-kafka: 1 of 3 ready' })).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Its own steps and log' })).toHaveAttribute('href', '/o/tern/operations/o2')
-  expect(await screen.findByText('0 of 1 services healthy. data-kafka: Starting.')).toBeInTheDocument()
+  expect(await screen.findByText(sharedTexts.someHealthy(0, 1, 'data-kafka: Starting.'))).toBeInTheDocument()
   expect(await violations()).toEqual([])
 })
 

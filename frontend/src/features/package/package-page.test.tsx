@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, problem } from '../../test/server'
+import { packageTexts } from './rules/texts'
 
 const item = {
   kind: 'package',
@@ -116,7 +117,7 @@ test('a package that first needs a value says which, and not that a cluster does
     202,
   )
   renderAt('/o/tern/catalogue/kafka')
-  const said = await screen.findByText('Not checked yet: models is empty. Name at least one version.')
+  const said = await screen.findByText(`${packageTexts.notChecked} models is empty. Name at least one version.`)
   expect(said.parentElement?.querySelector('.v-unknown')).toHaveTextContent('prod-eu')
   expect(screen.queryByText(/cannot be rendered/)).not.toBeInTheDocument()
 })
@@ -159,7 +160,7 @@ test('a stack shows its services, what each asks for with each plan, and how the
   const table = within(await screen.findByRole('region', { name: 'What it installs' }))
   const rows = table.getAllByRole('row').slice(1)
   expect(rows[0]).toHaveTextContent('nothing')
-  expect(rows[1]).toHaveTextContent('may be left out')
+  expect(rows[1]).toHaveTextContent(packageTexts.optional)
   expect(within(rows[1] as HTMLElement).getByText('Kafka')).toBeInTheDocument()
   expect(rows[1]).toHaveTextContent('0.5 cores, 1 GiB')
   expect(screen.getByText('Stack of 2 services')).toBeInTheDocument()

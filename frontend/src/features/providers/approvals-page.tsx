@@ -1,4 +1,5 @@
 /** For administrators of the portal: packages that are to be listed for everybody. */
+
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
@@ -13,6 +14,7 @@ import { toast } from '../../components/toasts'
 import { referenceOf } from '../../lib/packages'
 import { useOrg } from '../../lib/session'
 import { requestsQuery, useListing } from './api/listing'
+import { providerTexts } from './rules/texts'
 
 export function ApprovalsPage(): ReactElement {
   const org = useOrg()
@@ -49,7 +51,7 @@ export function ApprovalsPage(): ReactElement {
         isEmpty={(list) => list.length === 0}
         empty={
           <section className="card">
-            <Empty title="No packages to approve">
+            <Empty title={providerTexts.nothingToApprove}>
               A package appears here when its provider asks for it to be listed for everybody.
             </Empty>
           </section>

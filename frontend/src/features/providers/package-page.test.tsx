@@ -2,6 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
+import { providerTexts } from './rules/texts'
 
 const version = (number: string, state: string, channels: string[] = []) => ({
   version: number,
@@ -50,7 +51,7 @@ test('withdrawing says what becomes of running services, needs a reason, and can
   const asked = answer('patch', `${place}versions/1.0.0/`, missing, 400)
   const { user } = renderAt('/p/acme/packages/shop')
   const dialog = await choose(user, '1.0.0', 'Withdraw…')
-  expect(await within(dialog).findByText(/3 services with it keep running/)).toBeInTheDocument()
+  expect(await within(dialog).findByText(providerTexts.keepRunning(3), { exact: false })).toBeInTheDocument()
   expect(await violations()).toEqual([])
   await user.click(within(dialog).getByRole('button', { name: 'Withdraw' }))
   expect(await within(dialog).findByText('Say why.')).toBeInTheDocument()
@@ -72,7 +73,7 @@ test('a channel is moved to another version, and removed after a question', asyn
   const removed = answer('delete', `${place}channels/stable/`, null, 204)
   const { user } = renderAt('/p/acme/packages/shop')
   await user.selectOptions(await screen.findByLabelText('Version of stable'), '1.0.0')
-  expect(await screen.findByText('stable points to 1.0.0.')).toBeInTheDocument()
+  expect(await screen.findByText(providerTexts.channelMoved('stable', '1.0.0'))).toBeInTheDocument()
   expect(moved[0]?.body).toEqual({ name: 'stable', version: '1.0.0' })
   await user.click(screen.getByRole('button', { name: 'Remove stable' }))
   expect(removed).toHaveLength(0)

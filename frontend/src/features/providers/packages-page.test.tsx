@@ -3,6 +3,7 @@ import { HttpResponse, http } from 'msw'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, server, session } from '../../test/server'
+import { providerTexts } from './rules/texts'
 
 const provider = { id: 'p1', slug: 'anywhere', name: 'Anywhere', organization: 'tern' }
 
@@ -60,7 +61,7 @@ test('an owner asks for a package to be listed for everybody', async () => {
   const button = await screen.findByRole('button', { name: 'List Kafka for everybody' })
   answer('get', 'providers/anywhere/packages/', listOf([{ ...entry, listing: 'requested' }]))
   await user.click(button)
-  expect(await screen.findByText(/waits for an administrator/)).toBeInTheDocument()
+  expect(await screen.findByText(providerTexts.awaitsApproval)).toBeInTheDocument()
   expect(calls).toHaveLength(1)
 })
 
@@ -91,7 +92,7 @@ test('an administrator of the portal approves a package', async () => {
   expect(await violations()).toEqual([])
   answer('get', 'catalog/requests/', listOf([]))
   await user.click(button)
-  expect(await screen.findByText('No packages to approve')).toBeInTheDocument()
+  expect(await screen.findByText(providerTexts.nothingToApprove)).toBeInTheDocument()
   await waitFor(() => expect(calls).toHaveLength(1))
 })
 

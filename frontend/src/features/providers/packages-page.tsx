@@ -24,6 +24,7 @@ import { ProviderTabs } from './components/provider-tabs'
 import { UploadCard } from './components/upload-card'
 import { VersionWeeks } from './components/version-weeks'
 import { adoptionText, healthCounts, healthyShare, versionBars } from './rules/adoption'
+import { providerTexts } from './rules/texts'
 
 function Versions({ entry }: { entry: ProviderPackage }): ReactElement {
   return (
@@ -84,8 +85,7 @@ function Listed({ provider, entry }: { provider: string; entry: ProviderPackage 
   const ask = useListing()
   const { name, title } = entry.package
   if (entry.listing === 'public') return <span className="end faint small">found by everybody</span>
-  if (entry.listing === 'requested')
-    return <span className="end faint small">waits for an administrator of the portal to list it for everybody</span>
+  if (entry.listing === 'requested') return <span className="end faint small">{providerTexts.awaitsApproval}</span>
   return (
     <span className="end row">
       {ask.error ? (
@@ -94,7 +94,7 @@ function Listed({ provider, entry }: { provider: string; entry: ProviderPackage 
         </span>
       ) : (
         <span className="faint small break">
-          {entry.message ? `not listed for everybody: ${entry.message}` : 'found by your organization'}
+          {entry.message ? providerTexts.notListed(entry.message) : 'found by your organization'}
         </span>
       )}
       <OwnersOnly>

@@ -2,6 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf } from '../../test/server'
+import { providerTexts } from './rules/texts'
 
 const provider = { id: 'p1', slug: 'acme', name: 'Acme', organization: 'tern' }
 const install = {
@@ -94,5 +95,5 @@ test('a publisher reads why a package is not listed for everybody', async () => 
   const entry = { package: { name: 'shop', title: 'Shop' }, installs: 0, versions: [], failed_operations: [] }
   answer('get', 'providers/acme/packages/', listOf([{ ...entry, listing: 'organization', message: 'Add a README.' }]))
   renderAt('/p/acme/packages')
-  expect(await screen.findByText('not listed for everybody: Add a README.')).toBeInTheDocument()
+  expect(await screen.findByText(providerTexts.notListed('Add a README.'))).toBeInTheDocument()
 })

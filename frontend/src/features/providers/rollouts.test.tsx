@@ -4,6 +4,7 @@ import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
 import { progressText, readStages, stagesOf, stateOf } from './rules/rollouts'
+import { providerTexts } from './rules/texts'
 
 const rollout: Rollout = {
   id: 'r1',
@@ -86,7 +87,7 @@ test('a version is rolled out; a refusal is shown', async () => {
     409,
   )
   await user.click(within(dialog).getByRole('button', { name: 'Roll out' }))
-  expect(within(dialog).getByText(/percentages that grow to 100/)).toBeInTheDocument()
+  expect(within(dialog).getByText(providerTexts.wrongStages)).toBeInTheDocument()
   expect(refused).toHaveLength(0)
   await user.clear(stages)
   await user.type(stages, '10, 100')

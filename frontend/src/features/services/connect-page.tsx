@@ -1,4 +1,5 @@
 /** Connect: the way from one's own machine, addresses, credentials hidden until asked for, snippets to copy. */
+
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
@@ -14,6 +15,7 @@ import { DnsRecords } from './components/dns-records'
 import { EndpointAddress } from './components/endpoint-address'
 import { OwnMachine } from './components/own-machine'
 import { endpointLines, readsPasswordFile, snippets, worksInside } from './rules/connect'
+import { serviceTexts } from './rules/texts'
 
 function Addresses({ connection, service }: { connection: Connection; service: Service }): ReactElement {
   return (
@@ -94,7 +96,7 @@ function Ready({ connection, service }: { connection: Connection; service: Servi
               <header>
                 <h2>Credentials</h2>
               </header>
-              <p className="pad dim">Owners and members of this organization can see them.</p>
+              <p className="pad dim">{serviceTexts.whoSeesCredentials}</p>
             </section>
           ))}
         <Snippets connection={connection} />
@@ -162,7 +164,7 @@ export function ConnectPage(): ReactElement | null {
       empty={
         <section className="card">
           {service.health.verdict === 'healthy' ? (
-            <Empty title="Nothing to connect to">Nothing that its chart installed has an address.</Empty>
+            <Empty title="Nothing to connect to">{serviceTexts.noAddress}</Empty>
           ) : (
             <Empty title="Nothing to connect to yet">
               Addresses and credentials appear here when the service is up.

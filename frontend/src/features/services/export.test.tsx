@@ -29,7 +29,7 @@ test('the menu opens the file, the commands, and what is left out', async () => 
   expect(await shown.findByText('replicas: 3')).toBeInTheDocument()
   expect(shown.getByText('helm upgrade cache')).toBeInTheDocument()
   expect(shown.getAllByRole('listitem').map((item) => item.textContent)).toEqual([
-    'auth.password is in the Secret cache, key password',
+    expect.stringMatching(/^auth\.password .*\bcache\b.* password$/),
     'users',
   ])
   expect(await violations()).toEqual([])

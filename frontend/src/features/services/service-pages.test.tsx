@@ -1,9 +1,12 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { HttpResponse, http, type JsonBodyType } from 'msw'
 import type { Operation, PlanResult, Removal, Service } from '../../api/types'
+import { formTexts } from '../../lib/form/texts'
+import { operationVerbs, sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem, server, session } from '../../test/server'
+import { serviceTexts } from './rules/texts'
 
 const service: Service = {
   id: 's1',
@@ -178,7 +181,7 @@ describe('the overview', () => {
       } as Operation,
     })
     renderAt('/o/tern/services/s1')
-    expect(await screen.findByText('orders was not installed')).toBeInTheDocument()
+    expect(await screen.findByText(`orders ${operationVerbs.install.undone}`)).toBeInTheDocument()
     expect(screen.getByText(/asked for/, { selector: 'p' })).toHaveTextContent(/asked for 1 Nov by mira@tern\.example/)
     expect(screen.queryByText(/· installed/)).not.toBeInTheDocument()
   })
@@ -248,7 +251,7 @@ describe('the overview', () => {
     expect(within(stepper).getByRole('button', { name: 'One fewer' })).toBeDisabled()
     expect(screen.getByText('Brokers hold data.')).toBeInTheDocument()
     await user.click(within(stepper).getByRole('button', { name: '2 more' }))
-    expect(screen.getByText('The package allows at most 5.')).toBeInTheDocument()
+    expect(screen.getByText(sharedTexts.largestSize(5))).toBeInTheDocument()
     await user.click(screen.getByRole('button', { name: 'Scale to 5' }))
     const dialog = await screen.findByRole('dialog', { name: 'Scale brokers of orders from 3 to 5' })
     expect(await within(dialog).findByText('starts 2 more pods')).toBeInTheDocument()
@@ -285,7 +288,7 @@ describe('the overview', () => {
     asViewer()
     given()
     renderAt('/o/tern/services/s1')
-    expect(await screen.findByText('Owners and members can scale.')).toBeInTheDocument()
+    expect(await screen.findByText(serviceTexts.whoMayScale)).toBeInTheDocument()
   })
 })
 
@@ -422,7 +425,7 @@ describe('connect', () => {
     }
     answer('get', 'services/s1/connect/', nothing)
     renderAt('/o/tern/services/s1/connect')
-    expect(await screen.findByText('Nothing that its chart installed has an address.')).toBeVisible()
+    expect(await screen.findByText(serviceTexts.noAddress)).toBeVisible()
   })
 
   test('shows addresses at once and credentials only when asked for', async () => {
@@ -479,7 +482,7 @@ describe('connect', () => {
     const { user } = renderAt('/o/tern/services/s1/connect')
     const use = await screen.findByRole('region', { name: 'Use it' })
     expect(use).toHaveTextContent('inside the cluster')
-    expect(use).toHaveTextContent('from the file ./password')
+    expect(within(use).getByText('./password', { selector: 'p > code' })).toBeInTheDocument()
     await user.click(within(use).getByRole('button', { name: 'Forward' }))
     expect(use).not.toHaveTextContent('inside the cluster')
     expect(use).not.toHaveTextContent('./password')
@@ -489,7 +492,7 @@ describe('connect', () => {
     answer('get', 'services/s1/forward/', problem('x', 'Broken', ''), 500)
     renderAt('/o/tern/services/s1/connect')
     expect(await screen.findByText('anywhere connect orders --forward')).toBeInTheDocument()
-    expect(screen.getByText('It brings the service to a port of your machine while it runs.')).toBeInTheDocument()
+    expect(screen.getByText(serviceTexts.forwardsPort)).toBeInTheDocument()
   })
   test('copies the password without showing it', async () => {
     given()
@@ -518,7 +521,7 @@ describe('connect', () => {
     asViewer()
     given()
     renderAt('/o/tern/services/s1/connect')
-    expect(await screen.findByText('Owners and members of this organization can see them.')).toBeInTheDocument()
+    expect(await screen.findByText(serviceTexts.whoSeesCredentials)).toBeInTheDocument()
     expect(screen.queryByText('On your machine')).not.toBeInTheDocument()
   })
 })
@@ -764,7 +767,7 @@ describe('values', () => {
     await user.clear(field)
     await user.type(field, '9')
     await user.click(screen.getByRole('button', { name: 'Review changes' }))
-    expect(await screen.findAllByText(/The largest possible value is 5\./)).not.toHaveLength(0)
+    expect(await screen.findAllByText(formTexts.maximum(5), { exact: false })).not.toHaveLength(0)
     expect(plans).toHaveLength(0)
   })
   test('a text that cannot be read keeps the change from being checked', async () => {
@@ -904,7 +907,7 @@ describe('a service of a stack', () => {
     swallowOperation('o9')
     const { user } = renderAt('/o/tern/services/s1?do=uninstall')
     const dialog = await screen.findByRole('dialog')
-    expect(within(dialog).getByText('data-spark and data-jupyter are bound to it')).toBeInTheDocument()
+    expect(within(dialog).getByText(serviceTexts.othersBound(['data-spark', 'data-jupyter']))).toBeInTheDocument()
     await user.click(within(dialog).getByRole('button', { name: 'Uninstall' }))
     await waitFor(() => expect(calls[0]?.body).toEqual({ delete_data: false, force: true }))
   })
@@ -946,9 +949,11 @@ describe('the web pages of a service', () => {
     const { user } = renderAt('/o/tern/services/s1')
     await user.click(await screen.findByRole('button', { name: 'Share the address' }))
     await user.click(screen.getByRole('button', { name: 'Continue' }))
-    expect(screen.getByText(/Type a domain name/)).toBeVisible()
+    expect(screen.getByText(serviceTexts.wrongHost)).toBeVisible()
     await user.type(screen.getByLabelText('Domain'), 'https://a.test/')
-    expect(await screen.findByText('It answers to *.test. The certificate is its own.')).toBeVisible()
+    expect(
+      await screen.findByText(`${serviceTexts.gatewayHosts(['*.test'])} ${serviceTexts.gatewayCertificate}`),
+    ).toBeVisible()
     expect(screen.queryByLabelText('Certificate')).toBeNull()
     await user.selectOptions(screen.getByLabelText('Through'), 'An Ingress')
     await screen.findByRole('option', { name: 'Issued by letsencrypt' })

@@ -2,9 +2,11 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { http } from 'msw'
 import { describe, expect, test, vi } from 'vitest'
 import type { ServiceSummary } from '../../api/types'
+import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem, server, session } from '../../test/server'
+import { serviceTexts } from './rules/texts'
 
 const service = (
   id: string,
@@ -98,9 +100,10 @@ describe('the list', () => {
     renderAt('/o/tern/services?state=uninstalled')
     const row = (await screen.findByRole('link', { name: 'orders' })).closest('tr')
     expect(row).toHaveTextContent('Suspended')
-    expect(row).toHaveTextContent('Uninstalled: nothing of it runs.')
-    expect(row).not.toHaveTextContent(/Unknown|not checked recently/)
-    expect(screen.getByText(/^What was uninstalled\./)).toBeInTheDocument()
+    expect(row).toHaveTextContent(sharedTexts.uninstalled)
+    expect(row).not.toHaveTextContent('Unknown')
+    expect(row).not.toHaveTextContent(serviceTexts.stale)
+    expect(screen.getByText(serviceTexts.uninstalledList)).toBeInTheDocument()
     expect(screen.queryByRole('checkbox')).not.toBeInTheDocument()
   })
   test('keeps its error while it is tried anew', async () => {
@@ -127,7 +130,7 @@ describe('the list', () => {
   test('a search without a result can be cleared', async () => {
     answer('get', list, listOf([]))
     const { user, search } = renderAt('/o/tern/services?q=kafak')
-    expect(await screen.findByText('No service matches “kafak”')).toBeInTheDocument()
+    expect(await screen.findByText(serviceTexts.noMatch('kafak'))).toBeInTheDocument()
     await user.click(screen.getByRole('button', { name: 'Clear filters' }))
     await waitFor(() => expect(search()).toEqual({}))
   })
@@ -164,7 +167,7 @@ describe('several services', () => {
     expect(await violations()).toEqual([])
     expect(asked).toHaveLength(0)
     await user.click(within(dialog).getByRole('button', { name: 'Uninstall 2 services' }))
-    expect(await within(dialog).findByText('1 started, 1 was refused.')).toBeInTheDocument()
+    expect(await within(dialog).findByText(serviceTexts.started(1, 1))).toBeInTheDocument()
     expect(within(dialog).getByRole('link', { name: 'View operation' })).toHaveAttribute(
       'href',
       '/o/tern/operations/o1',
@@ -195,7 +198,7 @@ describe('several services', () => {
     await user.click(await screen.findByRole('checkbox', { name: 'Select all that are shown' }))
     await user.click(screen.getByRole('button', { name: 'Retry' }))
     const dialog = await screen.findByRole('dialog', { name: 'Retry 1 service?' })
-    expect(within(dialog).getByText('Left out: another operation is in progress')).toBeInTheDocument()
+    expect(within(dialog).getByText(serviceTexts.leftOut(serviceTexts.busy))).toBeInTheDocument()
     await user.click(within(dialog).getByRole('button', { name: 'Retry 1 service' }))
     await waitFor(() => expect(retried).toHaveLength(1))
     expect(retried[0]?.headers.get('If-Match')).toBe('"4"')

@@ -19,6 +19,7 @@ import { BulkDialog } from './components/bulk-dialog'
 import { ListFilters } from './components/list-filters'
 import { ServiceTable } from './components/service-table'
 import type { BulkVerb } from './rules/bulk'
+import { serviceTexts } from './rules/texts'
 
 export function ServicesPage(): ReactElement {
   const { org } = useParams({ from: '/app/o/$org/services' })
@@ -43,10 +44,7 @@ export function ServicesPage(): ReactElement {
       <PageHead
         title="Services"
         lead={
-          filters.state === 'uninstalled'
-            ? 'What was uninstalled. ' +
-              'Data that was kept is found again when the same package is installed under the same name.'
-            : 'Everything that runs for this organization.'
+          filters.state === 'uninstalled' ? serviceTexts.uninstalledList : 'Everything that runs for this organization.'
         }
         acts={mayChange && !none ? install : undefined}
       />
@@ -61,7 +59,7 @@ export function ServicesPage(): ReactElement {
         <section className="card">
           {filtered ? (
             <Empty
-              title={filters.q ? `No service matches “${filters.q}”` : 'No service matches'}
+              title={serviceTexts.noMatch(filters.q)}
               action={<Button onClick={() => go({ sort: filters.sort })}>Clear filters</Button>}
             >
               Other filters may show more.

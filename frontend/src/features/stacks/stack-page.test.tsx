@@ -1,10 +1,12 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import type { Operation, Stack, StackMember } from '../../api/types'
+import { operationVerbs, sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, problem } from '../../test/server'
 import { stackChange } from './rules/change'
+import { stackTexts } from './rules/texts'
 
 const member = (name: string, title: string, over: Partial<StackMember> = {}): StackMember => ({
   member: name,
@@ -72,7 +74,7 @@ test('a stack shows its services, how they are and what each is bound to', async
   renderAt('/o/tern/stacks/k1')
   expect(await screen.findByRole('heading', { level: 1, name: 'data' })).toBeInTheDocument()
   expect(screen.getByText('Small, 3 services')).toBeInTheDocument()
-  expect(screen.getByText('2 of 3 services healthy. data-spark: The image was not found.')).toBeInTheDocument()
+  expect(screen.getByText(sharedTexts.someHealthy(2, 3, 'data-spark: The image was not found.'))).toBeInTheDocument()
   const rows = within(screen.getByRole('table')).getAllByRole('row').slice(1)
   expect(rows.map((row) => within(row).getByRole('link').getAttribute('href'))).toEqual([
     '/o/tern/services/s-kafka',
@@ -122,7 +124,7 @@ test('a failed install says why and where to go on', async () => {
   }
   answer('get', 'stacks/k1/', { ...stack, operation: operation({ state: 'failed', error }) })
   renderAt('/o/tern/stacks/k1')
-  expect(await screen.findByText('data was not installed')).toBeInTheDocument()
+  expect(await screen.findByText(`data ${operationVerbs.install_stack.undone}`)).toBeInTheDocument()
   expect(screen.getByText('data-spark: The image was not found')).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'View details' })).toBeInTheDocument()
 })
@@ -141,7 +143,7 @@ test('uninstalling keeps the data, or wants the name typed', async () => {
   await user.click(await screen.findByRole('button', { name: 'Uninstall the stack' }))
   const dialog = await screen.findByRole('dialog')
   expect(
-    within(dialog).getByText(/data-spark, data-object-store and data-kafka stop in this order/),
+    within(dialog).getByText(stackTexts.stopInOrder(['data-spark', 'data-object-store', 'data-kafka'])),
   ).toBeInTheDocument()
   await user.click(within(dialog).getByRole('radio', { name: /Delete the data too/ }))
   expect(within(dialog).getByRole('button', { name: 'Uninstall and delete the data' })).toBeDisabled()
@@ -203,7 +205,7 @@ test('an uninstalled stack can be installed again under the same name', async ()
     members: [member('kafka', 'Kafka', { state: 'uninstalled' })],
   })
   renderAt('/o/tern/stacks/k1')
-  expect(await screen.findByText('This stack is uninstalled')).toBeInTheDocument()
+  expect(await screen.findByText(stackTexts.uninstalled)).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Install again' })).toHaveAttribute(
     'href',
     '/o/tern/catalogue/data-stack/install?plan=small&cluster=c1&name=data&namespace=data&from=k1',

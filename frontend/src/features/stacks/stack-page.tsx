@@ -18,6 +18,7 @@ import { stackQuery } from '../../lib/subjects'
 import { ChangeDialog } from './components/change-dialog'
 import { UninstallDialog } from './components/uninstall-dialog'
 import { absence, boundTo, desiredText, seen } from './rules/stack'
+import { stackTexts } from './rules/texts'
 
 function Notes({ stack, org }: { stack: Stack; org: string }): ReactElement | null {
   const { operation } = stack
@@ -26,7 +27,7 @@ function Notes({ stack, org }: { stack: Stack; org: string }): ReactElement | nu
       <section className="note v-suspended">
         <div>
           <p>
-            <b>This stack is uninstalled</b>
+            <b>{stackTexts.uninstalled}</b>
           </p>
           <p className="dim">Data that was kept is found again when the same stack is installed under this name.</p>
         </div>

@@ -4,6 +4,7 @@ import type { PortalStatus } from '../../api/types'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, problem } from '../../test/server'
+import { statusTexts } from './rules/texts'
 
 const at = '2026-11-01T00:00:00Z'
 const well: PortalStatus = {
@@ -22,8 +23,8 @@ const well: PortalStatus = {
 test('a portal that runs says so', async () => {
   answer('get', 'status/', well)
   renderAt('/status')
-  expect(await screen.findByText('The portal runs as it should.')).toBeInTheDocument()
-  expect(screen.getByText('No cluster is connected.')).toBeInTheDocument()
+  expect(await screen.findByText(statusTexts.fine)).toBeInTheDocument()
+  expect(screen.getByText(statusTexts.noClusters)).toBeInTheDocument()
   expect(await violations()).toEqual([])
 })
 

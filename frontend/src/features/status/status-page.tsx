@@ -1,4 +1,5 @@
 /** For administrators of the portal: does it run itself, and what to do when it does not. */
+
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement, ReactNode } from 'react'
 import type { PortalStatus } from '../../api/types'
@@ -11,6 +12,7 @@ import { Verdict } from '../../components/verdict'
 import { bytes, count } from '../../lib/format'
 import { useLastError } from '../../lib/last-error'
 import { statusQuery } from './api/status'
+import { statusTexts } from './rules/texts'
 
 function Card({ id, title, children }: { id: string; title: string; children: ReactNode }): ReactElement {
   return (
@@ -28,7 +30,7 @@ function Findings({ findings }: Pick<PortalStatus, 'findings'>): ReactElement {
     return (
       <p className="note v-healthy" role="status">
         <VerdictIcon verdict="healthy" />
-        <span>The portal runs as it should.</span>
+        <span>{statusTexts.fine}</span>
       </p>
     )
   return (
@@ -128,7 +130,7 @@ function Clusters({ clusters, clusters_count }: Pick<PortalStatus, 'clusters' | 
   return (
     <Card id="clusters" title="Watched clusters">
       {clusters.length === 0 ? (
-        <p className="pad dim">No cluster is connected.</p>
+        <p className="pad dim">{statusTexts.noClusters}</p>
       ) : (
         <table className="flat">
           <thead>

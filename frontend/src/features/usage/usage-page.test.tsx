@@ -5,6 +5,7 @@ import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
 import { draftOf } from './rules/price-draft'
+import { usageTexts } from './rules/texts'
 
 const costs = [{ currency: 'EUR', amount: '12.50' }]
 const used = { hours: 240, cpu_hours: 120.25, memory_gib_hours: 480, storage_gib_hours: 0, costs }
@@ -27,7 +28,7 @@ test('a month with its services, their cost and the sum', async () => {
 test('nothing was used, or it cannot be read', async () => {
   answer('get', 'organizations/tern/usage/', month)
   renderAt('/o/tern/usage')
-  expect(await screen.findByText('Nothing was used in November 2026')).toBeVisible()
+  expect(await screen.findByText(usageTexts.empty('November 2026'))).toBeVisible()
   answer('get', 'organizations/tern/usage/', problem('request.failed', 'The database is away', ''), 503)
   renderAt('/o/tern/usage?month=2026-12')
   expect(await screen.findByText('The database is away')).toBeVisible()

@@ -10,6 +10,7 @@ import { useOrg } from '../../lib/session'
 import { usageQuery } from './api/usage'
 import { MonthChoice } from './components/month-choice'
 import { type Column, UsageTable } from './components/usage-table'
+import { usageTexts } from './rules/texts'
 import { monthName } from './rules/usage'
 
 type Line = MonthUsage['lines'][number]
@@ -63,7 +64,7 @@ export function UsagePage(): ReactElement {
         isEmpty={(found) => found.lines.length === 0}
         empty={
           <section className="card">
-            <Empty title={`Nothing was used in ${monthName(query.data?.month ?? '2026-01')}`}>
+            <Empty title={usageTexts.empty(monthName(query.data?.month ?? '2026-01'))}>
               A service appears here a minute after it was installed.
             </Empty>
           </section>

@@ -3,6 +3,7 @@ import type { Volume } from '../../api/types'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
+import { volumeTexts } from './rules/texts'
 
 const volume: Volume = {
   id: 'v1',
@@ -44,5 +45,5 @@ test('a kept volume says whose it was, and is deleted once its name is typed', a
 test('without any the page says when there would be some', async () => {
   answer('get', 'organizations/tern/volumes/', listOf([]))
   renderAt('/o/tern/volumes')
-  expect(await screen.findByText('No volumes are kept')).toBeInTheDocument()
+  expect(await screen.findByText(volumeTexts.empty)).toBeInTheDocument()
 })

@@ -17,6 +17,7 @@ import { useLastError } from '../../lib/last-error'
 import { isActive } from '../../lib/operations'
 import { useMayChange } from '../../lib/session'
 import { useDeleteVolume, volumesQuery } from './api/volumes'
+import { volumeTexts } from './rules/texts'
 
 function DeleteDialog({ volume, org, onClose }: { volume: Volume; org: string; onClose: () => void }): ReactElement {
   const follow = useFollow(org)
@@ -102,7 +103,7 @@ export function VolumesPage(): ReactElement {
       )}
       {query.data && volumes.length === 0 && (
         <section className="card">
-          <Empty title="No volumes are kept">
+          <Empty title={volumeTexts.empty}>
             Volumes are listed here when you uninstall a service and keep its data.
           </Empty>
         </section>

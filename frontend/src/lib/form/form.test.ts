@@ -6,6 +6,7 @@ import { dotsAt, hideSecrets, showSecrets, withoutSecrets } from './masks'
 import { patternSentence } from './pattern'
 import { shownIn, toQuantity, unitToAsk } from './quantity'
 import { replaceSecrets, takeSecrets, withSecrets } from './secrets'
+import { formTexts } from './texts'
 import { errorsAt, validateValues } from './validate'
 import { difference, getPath, leafPaths, mergeValues, prune, setPath, unsetPath } from './values'
 import { parseYaml, toYaml } from './yaml'
@@ -167,13 +168,13 @@ describe('validation', () => {
   test('good values have no errors', () => expect(validateValues(schema, defaults)).toEqual({}))
   test('each violation is said at its path in plain words', () => {
     const errors = validateValues(schema, { replicas: 9, auth: { database: 'A1' }, service: { type: 'Odd' }, wrong: 1 })
-    expect(errors.replicas).toEqual(['The largest possible value is 5.'])
+    expect(errors.replicas).toEqual([formTexts.maximum(5)])
     expect(errors['auth.database']?.[0]).toContain('lowercase letters')
-    expect(errors['service.type']).toEqual(['Choose one of ClusterIP, NodePort.'])
-    expect(errors.wrong).toEqual(['The package has no such value.'])
+    expect(errors['service.type']).toEqual([formTexts.oneOf(['ClusterIP', 'NodePort'])])
+    expect(errors.wrong).toEqual([formTexts.unknown])
   })
   test('what is missing is said at the missing path', () => {
-    expect(validateValues(schema, { auth: {} })).toEqual({ 'auth.database': ['Enter a value.'] })
+    expect(validateValues(schema, { auth: {} })).toEqual({ 'auth.database': [formTexts.missing] })
   })
 })
 
@@ -196,7 +197,7 @@ describe('yaml', () => {
     const secrets = ['auth.password', 'users.*.password']
     expect(parseYaml('auth:\n  password: 0123', secrets)).toEqual({
       ok: false,
-      errors: [{ line: 2, message: 'auth.password is a secret and has to be text. Put it in quotes.' }],
+      errors: [{ line: 2, message: formTexts.secretNotText('auth.password') }],
     })
     expect(parseYaml('users:\n- name: a\n  password: yes', secrets)).toMatchObject({ ok: false, errors: [{ line: 3 }] })
     expect(parseYaml('auth: {password: "0123"}\nusers: [{password: null}]', secrets).ok).toBe(true)
@@ -299,7 +300,7 @@ describe('what the bundled packages use', () => {
     },
   }
   test('a reserved name is refused at its field', () => {
-    expect(validateValues(own, { username: 'postgres' })).toEqual({ username: ['This value cannot be used here.'] })
+    expect(validateValues(own, { username: 'postgres' })).toEqual({ username: [formTexts.reserved] })
   })
   test('a wrong form is said with what is expected', () => {
     expect(validateValues(own, { username: 'A' })).toEqual({ username: ['This takes lowercase letters.'] })
@@ -307,15 +308,16 @@ describe('what the bundled packages use', () => {
   test.each([
     [
       '^[a-z][a-z0-9_]{0,62}$',
-      'This takes lowercase letters, digits and underscores, ' +
-        'begins with a lowercase letter and has at most 63 characters.',
+      formTexts.pattern(['lowercase letters', 'digits', 'underscores'], ['a lowercase letter'], 63),
     ],
     [
       '^[A-Za-z_][A-Za-z0-9_]*$',
-      'This takes lowercase letters, uppercase letters, ' +
-        'digits and underscores and begins with a lowercase letter, an uppercase letter or an underscore.',
+      formTexts.pattern(
+        ['lowercase letters', 'uppercase letters', 'digits', 'underscores'],
+        ['a lowercase letter', 'an uppercase letter', 'an underscore'],
+      ),
     ],
-    ['^[a-z0-9-]{1,20}$', 'This takes lowercase letters, digits and hyphens and has at most 20 characters.'],
+    ['^[a-z0-9-]{1,20}$', formTexts.pattern(['lowercase letters', 'digits', 'hyphens'], [], 20)],
     ['^[a-z/]+$', ''],
     ['^(a|b)$', ''],
     ['[a-z]+', ''],
@@ -342,13 +344,13 @@ describe('what the bundled packages use', () => {
     }
     expect(validateValues(schema, { heap: '512m', names: ['a'], extra: { a: 'b' }, size: '1Gi' })).toEqual({})
     expect(validateValues(schema, { heap: '512', names: ['a', 'A'], extra: { a: 'b\nc' }, size: '1' })).toEqual({
-      heap: ['This must be an amount such as 512m.'],
-      'names.1': ['This must be a name.'],
-      'extra.a': ['This must be one line.'],
-      size: ['This must be an amount such as 10Gi; 0 is not enough.'],
+      heap: [formTexts.mustBe('an amount such as 512m')],
+      'names.1': [formTexts.mustBe('a name')],
+      'extra.a': [formTexts.mustBe('one line')],
+      size: [formTexts.mustBeAboveZero('an amount such as 10Gi')],
     })
     expect(validateValues(schema, { extra: { A: 'b' } })).toEqual({
-      extra: ['Each name has to be a name of a setting.'],
+      extra: [formTexts.namesMustBe('a name of a setting')],
     })
     expect(Object.keys(validateValues(schema, { heap: 'an amount such as 512m' }))).toEqual(['heap'])
   })
@@ -358,10 +360,10 @@ describe('what the bundled packages use', () => {
       properties: { size: { type: 'string', pattern: '^[1-9][0-9]*(Gi|m)$', 'x-form': { widget: 'quantity', unit } } },
     })
     expect(validateValues(amount('GiB'), { size: '10GB' })).toEqual({
-      size: ['This is not an amount. Write one above 0 with its unit, such as 10Gi.'],
+      size: [formTexts.noAmount('10Gi')],
     })
     expect(validateValues(amount('cores'), { size: 'x' })).toEqual({
-      size: ['This is not an amount. Write one above 0 with its unit, such as 500m.'],
+      size: [formTexts.noAmount('500m')],
     })
   })
   test('what is wrong inside a list is found at the list, with its place', () => {
@@ -379,7 +381,7 @@ describe('what the bundled packages use', () => {
   test('free settings are checked by name and kind', () => {
     expect(Object.keys(validateValues(own, { extra: { Big: 1 } }))[0]).toMatch(/^extra/)
     expect(validateValues(own, { extra: { small: true } })).toEqual({
-      'extra.small': ['This must be text or a number.'],
+      'extra.small': [formTexts.mustBe('text or a number')],
     })
   })
 })

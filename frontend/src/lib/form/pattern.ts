@@ -1,5 +1,5 @@
 /** A pattern in words, when it is one of the plain kind that names are made of; the server says the same. */
-import { listed } from '../format'
+import { formTexts } from './texts'
 
 const signs: Record<string, string> = { _: 'underscores', '-': 'hyphens', '.': 'dots' }
 const ranges: [string, string][] = [
@@ -30,8 +30,6 @@ export function patternSentence(pattern: string): string {
   const first = wordsOf(found[1] ?? '')
   const rest = wordsOf(found[2] ?? '')
   if (rest.length === 0 || (found[1] && first.length === 0)) return ''
-  const parts = [`takes ${listed(rest)}`]
-  if (first.length > 0 && first.join() !== rest.join()) parts.push(`begins with ${listed(first.map(one), 'or')}`)
-  if (found[4]) parts.push(`has at most ${Number(found[4]) + (first.length > 0 ? 1 : 0)} characters`)
-  return `This ${listed(parts)}.`
+  const longest = found[4] ? Number(found[4]) + (first.length > 0 ? 1 : 0) : undefined
+  return formTexts.pattern(rest, first.join() === rest.join() ? [] : first.map(one), longest)
 }

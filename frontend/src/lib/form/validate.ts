@@ -1,8 +1,10 @@
 /** Values checked against the package's schema, without eval; messages by dotted path in plain words. */
+
 import { type OutputUnit, Validator } from '@cfworker/json-schema'
 import type { Values } from '../../api/types'
 import { resolveRef, type Schema } from './fields'
 import { patternSentence } from './pattern'
+import { formTexts } from './texts'
 
 export type FieldErrors = Record<string, string[]>
 
@@ -52,7 +54,7 @@ const typeLabels: Record<string, string> = {
 const amounts: Record<string, string> = { GiB: '10Gi', cores: '500m' }
 const noAmount = (schema: Schema) => {
   const unit = (schema['x-form'] as { unit?: string } | undefined)?.unit ?? ''
-  return `This is not an amount. Write one above 0 with its unit, such as ${amounts[unit] ?? '10Gi'}.`
+  return formTexts.noAmount(amounts[unit] ?? '10Gi')
 }
 const isQuantity = (schema: Schema) => (schema['x-form'] as { widget?: string } | undefined)?.widget === 'quantity'
 
@@ -61,55 +63,52 @@ function message(unit: OutputUnit, schema: Schema): string {
   switch (unit.keyword) {
     case 'type': {
       const wanted = [schema.type].flat().map((each) => typeLabels[String(each)] ?? String(each))
-      return `This must be ${wanted.join(' or ')}.`
+      return formTexts.mustBe(wanted.join(' or '))
     }
     case 'enum':
-      return `Choose one of ${(schema.enum as unknown[] | undefined)?.map(String).join(', ') ?? 'the allowed values'}.`
+      return formTexts.oneOf(schema.enum as unknown[] | undefined)
     case 'const': {
       // What stands in `else` says in words what a value has to be, where a pattern would say nothing to a person.
       const wording = unit.keywordLocation.endsWith('/else/const')
         ? (schema.else as Schema | undefined)?.const
         : undefined
-      if (wording !== undefined && isQuantity(schema)) return `This must be ${String(wording)}; 0 is not enough.`
-      return `This must be ${String(wording ?? schema.const)}.`
+      if (wording !== undefined && isQuantity(schema)) return formTexts.mustBeAboveZero(String(wording))
+      return formTexts.mustBe(String(wording ?? schema.const))
     }
     case 'minimum':
-      return `The smallest possible value is ${String(schema.minimum)}.`
+      return formTexts.minimum(schema.minimum)
     case 'exclusiveMinimum':
-      return `This must be more than ${String(schema.exclusiveMinimum)}.`
+      return formTexts.exclusiveMinimum(schema.exclusiveMinimum)
     case 'maximum':
-      return `The largest possible value is ${String(schema.maximum)}.`
+      return formTexts.maximum(schema.maximum)
     case 'exclusiveMaximum':
-      return `This must be less than ${String(schema.exclusiveMaximum)}.`
+      return formTexts.exclusiveMaximum(schema.exclusiveMaximum)
     case 'multipleOf':
-      return `This goes in steps of ${String(schema.multipleOf)}.`
+      return formTexts.multipleOf(schema.multipleOf)
     case 'minLength':
-      return schema.minLength === 1 ? 'Enter a value.' : `At least ${String(schema.minLength)} characters are needed.`
+      return schema.minLength === 1 ? formTexts.missing : formTexts.minLength(schema.minLength)
     case 'maxLength':
-      return `At most ${String(schema.maxLength)} characters are possible.`
+      return formTexts.maxLength(schema.maxLength)
     case 'minItems':
-      return `At least ${String(schema.minItems)} are needed.`
+      return formTexts.minItems(schema.minItems)
     case 'maxItems':
-      return `At most ${String(schema.maxItems)} are possible.`
+      return formTexts.maxItems(schema.maxItems)
     case 'uniqueItems':
-      return 'Each entry must be unique.'
+      return formTexts.notUnique
     case 'pattern':
       if (isQuantity(schema)) return noAmount(schema)
       if (typeof own === 'string') return own
       return (
-        patternSentence(String(schema.pattern)) ||
-        ['This does not have the format that the package expects.', schema.description].filter(Boolean).join(' ')
+        patternSentence(String(schema.pattern)) || [formTexts.wrongFormat, schema.description].filter(Boolean).join(' ')
       )
     case 'not':
-      return 'This value cannot be used here.'
+      return formTexts.reserved
     case 'propertyNames': {
       const wording = ((schema.propertyNames as Schema | undefined)?.else as Schema | undefined)?.const
-      return typeof wording === 'string'
-        ? `Each name has to be ${wording}.`
-        : 'One of the names does not have the format that the package expects.'
+      return typeof wording === 'string' ? formTexts.namesMustBe(wording) : formTexts.wrongNameFormat
     }
     case 'false':
-      return 'The package has no such value.'
+      return formTexts.unknown
     default:
       return unit.error
   }
@@ -129,11 +128,10 @@ export function validateValues(schema: Schema, values: Values): FieldErrors {
     const path = pointer(unit.instanceLocation)
     if (unit.keyword === 'required') {
       const missing = /required property "([^"]+)"/.exec(unit.error)?.[1]
-      add(missing ? [...path, missing] : path, 'Enter a value.')
+      add(missing ? [...path, missing] : path, formTexts.missing)
     } else add(path, message(unit, schemaAt(schema, path)))
   }
-  if (!result.valid && Object.keys(errors).length === 0)
-    add([], 'The package does not accept this combination of values.')
+  if (!result.valid && Object.keys(errors).length === 0) add([], formTexts.wrongCombination)
   return errors
 }
 

@@ -1,7 +1,9 @@
 /** Values as YAML text and back, as Helm reads it, with errors by line. */
+
 import { Document, isAlias, isMap, isScalar, isSeq, LineCounter, type Node, parseAllDocuments, visit } from 'yaml'
 import type { Json, Values } from '../../api/types'
 import { needsQuotes, plainScalar } from './scalar'
+import { formTexts } from './texts'
 import { isTree } from './values'
 
 export interface TextError {
@@ -47,7 +49,7 @@ class Reader {
     if (isMap(node)) return this.map(node.items, keys)
     const value = this.scalar(node)
     if (value !== null && typeof value !== 'string' && this.texts.some((path) => matches(path, keys))) {
-      throw new Unreadable(`${keys.join('.')} is a secret and has to be text. Put it in quotes.`, node as Node)
+      throw new Unreadable(formTexts.secretNotText(keys.join('.')), node as Node)
     }
     return value
   }
@@ -64,7 +66,7 @@ class Reader {
       if (name === null || isMap(key) || isSeq(key))
         throw new Unreadable('A key must be text or a number.', key as Node)
       const text = String(name)
-      if (given.has(text)) throw new Unreadable(`${text} appears twice. Remove one of them.`, key as Node)
+      if (given.has(text)) throw new Unreadable(formTexts.twice(text), key as Node)
       given.add(text)
       result[text] = this.value(value, [...keys, text])
     }

@@ -1,4 +1,5 @@
 /** API tokens: for the command line and for automation. */
+
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'
@@ -13,6 +14,7 @@ import { QueryView, Skeleton } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
 import { Ago, Moment } from '../../../components/time'
 import { tokensQuery, useCreateToken, useRevokeToken } from '../api/tokens'
+import { accountTexts } from '../rules/texts'
 
 const lives = [
   { days: 30, label: '30 days' },
@@ -163,7 +165,7 @@ export function TokensCard(): ReactElement {
           }}
           onConfirm={() => revoke.mutate(ending.id, { onSuccess: () => setEnding(null) })}
         >
-          <p>Requests that use this token will be refused. This cannot be undone.</p>
+          <p>{accountTexts.revoking}</p>
         </ConfirmDialog>
       )}
     </section>

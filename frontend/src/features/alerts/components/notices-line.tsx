@@ -1,25 +1,22 @@
 /** Who was told of an open alert, and who could not be. */
+
 import { useQuery } from '@tanstack/react-query'
 import { Fragment, type ReactElement } from 'react'
 import type { Notice } from '../../../api/types'
 import { Moment } from '../../../components/time'
 import { alertQuery } from '../../../lib/alerts'
 import { lastNotices } from '../rules/notices'
+import { alertTexts } from '../rules/texts'
 
 function NoticeState({ notice }: { notice: Notice }): ReactElement {
   const { name } = notice.channel
   if (notice.state === 'waiting') return <>Waiting to be sent to {name}</>
   if (notice.state === 'failed') {
-    return (
-      <span className="bad-text">
-        Not sent to {name}
-        {notice.error && `: ${notice.error}`}
-      </span>
-    )
+    return <span className="bad-text">{alertTexts.notSent(name, notice.error)}</span>
   }
   return (
     <>
-      Sent to {name} at <Moment at={notice.delivered_at ?? notice.created_at} />
+      {alertTexts.sent(name)} <Moment at={notice.delivered_at ?? notice.created_at} />
     </>
   )
 }

@@ -2,9 +2,11 @@
  * What an alert is about: links to its service and its cluster, and to the metrics that an alert rule of a package
  * reads.
  */
+
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Alert } from '../../../api/types'
+import { alertTexts } from '../rules/texts'
 
 export function Subject({ alert, org }: { alert: Alert; org: string }): ReactElement {
   const { service, cluster } = alert
@@ -41,7 +43,7 @@ export function Subject({ alert, org }: { alert: Alert; org: string }): ReactEle
           <Link to={alert.page}>Open its page</Link>
         </>
       )}
-      {alert.source === 'package' && ' · alert rule of the package'}
+      {alert.source === 'package' && ` · ${alertTexts.fromPackage}`}
       {alert.source === 'alertmanager' && ' · from Alertmanager'}
       {alert.link && (
         <>

@@ -1,10 +1,12 @@
 /** A channel as its form has it, and what the list says of it. */
+
 import type { Channel, ChannelKindName, QuietHours, Severity } from '../../../api/types'
 import { capital, listed } from '../../../lib/format'
 import { labelText } from '../../../lib/labels'
 import { severities, severityLabels } from '../../../lib/severities'
 import type { ChannelDraft } from '../api/channels'
 import { addressesOf, kinds } from './kinds'
+import { alertTexts } from './texts'
 
 export interface ChannelForm {
   name: string
@@ -43,7 +45,7 @@ export function formOf(channel: Channel | null, kind: ChannelKindName): ChannelF
 /** What is wrong in the form, by field. */
 export function formErrors(form: ChannelForm, secretsSet: string[]): Record<string, string[]> {
   const errors: Record<string, string[]> = {}
-  if (!form.name.trim()) errors.name = ['Enter a name.']
+  if (!form.name.trim()) errors.name = [alertTexts.noName]
   if (form.severities.length === 0) errors.severities = ['Choose at least one.']
   for (const field of kinds[form.kind].fields) {
     const value = (form.settings[field.name] ?? '').trim()

@@ -1,5 +1,7 @@
 /** What a cluster can do for services, as a list of short lines. */
+
 import type { ClusterInventory } from '../../../api/types'
+import { clusterTexts } from './texts'
 
 export interface Ability {
   able: boolean
@@ -28,12 +30,12 @@ export function abilities(inventory: ClusterInventory): Ability[] {
     list.push({
       able: false,
       text: 'Load balancers not seen',
-      detail: balancer.evidence || 'Nobody has asked this cluster for one yet',
+      detail: balancer.evidence || clusterTexts.balancerNotAsked,
     })
   list.push(
     inventory.ingress_classes.length > 0
       ? { able: true, text: 'Ingress', detail: names(inventory.ingress_classes) }
-      : { able: false, text: 'No ingress class', detail: 'Web services are reached by port-forward' },
+      : { able: false, text: 'No ingress class', detail: clusterTexts.withoutIngress },
   )
   list.push({
     able: zones.size > 1,
@@ -47,13 +49,13 @@ export function abilities(inventory: ClusterInventory): Ability[] {
   )
   list.push(
     inventory.metrics_api
-      ? { able: true, text: 'Use of CPU and memory is measured', detail: '' }
+      ? { able: true, text: clusterTexts.measured, detail: '' }
       : { able: false, text: 'No metrics', detail: 'Use of CPU and memory is not measured here' },
   )
   list.push(
     gpus > 0
       ? { able: true, text: `${gpus} GPU`, detail: '' }
-      : { able: false, text: 'No GPU', detail: 'GPU services do not fit here' },
+      : { able: false, text: 'No GPU', detail: clusterTexts.withoutGpu },
   )
   return list
 }

@@ -1,5 +1,7 @@
 /** What is said of a cluster that is expected. */
+
 import type { Join, VerdictName } from '../../../api/types'
+import { clusterTexts } from './texts'
 
 export interface JoinState {
   verdict: VerdictName
@@ -19,7 +21,7 @@ export function joinState(join: Join, now: number): JoinState {
   if (join.state === 'expired' || Date.parse(join.expires_at) <= now)
     return {
       verdict: 'suspended',
-      title: 'The command has expired',
+      title: clusterTexts.commandExpired,
       detail: 'Nobody ran it within 30 minutes. Get a new one.',
       isOpen: false,
     }
@@ -34,7 +36,7 @@ export function joinState(join: Join, now: number): JoinState {
     }
   return {
     verdict: 'progressing',
-    title: 'Waiting for your cluster…',
+    title: clusterTexts.waiting,
     detail: join.kubectl_context
       ? `${join.kubectl_context} has answered. Its account is being created.`
       : 'This page goes on by itself once the command runs.',

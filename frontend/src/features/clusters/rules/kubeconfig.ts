@@ -1,5 +1,7 @@
 /** What the register dialog says about a kubeconfig after the server has read it. */
+
 import type { Finding, KubeconfigInspection } from '../../../api/types'
+import { clusterTexts } from './texts'
 
 export interface ContextChoice {
   name: string
@@ -28,10 +30,8 @@ export function previewKubeconfig(answer: KubeconfigInspection, requested: strin
   const user = answer.contexts.find((context) => context.name === selected)?.user
   const sentence = answer.chosen
     ? [
-        `Read: server ${answer.chosen.host}`,
-        user && `, user ${user}`,
-        answer.chosen.credential === 'token' ? ', by token.' : ', by client certificate.',
-        answer.dropped.length > 0 && ` Left out: ${answer.dropped.join(', ')}.`,
+        clusterTexts.kubeconfigRead(answer.chosen.host, user, answer.chosen.credential),
+        answer.dropped.length > 0 && ` ${clusterTexts.leftOut(answer.dropped)}`,
       ]
         .filter(Boolean)
         .join('')

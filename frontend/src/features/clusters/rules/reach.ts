@@ -1,6 +1,8 @@
 /** Whether a cluster answers, in one word and one line. */
+
 import type { Cluster, VerdictName } from '../../../api/types'
 import { age, moment } from '../../../lib/format'
+import { clusterTexts } from './texts'
 
 export interface Reach {
   verdict: VerdictName
@@ -32,20 +34,13 @@ export function reachSummary(clusters: Pick<Cluster, 'reachability' | 'state'>[]
   const total = clusters.length
   const answering = clusters.filter((c) => c.state === 'registered' && c.reachability.reachable === true).length
   const silent = clusters.some((c) => c.reachability.reachable === false)
-  const answers =
-    total === answering
-      ? total === 1
-        ? 'it answers'
-        : 'all of them answer'
+  const first =
+    answering === total
+      ? clusterTexts.allAnswer(total)
       : answering === 0
-        ? total === 1
-          ? 'it does not answer'
-          : 'none of them answers'
-        : `${answering} of them ${answering === 1 ? 'answers' : 'answer'}`
-  const first = `${total} ${total === 1 ? 'cluster' : 'clusters'}, ${answers}.`
-  return silent
-    ? `${first} Services keep running on a cluster that does not answer, but they cannot be monitored or changed.`
-    : first
+        ? clusterTexts.noneAnswers(total)
+        : clusterTexts.someAnswer(answering, total)
+  return silent ? `${first} ${clusterTexts.whileSilent}` : first
 }
 
 /** The credential in words: how long it is good, which for a renewed one is how long the portal may be off. */
@@ -55,8 +50,7 @@ export function credentialLine(credential: Cluster['credential'], now: number): 
   if (credential.renewed_at) parts.push(`renewed ${moment(credential.renewed_at, now)}`)
   if (credential.expires_at) {
     const left = (Date.parse(credential.expires_at) - now) / 1000
-    const valid =
-      credential.kind === 'service-account' ? `the portal may be off for ${age(left)}` : `good for ${age(left)}`
+    const valid = credential.kind === 'service-account' ? clusterTexts.mayBeOff(age(left)) : `good for ${age(left)}`
     parts.push(left > 0 ? valid : 'expired')
   }
   return parts.join(', ') || 'does not expire'

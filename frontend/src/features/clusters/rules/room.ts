@@ -1,6 +1,8 @@
 /** How much of a cluster is asked for, as meters and sentences. */
+
 import type { Amounts, Cluster, ClusterInventory } from '../../../api/types'
 import { bytes, cores } from '../../../lib/format'
+import { clusterTexts } from './texts'
 
 export interface Meter {
   title: string
@@ -93,8 +95,8 @@ export function cell(
 /** "The largest single pod that fits now: 5.5 cores and 22 GiB." */
 export function largestPod(pod: ClusterInventory['largest_pod']): string {
   if (!pod) return 'What is asked for may not be seen, so the largest pod that fits is not known.'
-  if (pod.cpu <= 0 || pod.memory <= 0) return 'No further pod fits now.'
-  return `The largest single pod that fits now: ${cores(pod.cpu)} and ${bytes(pod.memory)}.`
+  if (pod.cpu <= 0 || pod.memory <= 0) return clusterTexts.noPodFits
+  return clusterTexts.largestPod(cores(pod.cpu), bytes(pod.memory))
 }
 
 /** The bars of one node; null when what is asked of it may not be seen. */

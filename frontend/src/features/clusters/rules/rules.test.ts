@@ -3,6 +3,7 @@ import { abilities } from './abilities'
 import { previewKubeconfig, refuseText, rightsByReason, suggestName } from './kubeconfig'
 import { credentialLine, reach, reachSummary } from './reach'
 import { cell, factsLine, largestPod, nodeShares, roomMeters, share } from './room'
+import { clusterTexts } from './texts'
 
 const GiB = 1024 ** 3
 const now = Date.parse('2026-11-21T14:20:00')
@@ -73,8 +74,8 @@ describe('room', () => {
     expect(cell('gpu', inventory.totals)).toBeNull()
   })
   test('the largest pod is said in words', () => {
-    expect(largestPod(inventory.largest_pod)).toBe('The largest single pod that fits now: 5.5 cores and 22 GiB.')
-    expect(largestPod({ cpu: 0, memory: GiB })).toBe('No further pod fits now.')
+    expect(largestPod(inventory.largest_pod)).toBe(clusterTexts.largestPod('5.5 cores', '22 GiB'))
+    expect(largestPod({ cpu: 0, memory: GiB })).toBe(clusterTexts.noPodFits)
   })
   test('a node has its own shares', () => {
     const node = inventory.nodes[0]
@@ -102,14 +103,10 @@ describe('reach', () => {
     expect(reach(given, now)).toEqual(expected)
   })
   test.each([
-    [[cluster({})], '1 cluster, it answers.'],
-    [[cluster({}), cluster({})], '2 clusters, all of them answer.'],
-    [
-      [cluster({}), cluster({ reachable: false })],
-      '2 clusters, 1 of them answers. Services keep running on a cluster that does not answer, ' +
-        'but they cannot be monitored or changed.',
-    ],
-    [[cluster({ reachable: null })], '1 cluster, it does not answer.'],
+    [[cluster({})], clusterTexts.allAnswer(1)],
+    [[cluster({}), cluster({})], clusterTexts.allAnswer(2)],
+    [[cluster({}), cluster({ reachable: false })], `${clusterTexts.someAnswer(1, 2)} ${clusterTexts.whileSilent}`],
+    [[cluster({ reachable: null })], clusterTexts.noneAnswers(1)],
   ])('the summary of %#', (given, expected) => {
     expect(reachSummary(given)).toBe(expected)
   })
@@ -122,7 +119,7 @@ describe('reach', () => {
         { kind: 'service-account', renewed_at: '2026-11-21T02:10:00', expires_at: '2026-11-22T02:20:00' },
         now,
       ),
-    ).toBe('renewed 02:10, the portal may be off for 12 h')
+    ).toBe(`renewed 02:10, ${clusterTexts.mayBeOff('12 h')}`)
     expect(credentialLine({ kind: 'token', renewed_at: null, expires_at: '2026-11-21T02:10:00' }, now)).toBe('expired')
     expect(credentialLine({ kind: 'token', renewed_at: null, expires_at: null }, now)).toBe('does not expire')
   })
@@ -131,12 +128,12 @@ describe('reach', () => {
 test('abilities say what follows from what is missing', () => {
   expect(abilities(inventory).map((ability) => [ability.able, ability.text, ability.detail])).toEqual([
     [true, 'Volumes that grow', 'gp3 (default)'],
-    [false, 'Load balancers not seen', 'Nobody has asked this cluster for one yet'],
-    [false, 'No ingress class', 'Web services are reached by port-forward'],
+    [false, 'Load balancers not seen', clusterTexts.balancerNotAsked],
+    [false, 'No ingress class', clusterTexts.withoutIngress],
     [true, '2 zones', ''],
     [false, 'No snapshots', ''],
-    [true, 'Use of CPU and memory is measured', ''],
-    [false, 'No GPU', 'GPU services do not fit here'],
+    [true, clusterTexts.measured, ''],
+    [false, 'No GPU', clusterTexts.withoutGpu],
   ])
 })
 
@@ -169,7 +166,10 @@ describe('kubeconfig', () => {
   })
   test('what was read is one sentence', () => {
     expect(previewKubeconfig(read, null).sentence).toBe(
-      'Read: server k8s.eu.example, user admin, by client certificate. Left out: preferences.',
+      [
+        clusterTexts.kubeconfigRead('k8s.eu.example', 'admin', 'certificate'),
+        clusterTexts.leftOut(['preferences']),
+      ].join(' '),
     )
   })
   test('a refusal keeps the button off; a remark does not', () => {

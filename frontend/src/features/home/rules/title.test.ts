@@ -1,18 +1,19 @@
 import { expect, test } from 'vitest'
 import { attentionVerdict } from './attention'
+import { homeTexts } from './texts'
 import { homeTitle } from './title'
 
 const none = { healthy: 0, progressing: 0, degraded: 0, failed: 0, suspended: 0, unknown: 0 }
 
 test.each([
-  [[], none, 'No services yet', 'Install the first one from the catalogue.'],
-  [[], { ...none, healthy: 1, suspended: 1 }, 'Nothing needs attention', '1 of 2 services is healthy.'],
-  [[], { ...none, healthy: 3 }, 'Everything is running', 'All 3 services are healthy.'],
+  [[], none, homeTexts.noServices, homeTexts.installFirst],
+  [[], { ...none, healthy: 1, suspended: 1 }, homeTexts.nothingToDo, homeTexts.someHealthy(1, 2)],
+  [[], { ...none, healthy: 3 }, homeTexts.allRunning, homeTexts.allHealthy(3)],
   [
     [1],
     { ...none, healthy: 1, failed: 1 },
-    '1 item needs attention',
-    '1 of 2 services is healthy. The most urgent comes first.',
+    homeTexts.toDo(1),
+    `${homeTexts.someHealthy(1, 2)} ${homeTexts.urgentFirst}`,
   ],
 ])('%j', (needs, counts, title, lead) => {
   expect(homeTitle({ needs_attention: needs as never[], counts })).toEqual({ title, lead })

@@ -1,4 +1,5 @@
 /** What the check found on the chosen cluster, or what keeps it from being looked at. */
+
 import type { ReactElement } from 'react'
 import type { PreflightResult } from '../../../api/types'
 import { FindingItem } from '../../../components/finding'
@@ -6,6 +7,7 @@ import { VerdictIcon } from '../../../components/icon'
 import { Skeleton } from '../../../components/states'
 import { count, requestsText } from '../../../lib/format'
 import { valuesRefusal } from '../../../lib/preflight'
+import { installTexts } from '../rules/texts'
 
 type Checked = PreflightResult['clusters'][number]
 const rank = { error: 0, warning: 1, note: 2 }
@@ -22,9 +24,7 @@ export interface CheckCardProps {
 /** What is said while there is no cluster to say it of. */
 function absence(clusters: Checked[] | undefined): string {
   if (!clusters) return 'Your clusters could not be checked.'
-  return clusters.length === 0
-    ? 'Connect a cluster to see what is checked there.'
-    : 'None of your clusters can run it. See the reason under each cluster.'
+  return clusters.length === 0 ? 'Connect a cluster to see what is checked there.' : installTexts.fitsNowhere
 }
 
 function Findings({ checked, refusal, valid, checking }: CheckCardProps & { checked: Checked }): ReactElement {

@@ -1,4 +1,5 @@
 /** Every cluster with whether it fits; one that cannot be chosen is not hidden and says why. */
+
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Finding, PreflightResult } from '../../../api/types'
@@ -9,6 +10,7 @@ import { Fit, Verdict } from '../../../components/verdict'
 import { valuesRefusal } from '../../../lib/preflight'
 import { useIsSlow } from '../../../lib/use-is-slow'
 import { bestFirst, canInstallOn } from '../rules/choice'
+import { installTexts } from '../rules/texts'
 
 type Checked = PreflightResult['clusters'][number]
 
@@ -119,7 +121,7 @@ export function ClusterBlock({
       <p className="lead" role="status">
         {error ??
           (checking
-            ? `Checking your clusters against your choices…${slow ? ' This takes longer than usual.' : ''}`
+            ? `${installTexts.checking}${slow ? ` ${installTexts.slow}` : ''}`
             : 'Checked against your choices.')}{' '}
         {(!checking || slow) && (
           <button type="button" className="link-btn" onClick={onCheck}>

@@ -1,6 +1,8 @@
 /** Which plan and which cluster are taken when nobody chose. */
+
 import type { PreflightResult } from '../../../api/types'
 import { valuesRefusal } from '../../../lib/preflight'
+import { installTexts } from './texts'
 
 type Checked = PreflightResult['clusters'][number]
 const order: Record<Checked['verdict'], number> = { fits: 0, risk: 1, no: 2 }
@@ -34,14 +36,11 @@ export function pickedCluster(own: string | null, kept: string | undefined, clus
 export function clusterRefusal(picked: string | null, clusters: Checked[]): string | null {
   const chosen = chooseCluster(picked, clusters)
   if (chosen && canInstallOn(chosen)) return null
-  if (clusters.length === 0) return 'Connect a cluster first.'
-  if (!clusters.some(canInstallOn)) return 'None of your clusters can run it. See the reason under each cluster.'
-  if (!chosen) return 'The cluster you chose is no longer connected. Choose another.'
+  if (clusters.length === 0) return installTexts.noCluster
+  if (!clusters.some(canInstallOn)) return installTexts.fitsNowhere
+  if (!chosen) return installTexts.clusterGone
   const why = chosen.findings.find((each) => each.level === 'error')?.title.replace(/\.$/, '')
-  return (
-    `It does not fit on ${chosen.cluster.name}${why ? `: ${why}` : ''}. ` +
-    'Choose another cluster, or follow the advice there.'
-  )
+  return installTexts.doesNotFit(chosen.cluster.name, why)
 }
 
 /** The wanted plan if there is one of that name, else the recommended, else the first. */

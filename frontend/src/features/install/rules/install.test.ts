@@ -3,6 +3,7 @@ import type { PreflightResult } from '../../../api/types'
 import { chooseCluster, choosePlan, clusterRefusal } from './choice'
 import { beginDraft, emptyDraft, readDraft, serverErrors } from './draft'
 import { refusalAtField } from './refusal'
+import { installTexts } from './texts'
 
 const checked = (id: string, verdict: 'fits' | 'risk' | 'no'): PreflightResult['clusters'][number] => ({
   cluster: { id, name: `cluster-${id}`, is_practice: false },
@@ -28,13 +29,11 @@ test('what keeps a choice of cluster from being installed on says why and what t
     findings: [{ level: 'error' as const, code: 'room', title: 'No node has 4 cores free.', detail: '', fix: '' }],
   }
   expect(clusterRefusal('a', [full, checked('b', 'fits')])).toBe(
-    'It does not fit on cluster-a: No node has 4 cores free. Choose another cluster, or follow the advice there.',
+    installTexts.doesNotFit('cluster-a', 'No node has 4 cores free'),
   )
-  expect(clusterRefusal('gone', [checked('b', 'fits')])).toBe(
-    'The cluster you chose is no longer connected. Choose another.',
-  )
-  expect(clusterRefusal('a', [full])).toMatch(/^None of your clusters can run it/)
-  expect(clusterRefusal(null, [])).toBe('Connect a cluster first.')
+  expect(clusterRefusal('gone', [checked('b', 'fits')])).toBe(installTexts.clusterGone)
+  expect(clusterRefusal('a', [full])).toBe(installTexts.fitsNowhere)
+  expect(clusterRefusal(null, [])).toBe(installTexts.noCluster)
   expect([
     clusterRefusal('b', [full, checked('b', 'risk')]),
     clusterRefusal(null, [full, checked('b', 'fits')]),

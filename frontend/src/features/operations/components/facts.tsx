@@ -1,4 +1,5 @@
 /** The three facts on an operation's page. */
+
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { Operation } from '../../../api/types'
@@ -6,6 +7,7 @@ import { TextWithTimes, useNow } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
 import { doingSentence, isActive, isFinal, operationWord } from '../../../lib/operations'
 import { clusterQuery, serviceQuery, stackQuery } from '../../../lib/subjects'
+import { sharedTexts } from '../../../lib/texts'
 import { timeSentence } from '../rules/timeline'
 import { workloadSentence } from '../rules/workloads'
 
@@ -57,8 +59,8 @@ function StackSeen({ id }: { id: string }): ReactElement {
   const text = gone
     ? 'Nothing of it runs.'
     : present.length === 0
-      ? 'Nothing of it runs yet.'
-      : `${healthy} of ${present.length} services healthy. ${verdict === seen ? (stack?.health.reason ?? '') : ''}`
+      ? sharedTexts.nothingRunsYet
+      : sharedTexts.someHealthy(healthy, present.length, verdict === seen ? stack?.health.reason : '')
   return (
     <div className={`seen v-${verdict}`}>
       <h2>Current state</h2>

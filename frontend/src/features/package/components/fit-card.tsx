@@ -1,4 +1,5 @@
 /** Where a plan of the package fits, cluster by cluster. */
+
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -8,6 +9,7 @@ import { Verdict } from '../../../components/verdict'
 import { referenceOf } from '../../../lib/packages'
 import { preflightQuery, valuesRefusal } from '../../../lib/preflight'
 import { suggestedNameQuery } from '../api/suggested-name'
+import { packageTexts } from '../rules/texts'
 
 const shapes = { fits: 'healthy', risk: 'degraded', no: 'failed' } as const
 const reason = (findings: Finding[]): string =>
@@ -50,7 +52,7 @@ export function FitCard({ org, item }: { org: string; item: Package }): ReactEle
             <div key={each.cluster.id}>
               <Verdict verdict={unchecked ? 'unknown' : shapes[each.verdict]}>{each.cluster.name}</Verdict>{' '}
               <span className="small dim break">
-                {unchecked && 'Not checked yet: '}
+                {unchecked && `${packageTexts.notChecked} `}
                 {reason(each.findings)}
               </span>
             </div>

@@ -1,10 +1,12 @@
 /** The services of a stack: what each is, what it asks for with each plan, and what it is bound to. */
+
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Package, PackageMember } from '../../../api/types'
 import { Icon } from '../../../components/icon'
 import { Tile } from '../../../components/tile'
 import { bytes, cores } from '../../../lib/format'
+import { packageTexts } from '../rules/texts'
 
 /**
  * What a member asks for with a plan; a line ends only between two amounts, so that three plans fit beside each other.
@@ -52,7 +54,7 @@ export function Members({ org, item }: { org: string; item: Package }): ReactEle
                     </Link>
                     <small>
                       {member.package_title} {member.app_version}
-                      {member.optional ? ', may be left out' : ''}
+                      {member.optional ? `, ${packageTexts.optional}` : ''}
                     </small>
                   </span>
                 </div>

@@ -1,4 +1,5 @@
 /** Channels: names that services follow, each for one version. Promotion moves the name. */
+
 import { type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import type { Package } from '../../../api/types'
@@ -10,6 +11,7 @@ import { ProblemPanel } from '../../../components/problem-panel'
 import { toast } from '../../../components/toasts'
 import { useRole } from '../../../lib/session'
 import { usePackageStates } from '../api/package-states'
+import { providerTexts } from '../rules/texts'
 
 export function ChannelsCard({ item, reference }: { item: Package; reference: string }): ReactElement {
   const { move, removeChannel } = usePackageStates(reference)
@@ -29,7 +31,7 @@ export function ChannelsCard({ item, reference }: { item: Package; reference: st
         onSuccess: () => {
           setName('')
           const undo = { label: 'Undo', onClick: () => before && move.mutate({ name: channel, version: before }) }
-          toast(`${channel} points to ${version}.`, before ? undo : undefined)
+          toast(providerTexts.channelMoved(channel, version), before ? undo : undefined)
         },
       },
     )

@@ -1,4 +1,5 @@
 /** Asks which version to roll out, and how carefully. */
+
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'
@@ -9,6 +10,7 @@ import { QueryView, Skeleton } from '../../../components/states'
 import { providerPackagesQuery } from '../../../lib/providers'
 import { useRollouts } from '../api/rollouts'
 import { readStages } from '../rules/rollouts'
+import { providerTexts } from '../rules/texts'
 
 const shown = ['stages', 'watch_minutes', 'max_failures']
 
@@ -24,7 +26,7 @@ export function StartRollout({ provider, onClose }: { provider: string; onClose:
     const data = new FormData(event.currentTarget)
     const text = (field: string) => String(data.get(field) ?? '')
     const stages = readStages(text('stages'))
-    setStagesProblem(stages ? undefined : ['Give percentages that grow to 100, such as 5, 25, 100.'])
+    setStagesProblem(stages ? undefined : [providerTexts.wrongStages])
     if (!stages) return
     start.mutate(
       {

@@ -1,6 +1,7 @@
 /**
  * Deprecating, withdrawing and listing a version, and its release notes: each says what it means for running services.
  */
+
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'
@@ -11,8 +12,8 @@ import { Field } from '../../../components/field'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { QueryView, Skeleton } from '../../../components/states'
 import { toast } from '../../../components/toasts'
-import { count } from '../../../lib/format'
 import { notesQuery, usePackageStates, type VersionDescription } from '../api/package-states'
+import { providerTexts } from '../rules/texts'
 
 export type Step = 'listed' | 'deprecated' | 'withdrawn'
 
@@ -32,7 +33,7 @@ function effect(step: Step, installs: number): string {
     deprecated: ' Their pages say what to use.',
     withdrawn: ' They can be changed, scaled and rolled back, and their pages say why.',
   }[step]
-  return `${first} ${count(installs, 'service')} with it keep running.${then}`
+  return `${first} ${providerTexts.keepRunning(installs)}${then}`
 }
 
 export function StateDialog({

@@ -1,5 +1,6 @@
 import type { ProviderPackage } from '../../../api/types'
 import { adoptionText, healthCounts, healthyShare, versionBars, weekColumns } from './adoption'
+import { providerTexts } from './texts'
 
 const entry: ProviderPackage = {
   package: { name: 'kafka', title: 'Kafka' },
@@ -31,8 +32,10 @@ test('adoption is compared with four weeks ago, where there is something to comp
   const week = (versions: Record<string, number>) => ({ at: '', versions })
   const weeks = [week({ '1.0.0': 2 }), week({}), week({}), week({}), week({ '1.0.0': 1, '2.0.0': 2 })]
   const found = { package: 'shop', newest: '2.0.0', on_newest: 2, installs: 3, weeks }
-  expect(adoptionText(found)).toBe('2.0.0, the newest, runs in 2 of 3; 4 weeks ago in 0 of 2')
-  expect(adoptionText({ ...found, weeks: weeks.slice(-1) })).toBe('2.0.0, the newest, runs in 2 of 3')
+  expect(adoptionText(found)).toBe(
+    `${providerTexts.adoption('2.0.0', 2, 3)}; ${providerTexts.earlierAdoption(4, 0, 2)}`,
+  )
+  expect(adoptionText({ ...found, weeks: weeks.slice(-1) })).toBe(providerTexts.adoption('2.0.0', 2, 3))
 })
 
 test('weeks are drawn from the first install on, the newest version first, old ones as one', () => {

@@ -1,5 +1,7 @@
 /** Installs of a package by version and health, as bars and shares. */
+
 import type { Adoption, ProviderPackage, VerdictName } from '../../../api/types'
+import { providerTexts } from './texts'
 
 export interface VersionBar {
   version: string
@@ -45,8 +47,8 @@ const weeksBack = 4
 export function adoptionText({ newest, on_newest: now, installs, weeks }: Adoption): string {
   const before = weeks.at(-1 - weeksBack)?.versions ?? {}
   const all = Object.values(before).reduce((sum, each) => sum + each, 0)
-  const then = all > 0 ? `; ${weeksBack} weeks ago in ${before[newest] ?? 0} of ${all}` : ''
-  return `${newest}, the newest, runs in ${now} of ${installs}${then}`
+  const then = all > 0 ? `; ${providerTexts.earlierAdoption(weeksBack, before[newest] ?? 0, all)}` : ''
+  return providerTexts.adoption(newest, now, installs) + then
 }
 
 /** How many versions are drawn in a color of their own; the others are drawn as one. */

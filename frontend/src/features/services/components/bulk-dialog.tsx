@@ -1,4 +1,5 @@
 /** One question for an action on several services, with each of them named, and then what became of each. */
+
 import { Link } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
 import type { ServiceSummary } from '../../../api/types'
@@ -9,6 +10,7 @@ import { RemovalList } from '../../../components/removal-list'
 import { count } from '../../../lib/format'
 import { type Outcome, useActOnServices } from '../api/act-on-services'
 import { type BulkVerb, bulkTitle, leftOut } from '../rules/bulk'
+import { serviceTexts } from '../rules/texts'
 
 const effects: Record<BulkVerb, string> = {
   retry: 'The current version, plan and values of each service are applied again.',
@@ -73,9 +75,7 @@ export function BulkDialog({
         done ? (
           <>
             <span className="grow small dim" role="status">
-              {refused === 0
-                ? `All ${outcomes.size} started.`
-                : `${outcomes.size - refused} started, ${refused} ${refused === 1 ? 'was' : 'were'} refused.`}
+              {serviceTexts.started(outcomes.size - refused, refused)}
             </span>
             <Button onClick={close}>Done</Button>
           </>
@@ -113,12 +113,7 @@ export function BulkDialog({
               {outcome ? (
                 <Result outcome={outcome} org={org} />
               ) : (
-                why && (
-                  <span className="small dim">
-                    Left out: {why.charAt(0).toLowerCase()}
-                    {why.slice(1, -1)}
-                  </span>
-                )
+                why && <span className="small dim">{serviceTexts.leftOut(why)}</span>
               )}
             </li>
           )

@@ -1,10 +1,12 @@
 /** A service on one's own machine: the command that forwards a port, and the one that starts a client. */
+
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { Service } from '../../../api/types'
 import { CodeBlock } from '../../../components/code-block'
 import { useMe } from '../../../lib/session'
 import { forwardingQuery } from '../api/get-forwarding'
+import { serviceTexts } from '../rules/texts'
 
 export function OwnMachine({ service }: { service: Service }): ReactElement {
   const { email } = useMe()
@@ -26,7 +28,7 @@ export function OwnMachine({ service }: { service: Service }): ReactElement {
               <code className="break">{ports.map((port) => `127.0.0.1:${port.port}`).join(', ')}</code> while it runs.
             </>
           ) : (
-            'It brings the service to a port of your machine while it runs.'
+            serviceTexts.forwardsPort
           )}
         </p>
         {client && (

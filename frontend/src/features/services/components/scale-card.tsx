@@ -1,4 +1,5 @@
 /** Scale by a stepper; the plan is shown before the click that touches the cluster. */
+
 import { type ReactElement, useState } from 'react'
 import type { Scaling, Service } from '../../../api/types'
 import { Button } from '../../../components/button'
@@ -8,6 +9,7 @@ import { choices, limitSentence } from '../../../lib/scaling'
 import { useSeen } from '../../../lib/seen'
 import { useMayChange } from '../../../lib/session'
 import { useScaleService } from '../api/scale-service'
+import { serviceTexts } from '../rules/texts'
 import { PlanDialog } from './plan-dialog'
 
 function Part({ part, service, org }: { part: Scaling; service: Service; org: string }): ReactElement {
@@ -22,7 +24,7 @@ function Part({ part, service, org }: { part: Scaling; service: Service; org: st
   const follow = useFollow(org)
   const scale = useScaleService(service.id)
   const [seen, setSeen] = useSeen(asking, service.desired.generation)
-  const limit = mayChange ? limitSentence(part, wanted) : 'Owners and members can scale.'
+  const limit = mayChange ? limitSentence(part, wanted) : serviceTexts.whoMayScale
   return (
     <div className="stack" style={{ '--gap': 'var(--aw-2)' }}>
       <div className="row apart">

@@ -1,4 +1,5 @@
 /** Services as a table on a desk and as cards in a hand; rows can be selected for actions on several. */
+
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { ServiceSummary, VerdictName } from '../../../api/types'
@@ -9,6 +10,8 @@ import { Verdict } from '../../../components/verdict'
 import { isActive, operationTitle } from '../../../lib/operations'
 import { nextSort, type Sort, type sorts } from '../../../lib/service-filters'
 import { isNotInstalled } from '../../../lib/services'
+import { sharedTexts } from '../../../lib/texts'
+import { serviceTexts } from '../rules/texts'
 import { LabelTags } from './label-tags'
 import { RowMenu } from './row-menu'
 
@@ -20,8 +23,8 @@ function Reason({ service }: { service: ServiceSummary }): ReactElement | null {
   const { health, operation, id, name } = service
   if (isActive(operation) && operation)
     return <>{operationTitle({ ...operation, subject: { type: 'service', id, name } })}</>
-  if (service.state === 'uninstalled') return <>Uninstalled: nothing of it runs.</>
-  if (health.stale) return <TextWithTimes text={`not checked recently${health.reason ? `; ${health.reason}` : ''}`} />
+  if (service.state === 'uninstalled') return <>{sharedTexts.uninstalled}</>
+  if (health.stale) return <TextWithTimes text={`${serviceTexts.stale}${health.reason ? `; ${health.reason}` : ''}`} />
   if (health.verdict === 'healthy' && health.since) return <Since at={health.since} />
   return health.reason ? <TextWithTimes text={health.reason} /> : null
 }

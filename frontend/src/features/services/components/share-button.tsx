@@ -1,4 +1,5 @@
 /** Shares a service under a domain: asks for it, shows the plan, and then changes the service. */
+
 import { useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { type FormEvent, type ReactElement, useId, useState } from 'react'
@@ -21,6 +22,7 @@ import {
   sharingDraft,
   sharingErrors,
 } from '../rules/sharing'
+import { serviceTexts } from '../rules/texts'
 import { DnsRecords } from './dns-records'
 import { PlanDialog } from './plan-dialog'
 
@@ -95,10 +97,10 @@ function Way({
   const id = useId()
   const chosen = gateways.find((one) => one.name === draft.gateway)
   if (gateways.length === 0 && !draft.gateway) return null
-  const hosts = chosen?.hosts.length ? `It answers to ${chosen.hosts.join(', ')}. ` : ''
+  const hosts = chosen?.hosts.length ? `${serviceTexts.gatewayHosts(chosen.hosts)} ` : ''
   const help = draft.gateway
     ? hosts +
-      (chosen && !chosen.is_encrypted ? 'It also takes http without encryption.' : 'The certificate is its own.')
+      (chosen && !chosen.is_encrypted ? 'It also takes http without encryption.' : serviceTexts.gatewayCertificate)
     : 'The ingress controller of the cluster.'
   return (
     <div className="field">

@@ -1,14 +1,15 @@
 /** Uninstall: the data is kept unless chosen otherwise, and then the name is typed. */
+
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Service } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'
 import { RemovalList } from '../../../components/removal-list'
 import { useFollow } from '../../../lib/follow'
-import { listed } from '../../../lib/format'
 import { removalQuery } from '../../../lib/removal'
 import { useSeen } from '../../../lib/seen'
 import { useUninstallService } from '../api/uninstall-service'
+import { serviceTexts } from '../rules/texts'
 
 type Choice = 'keep' | 'delete' | 'forget'
 
@@ -79,11 +80,7 @@ export function UninstallDialog({
       {others.length > 0 && (
         <p className="note v-degraded gap-top">
           <span>
-            <b>
-              {listed(others.map((each) => each.name))} {others.length === 1 ? 'is' : 'are'} bound to it
-            </b>{' '}
-            and will not work without it. Uninstall {others.length === 1 ? 'it' : 'them'} first, or go on and bind{' '}
-            {others.length === 1 ? 'it' : 'them'} to another service afterwards.
+            <b>{serviceTexts.othersBound(others.map((each) => each.name))}</b> {serviceTexts.unbindFirst(others.length)}
           </span>
         </p>
       )}

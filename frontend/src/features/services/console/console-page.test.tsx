@@ -4,6 +4,7 @@ import { violations } from '../../../test/axe'
 import { renderAt } from '../../../test/render'
 import { answer, server } from '../../../test/server'
 import { service } from '../../../test/service'
+import { consoleTexts } from './rules/texts'
 
 const address = '/o/tern/services/s1/console'
 const places = [
@@ -57,12 +58,12 @@ test('a console opens where a container runs, warns, says when it is cut, and op
   expect(await screen.findByLabelText('Container')).toHaveValue('orders-1/db')
   expect(await violations()).toEqual([])
   await user.click(screen.getByRole('button', { name: 'Open' }))
-  expect(await screen.findByText(/Connected to orders-1 \/ db/)).toBeInTheDocument()
+  expect(await screen.findByText(consoleTexts.connected('orders-1 / db'))).toBeInTheDocument()
   expect(asked[0]?.searchParams.get('console')).toBe('psql')
   await user.click(await screen.findByRole('button', { name: 'Keep it open' }))
   await waitFor(() => expect(typed).toContain('{"stay":true}'))
   cut()
-  expect(await screen.findByText('The connection was lost')).toBeInTheDocument()
+  expect(await screen.findByText(consoleTexts.lost)).toBeInTheDocument()
   await user.click(screen.getByRole('button', { name: 'Connect again' }))
   await waitFor(() => expect(asked).toHaveLength(2))
 })
@@ -77,6 +78,6 @@ test('who may not open consoles is told who can', async () => {
 test('a container that does not run cannot be chosen, and the page says so', async () => {
   given()
   renderAt(`${address}?pod=orders-0`)
-  expect(await screen.findByText(/The container is not running/)).toBeInTheDocument()
+  expect(await screen.findByText(consoleTexts.notRunning, { exact: false })).toBeInTheDocument()
   expect(screen.getByRole('button', { name: 'Open' })).toBeDisabled()
 })

@@ -10,7 +10,7 @@ import { QueryView, SkeletonCard } from '../../../components/states'
 import { consolesQuery } from '../api/get-consoles'
 import type { ConsoleConnection } from './connection'
 import type { Place } from './rules/place'
-import { type Ended, endTexts } from './rules/texts'
+import { consoleTexts, type Ended, endTexts } from './rules/texts'
 import { Terminal } from './terminal'
 
 interface Choice {
@@ -109,9 +109,9 @@ function Console({ service, consoles }: { service: string; consoles: Consoles })
       </div>
       <p className="pad small dim console-line" role="status">
         {state.is === 'connecting' && 'Connecting'}
-        {state.is === 'open' && `Connected to ${state.where}. Press Esc, then Tab to leave the terminal.`}
+        {state.is === 'open' && consoleTexts.connected(state.where)}
         {!isOpen && (place ? chosen?.summary : 'No pod of the service is there for this console.')}
-        {!isOpen && place && !place.running && ' The container is not running; its logs tell why.'}
+        {!isOpen && place && !place.running && ` ${consoleTexts.notRunning}`}
       </p>
       <label className="pad small console-line row">
         <input type="checkbox" checked={forReader} onChange={(event) => setForReader(event.target.checked)} />

@@ -5,6 +5,7 @@ import { violations } from '../../../test/axe'
 import { renderAt } from '../../../test/render'
 import { answer, problem, server } from '../../../test/server'
 import { service } from '../../../test/service'
+import { logTexts } from './rules/texts'
 
 const address = '/o/tern/services/s1/logs'
 const container = (pod: string, more: Partial<LogContainer> = {}): LogContainer => ({
@@ -121,13 +122,9 @@ test('a linked line is read from shortly before it, and marked', async () => {
 })
 
 test.each([
-  ['no container', [], 'Nothing has started yet'],
-  [
-    'one that waits',
-    [container('orders-0', { state: 'waiting', message: 'Not started yet.' })],
-    'The container has not started yet',
-  ],
-  ['one that is silent', [container('orders-0')], 'No lines yet'],
+  ['no container', [], logTexts.nothingStarted],
+  ['one that waits', [container('orders-0', { state: 'waiting', message: 'Not started yet.' })], logTexts.notStarted],
+  ['one that is silent', [container('orders-0')], logTexts.noLines],
 ])('an empty log of %s says so', async (_, containers, title) => {
   given(event('containers', { containers }))
   renderAt(address)

@@ -16,8 +16,9 @@ import { LogStatus, ToNewest } from './components/log-status'
 import { LogStoreLink } from './components/log-store-link'
 import { LogActs, LogFilters, LogSearch, LogTime } from './components/log-tools'
 import type { LogBuffer } from './rules/buffer'
+import { asText } from './rules/buffer'
 import { nextMatch } from './rules/search'
-import { asText, lineTime, sourceName } from './rules/texts'
+import { lineTime, sourceName } from './rules/texts'
 import {
   firstLines,
   isFiltered,

@@ -4,6 +4,7 @@ import { violations } from '../../../test/axe'
 import { renderAt } from '../../../test/render'
 import { answer, listOf, session } from '../../../test/server'
 import { service } from '../../../test/service'
+import { metricTexts } from './rules/texts'
 
 const address = '/o/tern/services/s1/metrics'
 const GiB = 1024 ** 3
@@ -111,13 +112,13 @@ test('plots stay when the monitoring stops to answer', async () => {
   await panel('CPU')
   answer('get', 'services/s1/metrics/', { ...metrics, state: 'unreachable', detail: 'No answer.', panels: [] })
   fireEvent(window, new Event('visibilitychange'))
-  expect(await screen.findByText(/does not answer, trying again/)).toBeInTheDocument()
+  expect(await screen.findByText(metricTexts.retrying, { exact: false })).toBeInTheDocument()
   expect(screen.getByRole('region', { name: 'CPU' })).toBeInTheDocument()
 })
 
 test.each([
-  ['no_data', 'No values yet'],
-  ['unreachable', 'The monitoring does not answer'],
+  ['no_data', metricTexts.noData],
+  ['unreachable', metricTexts.unreachable],
 ] as const)('with the state %s it says so beside what is used now', async (state, title) => {
   answer('get', 'services/s1/metrics/', { ...metrics, state, detail: 'Why.', panels: [], times: [] })
   renderAt(address)
@@ -158,8 +159,8 @@ test('without monitoring one button installs it, after it said what that creates
   const { user } = renderAt(address)
   await user.click(await screen.findByRole('button', { name: 'Install monitoring' }))
   const dialog = await screen.findByRole('dialog', { name: 'Install monitoring?' })
-  expect(await within(dialog).findByText('8 GiB, a new volume')).toBeInTheDocument()
-  expect(dialog).toHaveTextContent('in the namespace monitoring')
+  expect(await within(dialog).findByText(/^8 GiB\b/)).toBeInTheDocument()
+  expect(within(dialog).getByText('monitoring', { selector: 'code' })).toBeInTheDocument()
   expect(await violations()).toEqual([])
   expect(sent).toEqual([])
   answer('get', 'clusters/c1/monitoring/', {

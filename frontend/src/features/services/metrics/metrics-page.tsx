@@ -18,6 +18,7 @@ import { MarksCard } from './components/marks-card'
 import { NowCard } from './components/now-card'
 import { Panel } from './components/panel'
 import { usePalette } from './palette'
+import { metricTexts } from './rules/texts'
 import { pause } from './rules/view'
 
 /** The view in the address; a change of it is a step that Back undoes. */
@@ -93,9 +94,9 @@ function NoPlots({
 }: Pick<Shown, 'service' | 'org'> & { metrics: Metrics; onRetry: () => void }): ReactElement {
   const { state, detail, now } = metrics
   const titles: Record<Metrics['state'], string> = {
-    not_installed: 'No history yet',
-    no_data: 'No values yet',
-    unreachable: 'The monitoring does not answer',
+    not_installed: metricTexts.notInstalled,
+    no_data: metricTexts.noData,
+    unreachable: metricTexts.unreachable,
     ready: 'No panels',
     simulated: 'No panels',
   }
@@ -134,7 +135,7 @@ function Answer({ metrics, onRetry, ...shown }: Shown & { metrics: Metrics; onRe
       {plots !== metrics && (
         <div className="strip" role="status">
           <p className="grow">
-            The monitoring does not answer, trying again. <TextWithTimes text={metrics.detail} />
+            {metricTexts.retrying} <TextWithTimes text={metrics.detail} />
           </p>
         </div>
       )}

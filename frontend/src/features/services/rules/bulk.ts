@@ -1,7 +1,9 @@
 /** Actions on several services at once: which of them take part, and what is said before the click. */
+
 import type { ServiceSummary } from '../../../api/types'
 import { count } from '../../../lib/format'
 import { isActive } from '../../../lib/operations'
+import { serviceTexts } from './texts'
 
 export type BulkVerb = 'retry' | 'uninstall'
 export const bulkLabels: Record<BulkVerb, string> = { retry: 'Retry', uninstall: 'Uninstall' }
@@ -11,7 +13,7 @@ type Row = Pick<ServiceSummary, 'state' | 'operation'>
 /** Why a service is left out of an action; null when it takes part. */
 export function leftOut(verb: BulkVerb, service: Row): string | null {
   if (service.state !== 'present') return 'It is not installed.'
-  if (verb === 'retry' && isActive(service.operation)) return 'Another operation is in progress.'
+  if (verb === 'retry' && isActive(service.operation)) return serviceTexts.busy
   return null
 }
 

@@ -1,6 +1,9 @@
 /** The three facts of a service: asked for, doing, seen. */
+
 import type { Service, VerdictName } from '../../../api/types'
 import { inLocalTime, moment } from '../../../lib/format'
+import { sharedTexts } from '../../../lib/texts'
+import { serviceTexts } from './texts'
 
 /** "broker" of "brokers", "copy of each version" of "copies of each version". */
 function one(title: string): string {
@@ -36,14 +39,14 @@ export function seen(
     return {
       verdict: 'suspended',
       since: since ? `since ${moment(since, now)}` : '',
-      text: 'Uninstalled: nothing of it runs.',
+      text: sharedTexts.uninstalled,
     }
   if (stale && verdict !== 'unknown') {
-    const at = observed_at ? ` at ${moment(observed_at, now)}` : ''
+    const at = observed_at ? moment(observed_at, now) : undefined
     return {
       verdict: 'unknown',
       since: observed_at ? `since ${moment(observed_at, now)}` : '',
-      text: `${service.cluster.name} does not answer. The service was ${verdict}${at} and is probably still running.`,
+      text: serviceTexts.lastSeen(service.cluster.name, verdict, at),
     }
   }
   return { verdict, since: since ? `since ${moment(since, now)}` : '', text: inLocalTime(reason, now) }

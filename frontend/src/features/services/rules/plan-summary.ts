@@ -1,5 +1,7 @@
 /** A plan (what would change) as a headline and rows, worst first. */
+
 import type { PlanResult } from '../../../api/types'
+import { serviceTexts } from './texts'
 
 type Change = PlanResult['changes'][number]
 export interface PlanRow {
@@ -47,10 +49,10 @@ export function summarizePlan(plan: PlanResult): PlanSummary {
       ...base,
       kind: 'refused',
       headline:
-        plan.refusals.length === 1 ? 'This cannot be changed' : `${plan.refusals.length} things cannot be changed`,
+        plan.refusals.length === 1 ? serviceTexts.changeRefused : `${plan.refusals.length} things cannot be changed`,
     }
   }
-  if (rows.length === 0) return { ...base, kind: 'nothing', headline: plan.summary || 'Nothing would change' }
+  if (rows.length === 0) return { ...base, kind: 'nothing', headline: plan.summary || serviceTexts.nothingChanges }
   const objects = `${rows.length} ${rows.length === 1 ? 'object changes' : 'objects change'}`
   return { ...base, kind: 'changes', headline: plan.summary || objects }
 }

@@ -1,11 +1,13 @@
 import type { Connection, Operation, PlanResult, Pod, Scaling, ServiceObjects } from '../../../api/types'
 import { isMask, withDots, withoutMasks } from '../../../lib/form/masks'
 import { choices, limitSentence, sizes } from '../../../lib/scaling'
+import { sharedTexts } from '../../../lib/texts'
 import { changeRequest, draftOf, onTopOf } from './change'
 import { credentialOrder, credentialTitle, endpointLines, snippets, webAddress } from './connect'
 import { desiredText, seen } from './facts'
 import { summarizePlan } from './plan-summary'
 import { doingNow, recentLine } from './recent'
+import { serviceTexts } from './texts'
 import { groups, spread } from './topology'
 
 const now = Date.parse('2026-11-21T14:20:00')
@@ -68,7 +70,7 @@ describe('seen', () => {
     ).toEqual({
       verdict: 'unknown',
       since: 'since 14:02',
-      text: 'plant-ham does not answer. The service was healthy at 14:02 and is probably still running.',
+      text: serviceTexts.lastSeen('plant-ham', 'healthy', '14:02'),
     })
   })
   test('a fresh one is as the watcher says', () => {
@@ -223,12 +225,12 @@ describe('the plan of a change', () => {
         refusals: [{ code: 'guard.same_major', detail: '17 to 18 needs a dump', way: 'Install a new one' }],
         summary: '',
       }),
-    ).toMatchObject({ kind: 'refused', headline: 'This cannot be changed' })
+    ).toMatchObject({ kind: 'refused', headline: serviceTexts.changeRefused })
   })
   test('nothing to do says so', () => {
     expect(summarizePlan({ changes: [], refusals: [], summary: '' })).toMatchObject({
       kind: 'nothing',
-      headline: 'Nothing would change',
+      headline: serviceTexts.nothingChanges,
     })
   })
 })
@@ -245,15 +247,15 @@ describe('scaling', () => {
   })
   test.each([
     [scaling(), ''],
-    [scaling({ replicas: 5 }), 'The package allows at most 5.'],
+    [scaling({ replicas: 5 }), sharedTexts.largestSize(5)],
     [scaling({ replicas: 1 }), ''],
   ])('the limit of %#', (part, expected) => {
     expect(limitSentence(part)).toBe(expected)
   })
   test('the limit is that of the size that is chosen', () => {
     const only = scaling({ replicas: 1, minimum: 0, maximum: 1, allowed: [0, 1] })
-    expect([1, 0].map((n) => limitSentence(only, n))).toEqual(['The package allows at most 1.', ''])
-    expect(limitSentence(scaling(), 5)).toBe('The package allows at most 5.')
+    expect([1, 0].map((n) => limitSentence(only, n))).toEqual([sharedTexts.largestSize(1), ''])
+    expect(limitSentence(scaling(), 5)).toBe(sharedTexts.largestSize(5))
   })
 })
 

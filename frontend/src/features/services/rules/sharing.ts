@@ -1,5 +1,7 @@
 /** What a person types to share a service under a domain, as the API takes it. */
+
 import type { DomainRequest, ServiceDomain } from '../../../api/types'
+import { serviceTexts } from './texts'
 
 export const noCertificate = ''
 export const ownSecret = 'secret'
@@ -35,9 +37,7 @@ const domainName = new RegExp(`^(?=.*[a-z])${label}(\\.${label})*$`)
 export function sharingErrors(draft: SharingDraft): { host?: string[]; secret?: string[] } {
   const host = hostOf(draft.host)
   return {
-    ...(host.length > 253 || !domainName.test(host)
-      ? { host: ['Type a domain name such as notes.example.org, without a path.'] }
-      : {}),
+    ...(host.length > 253 || !domainName.test(host) ? { host: [serviceTexts.wrongHost] } : {}),
     ...(!draft.gateway && draft.certificate === ownSecret && !draft.secret.trim()
       ? { secret: ['Type the name of the Secret.'] }
       : {}),

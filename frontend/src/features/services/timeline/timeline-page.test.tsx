@@ -4,6 +4,7 @@ import { violations } from '../../../test/axe'
 import { renderAt } from '../../../test/render'
 import { answer, problem } from '../../../test/server'
 import { service } from '../../../test/service'
+import { timelineTexts } from './rules/texts'
 
 const address = '/o/tern/services/s1/timeline'
 const minute = 60_000
@@ -81,7 +82,9 @@ test('everything is in one list, newest first, with links and what is not kept',
   ])
   expect(rows[4]).toHaveTextContent('for 11 min · by mira@tern.example')
   expect(within(list).getByRole('link', { name: 'Upgrade to 2.0' })).toHaveAttribute('href', '/o/tern/operations/o1')
-  expect(screen.getByText(/Operations are kept 365 days.*The portal stores no logs/)).toBeInTheDocument()
+  expect(
+    screen.getByText(`${timelineTexts.kept('365 days', '90 days')} The portal stores no logs.`),
+  ).toBeInTheDocument()
   expect(screen.getByText(/^Times in \w+/)).toBeInTheDocument()
   expect(await violations()).toEqual([])
 })
@@ -156,8 +159,8 @@ test('a free span is refused when it ends before it begins', async () => {
 test('an empty time says what to do, and a failure says why', async () => {
   answerWith({ ...timeline, entries: [], cut: ['event'] })
   renderAt(`${address}?kind=event`)
-  expect(await screen.findByText('Nothing happened in this time')).toBeInTheDocument()
-  expect(screen.getByText(/There is more than is shown of: cluster events/)).toBeInTheDocument()
+  expect(await screen.findByText(timelineTexts.empty)).toBeInTheDocument()
+  expect(screen.getByText(timelineTexts.cut(['cluster events']))).toBeInTheDocument()
 })
 
 test('a portal that does not answer is told as such', async () => {

@@ -7,7 +7,6 @@ import type { Timeline } from '../../../api/types'
 import { CopyButton } from '../../../components/copy-button'
 import { RangeChoice } from '../../../components/range-choice'
 import { QueryView, SkeletonCard } from '../../../components/states'
-import { listed } from '../../../lib/format'
 import { serviceQuery } from '../../../lib/subjects'
 import { partOf, spanQuery } from '../../../lib/time-span'
 import { timelineQuery } from '../api/get-timeline'
@@ -16,6 +15,7 @@ import { Lanes } from './components/lanes'
 import { MomentCard } from './components/moment-card'
 import { SpanForm } from './components/span-form'
 import type { Ends } from './rules/lanes'
+import { timelineTexts } from './rules/texts'
 import { kinds, type TimelineView, timeText, withSpan } from './rules/view'
 
 /** What is not there, and since when: gaps that a reader would else take for peace. */
@@ -24,15 +24,9 @@ function Limits({ timeline, logs }: { timeline: Timeline; logs: string }): React
   const days = (count: number | null | undefined) => (count ? `${count} days` : 'without limit')
   return (
     <div className="faint small limits">
-      {cut.length > 0 && (
-        <p className="warn-text">
-          There is more than is shown of: {listed(cut.map((kind) => kinds[kind].toLowerCase()))}. Only the newest are
-          here; choose a shorter time.
-        </p>
-      )}
+      {cut.length > 0 && <p className="warn-text">{timelineTexts.cut(cut.map((kind) => kinds[kind].toLowerCase()))}</p>}
       <p>
-        Operations are kept {days(kept.operation)}; health, alerts, cluster events and restarts {days(kept.event)},
-        longer than the hour that clusters keep their events. {logs}
+        {timelineTexts.kept(days(kept.operation), days(kept.event))} {logs}
       </p>
       <p className="row">
         <i className="hatched" aria-hidden="true" />

@@ -1,12 +1,13 @@
 /** Uninstall of a stack: the data is kept unless chosen otherwise, and then the name is typed. */
+
 import { type ReactElement, useState } from 'react'
 import type { Stack } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'
 import { RemovalList } from '../../../components/removal-list'
 import { useFollow } from '../../../lib/follow'
-import { listed } from '../../../lib/format'
 import { useSeen } from '../../../lib/seen'
 import { useUninstallStack } from '../api/uninstall-stack'
+import { stackTexts } from '../rules/texts'
 
 export function UninstallDialog({
   stack,
@@ -49,12 +50,7 @@ export function UninstallDialog({
       }}
       onConfirm={() => follow(uninstall.mutateAsync({ ...body, seen }))}
     >
-      <p>
-        {names.length > 0
-          ? `${listed(names)} ${names.length === 1 ? 'stops' : 'stop'} in this order, ` +
-            'and clients lose their connection.'
-          : 'Nothing of it runs.'}
-      </p>
+      <p>{names.length > 0 ? stackTexts.stopInOrder(names) : 'Nothing of it runs.'}</p>
       <fieldset className="pick gap-top">
         <legend className="vh">What happens to the data</legend>
         <label className="opt">

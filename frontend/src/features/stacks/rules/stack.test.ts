@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Operation, StackMember } from '../../../api/types'
+import { sharedTexts } from '../../../lib/texts'
 import { absence, boundTo, desiredText, seen } from './stack'
 
 const member = (
@@ -34,7 +35,7 @@ test('a stack is as well as the worst of its services, and says how many are wel
   const health = { verdict: 'failed' as const, reason: 'data-b: The image was not found.' }
   expect(seen({ state: 'present', members: [member('a'), member('b', 'failed')], health, operation: null })).toEqual({
     verdict: 'failed',
-    text: '1 of 2 services healthy. data-b: The image was not found.',
+    text: sharedTexts.someHealthy(1, 2, 'data-b: The image was not found.'),
   })
   expect(
     seen({
@@ -43,7 +44,7 @@ test('a stack is as well as the worst of its services, and says how many are wel
       health: { verdict: 'healthy', reason: '' },
       operation: null,
     }),
-  ).toEqual({ verdict: 'healthy', text: 'All 2 services healthy.' })
+  ).toEqual({ verdict: 'healthy', text: sharedTexts.allHealthy(2) })
   expect(
     seen({
       state: 'present',
@@ -51,7 +52,7 @@ test('a stack is as well as the worst of its services, and says how many are wel
       health: { verdict: 'unknown', reason: '' },
       operation: null,
     }).text,
-  ).toBe('Nothing of it runs yet.')
+  ).toBe(sharedTexts.nothingRunsYet)
   expect(
     seen({ state: 'uninstalled', members: [], health: { verdict: 'unknown', reason: '' }, operation: null }).verdict,
   ).toBe('suspended')
@@ -67,7 +68,7 @@ test('while it is being installed, a service whose turn has not come is nothing 
       health: { verdict: 'unknown', reason: 'data-b: Nothing is installed yet.' },
       operation,
     }),
-  ).toEqual({ verdict: 'progressing', text: '1 of 2 services healthy.' })
+  ).toEqual({ verdict: 'progressing', text: sharedTexts.someHealthy(1, 2) })
   expect(
     seen({ state: 'present', members, health: { verdict: 'unknown', reason: 'data-b: Silent.' }, operation: null })
       .verdict,

@@ -1,7 +1,9 @@
 /** What the page of a stack says of it. */
+
 import type { Stack, StackMember, VerdictName } from '../../../api/types'
 import { count } from '../../../lib/format'
 import { isActive } from '../../../lib/operations'
+import { sharedTexts } from '../../../lib/texts'
 
 const here = (stack: Pick<Stack, 'members'>): StackMember[] => stack.members.filter((each) => each.state === 'present')
 
@@ -16,17 +18,17 @@ export function seen(stack: Pick<Stack, 'state' | 'members' | 'health' | 'operat
   verdict: VerdictName
   text: string
 } {
-  if (stack.state === 'uninstalled') return { verdict: 'suspended', text: 'Uninstalled: nothing of it runs.' }
+  if (stack.state === 'uninstalled') return { verdict: 'suspended', text: sharedTexts.uninstalled }
   const present = here(stack)
-  if (present.length === 0) return { verdict: 'unknown', text: 'Nothing of it runs yet.' }
+  if (present.length === 0) return { verdict: 'unknown', text: sharedTexts.nothingRunsYet }
   const healthy = present.filter((each) => each.verdict === 'healthy').length
-  if (healthy === present.length) return { verdict: 'healthy', text: `All ${count(healthy, 'service')} healthy.` }
+  if (healthy === present.length) return { verdict: 'healthy', text: sharedTexts.allHealthy(healthy) }
   // A service whose turn has not come is not seen yet; nothing is wrong with it.
   if (stack.health.verdict === 'unknown' && isActive(stack.operation))
-    return { verdict: 'progressing', text: `${healthy} of ${count(present.length, 'service')} healthy.` }
+    return { verdict: 'progressing', text: sharedTexts.someHealthy(healthy, present.length) }
   return {
     verdict: stack.health.verdict,
-    text: `${healthy} of ${count(present.length, 'service')} healthy. ${stack.health.reason}`.trim(),
+    text: sharedTexts.someHealthy(healthy, present.length, stack.health.reason),
   }
 }
 

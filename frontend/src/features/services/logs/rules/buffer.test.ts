@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { LogLine } from '../../../../api/types'
 import { indexAt, LogBuffer } from './buffer'
+import { logTexts } from './texts'
 
 const line = (text: string, second = 0, pod = 'db-0'): LogLine => ({
   time: `2026-12-23T15:40:${String(second).padStart(2, '0')}.000000000Z`,
@@ -63,11 +64,7 @@ test('missing lines are told in their place, and are no match', () => {
   const buffer = new LogBuffer()
   buffer.search('lines')
   buffer.add({ lines: [line('next')], skipped: 1200, gaps: ['db-0/db'] })
-  expect(texts(buffer)).toEqual([
-    '1,200 lines left out here: the log was written faster than it can be sent.',
-    'Lines of db-0/db may be missing here: the node rotated the log.',
-    'next',
-  ])
+  expect(texts(buffer)).toEqual([logTexts.skipped(1200), logTexts.rotated(['db-0/db']), 'next'])
   expect(buffer.matches).toEqual([])
 })
 

@@ -1,7 +1,9 @@
 /** The lines a page holds: numbered without gaps, limited, with those that match the search. */
+
 import type { LogLine } from '../../../../api/types'
 import type { LineBatch } from './messages'
 import { matcher } from './search'
+import { logTexts } from './texts'
 
 /** A page that follows the log keeps this many lines and characters; one that is being read, twice as many. */
 export const maxLines = 20_000
@@ -62,12 +64,8 @@ export class LogBuffer {
   }
 
   add({ lines, skipped, gaps }: LineBatch): void {
-    if (skipped > 0)
-      this.note(
-        `${skipped.toLocaleString('en-GB')} ${skipped === 1 ? 'line' : 'lines'} left out here: ` +
-          'the log was written faster than it can be sent.',
-      )
-    if (gaps.length > 0) this.note(`Lines of ${gaps.join(', ')} may be missing here: the node rotated the log.`)
+    if (skipped > 0) this.note(logTexts.skipped(skipped))
+    if (gaps.length > 0) this.note(logTexts.rotated(gaps))
     for (const line of lines) this.push(line.text, line.time, line.level, this.sourceOf(line))
   }
 
@@ -122,4 +120,11 @@ export class LogBuffer {
     this.sources.set(pod, containers.set(container, source))
     return source
   }
+}
+
+/** The lines as a text: time, pod and container, what was written. */
+export function asText(rows: readonly LogRow[]): string {
+  return rows
+    .map(({ time, source, text }) => (source ? `${time} ${source.pod}/${source.container} ${text}\n` : `[${text}]\n`))
+    .join('')
 }

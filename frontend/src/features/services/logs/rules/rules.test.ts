@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import type { LogContainer } from '../../../../api/types'
+import { asText } from './buffer'
 import { matcher, nextMatch, pieces } from './search'
-import { asText, emptyTexts, lineTime, shortPod } from './texts'
+import { emptyTexts, lineTime, logTexts, shortPod } from './texts'
 import { firstLines, logQuery, readLogView, shownContainers, startAt } from './view'
 
 const container = (more: Partial<LogContainer>): LogContainer => ({
@@ -103,10 +104,10 @@ test('what is copied tells where each line is from', () => {
 })
 
 test('an empty log says why', () => {
-  expect(emptyTexts([]).title).toBe('Nothing has started yet')
+  expect(emptyTexts([]).title).toBe(logTexts.nothingStarted)
   expect(emptyTexts([container({ state: 'waiting', message: 'Not started yet: ContainerCreating.' })])).toEqual({
-    title: 'The container has not started yet',
+    title: logTexts.notStarted,
     text: 'Not started yet: ContainerCreating.',
   })
-  expect(emptyTexts([container({ state: 'waiting' }), container({})]).title).toBe('No lines yet')
+  expect(emptyTexts([container({ state: 'waiting' }), container({})]).title).toBe(logTexts.noLines)
 })

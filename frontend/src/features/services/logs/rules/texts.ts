@@ -2,7 +2,16 @@
 
 import type { LogContainer } from '../../../../api/types'
 import { clock, moment } from '../../../../lib/format'
-import type { LogRow, LogSource } from './buffer'
+
+export const logTexts = {
+  nothingStarted: 'Nothing has started yet',
+  notStarted: 'The container has not started yet',
+  noLines: 'No lines yet',
+  skipped: (skipped: number) =>
+    `${skipped.toLocaleString('en-GB')} ${skipped === 1 ? 'line' : 'lines'} left out here: ` +
+    'the log was written faster than it can be sent.',
+  rotated: (gaps: string[]) => `Lines of ${gaps.join(', ')} may be missing here: the node rotated the log.`,
+}
 
 /** "orders-broker-1" of the service orders is "broker-1"; a name that would be a number alone stays. */
 export function shortPod(pod: string, service: string): string {
@@ -12,7 +21,7 @@ export function shortPod(pod: string, service: string): string {
 
 /** The pod, with the container where the pods have several. */
 export function sourceName(
-  source: Pick<LogSource, 'pod' | 'container'>,
+  source: Pick<LogContainer, 'pod' | 'container'>,
   service: string,
   hasContainers: boolean,
 ): string {
@@ -28,27 +37,20 @@ export function lineTime(time: string, now: number): string {
   return new Date(time).toDateString() === new Date(now).toDateString() ? exact : `${moment(time, now)} ${exact}`
 }
 
-/** The lines as a text: time, pod and container, what was written. */
-export function asText(rows: readonly LogRow[]): string {
-  return rows
-    .map(({ time, source, text }) => (source ? `${time} ${source.pod}/${source.container} ${text}\n` : `[${text}]\n`))
-    .join('')
-}
-
 /** Why there is nothing to read yet, in the order of what helps most. */
 export function emptyTexts(containers: readonly LogContainer[]): { title: string; text: string } {
   const [first] = containers
   if (!first)
     return {
-      title: 'Nothing has started yet',
+      title: logTexts.nothingStarted,
       text: 'The log appears here as soon as a container of this service runs.',
     }
   if (containers.every((one) => one.state === 'waiting')) {
-    const title = containers.length === 1 ? 'The container has not started yet' : 'No container has started yet'
+    const title = containers.length === 1 ? logTexts.notStarted : 'No container has started yet'
     return { title, text: first.message || 'Its log appears here as soon as it runs.' }
   }
   return {
-    title: 'No lines yet',
+    title: logTexts.noLines,
     text:
       containers.find((one) => one.message)?.message ?? 'What runs has written nothing so far. New lines appear here.',
   }

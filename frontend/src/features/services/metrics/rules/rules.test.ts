@@ -3,6 +3,7 @@ import { partOf, readTimeSpan, spanQuery } from '../../../../lib/time-span'
 import { linesOf } from './lines'
 import { isFar, scaleOf } from './scale'
 import { markAt, sentence, spoken, summaryOf } from './summary'
+import { metricTexts } from './texts'
 import { formatValue, onAxis } from './units'
 import { fullVolumes, usageLines } from './usage'
 import { pause } from './view'
@@ -171,6 +172,6 @@ test('usage has a bar where something limits it', () => {
 test('volumes are spoken of from 80 percent on, the fullest first', () => {
   const volume = (name: string, used: number | null) => ({ name, used, capacity: 100 })
   expect(fullVolumes([volume('a', 79.9), volume('b', null)])).toBeNull()
-  expect(fullVolumes([volume('a', 80)])).toBe('a is 80 % full')
-  expect(fullVolumes([volume('a', 81), volume('b', 99.9)])).toBe('b and a are nearly full, b by 99 %')
+  expect(fullVolumes([volume('a', 80)])).toBe(metricTexts.volumeFull('a', 80))
+  expect(fullVolumes([volume('a', 81), volume('b', 99.9)])).toBe(metricTexts.volumesFull(['b', 'a'], 'b', 99))
 })

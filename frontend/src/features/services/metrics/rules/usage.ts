@@ -1,6 +1,8 @@
 /** What a service uses now, of what it asked for and may have. */
+
 import type { MetricsNow, Usage, VolumeUsage } from '../../../../api/types'
-import { bytes, cores, listed } from '../../../../lib/format'
+import { bytes, cores } from '../../../../lib/format'
+import { metricTexts } from './texts'
 
 export interface UsageLine {
   title: string
@@ -45,7 +47,7 @@ export function fullVolumes(volumes: VolumeUsage[]): string | null {
   const [first] = full
   if (!first) return null
   const percent = Math.floor(shareOf(first) * 100)
-  if (full.length === 1) return `${first.name} is ${percent} % full`
+  if (full.length === 1) return metricTexts.volumeFull(first.name, percent)
   const names = full.length > 3 ? [`${full.length} volumes`] : full.map((volume) => volume.name)
-  return `${listed(names)} are nearly full, ${first.name} by ${percent} %`
+  return metricTexts.volumesFull(names, first.name, percent)
 }

@@ -1,4 +1,5 @@
 /** Everything that happened, newest first, in words: what the lanes show, for everybody. */
+
 import { Link } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
 import type { TimelineEntry } from '../../../../api/types'
@@ -7,6 +8,7 @@ import { Empty } from '../../../../components/states'
 import { Instant, TextWithTimes } from '../../../../components/time'
 import { duration, secondsBetween } from '../../../../lib/format'
 import { severityVerdict } from '../../../../lib/severities'
+import { timelineTexts } from '../rules/texts'
 import { type Kind, kinds } from '../rules/view'
 
 const first = 50
@@ -128,7 +130,7 @@ export function EntryList({
           ))}
         </div>
         {chosen.length === 0 && (
-          <Empty title="Nothing happened in this time">
+          <Empty title={timelineTexts.empty}>
             {kind ? 'There may be something of another kind.' : 'Choose a longer time to see what happened before.'}
           </Empty>
         )}

@@ -1,0 +1,13 @@
+/** The sentences of the install page. */
+
+export const installTexts = {
+  noCluster: 'Connect a cluster first.',
+  fitsNowhere: 'None of your clusters can run it. See the reason under each cluster.',
+  clusterGone: 'The cluster you chose is no longer connected. Choose another.',
+  doesNotFit: (cluster: string, why?: string) =>
+    `It does not fit on ${cluster}${why ? `: ${why}` : ''}. Choose another cluster, or follow the advice there.`,
+  invalidValues: 'Some values are invalid. Correct them first.',
+  valueRefused: (refusal: string) => `A value has errors: ${refusal}`,
+  checking: 'Checking your clusters against your choices…',
+  slow: 'This takes longer than usual.',
+}

@@ -1,0 +1,6 @@
+/** The sentences of the package page. */
+
+export const packageTexts = {
+  notChecked: 'Not checked yet:',
+  optional: 'may be left out',
+}

@@ -1,0 +1,13 @@
+/** The sentences of the pages of providers. */
+import { count } from '../../../lib/format'
+
+export const providerTexts = {
+  keepRunning: (installs: number) => `${count(installs, 'service')} with it keep running.`,
+  channelMoved: (channel: string, version: string) => `${channel} points to ${version}.`,
+  awaitsApproval: 'waits for an administrator of the portal to list it for everybody',
+  nothingToApprove: 'No packages to approve',
+  notListed: (why: string) => `not listed for everybody: ${why}`,
+  wrongStages: 'Give percentages that grow to 100, such as 5, 25, 100.',
+  adoption: (newest: string, some: number, all: number) => `${newest}, the newest, runs in ${some} of ${all}`,
+  earlierAdoption: (weeks: number, some: number, all: number) => `${weeks} weeks ago in ${some} of ${all}`,
+}

@@ -1,0 +1,12 @@
+/** The sentences of the metrics page. */
+import { listed } from '../../../../lib/format'
+
+export const metricTexts = {
+  unreachable: 'The monitoring does not answer',
+  notInstalled: 'No history yet',
+  noData: 'No values yet',
+  retrying: 'The monitoring does not answer, trying again.',
+  volumeFull: (name: string, percent: number) => `${name} is ${percent} % full`,
+  volumesFull: (names: string[], fullest: string, percent: number) =>
+    `${listed(names)} are nearly full, ${fullest} by ${percent} %`,
+}

@@ -1,0 +1,11 @@
+/** The sentences of the timeline. */
+import { listed } from '../../../../lib/format'
+
+export const timelineTexts = {
+  empty: 'Nothing happened in this time',
+  cut: (kinds: string[]) =>
+    `There is more than is shown of: ${listed(kinds)}. Only the newest are here; choose a shorter time.`,
+  kept: (operations: string, events: string) =>
+    `Operations are kept ${operations}; health, alerts, cluster events and restarts ${events}, ` +
+    'longer than the hour that clusters keep their events.',
+}

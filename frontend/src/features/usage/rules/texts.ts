@@ -1,0 +1,5 @@
+/** The sentences of the usage page. */
+
+export const usageTexts = {
+  empty: (month: string) => `Nothing was used in ${month}`,
+}

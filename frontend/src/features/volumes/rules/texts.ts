@@ -1,0 +1,5 @@
+/** The sentences of the page of kept volumes. */
+
+export const volumeTexts = {
+  empty: 'No volumes are kept',
+}

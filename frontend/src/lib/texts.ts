@@ -1,0 +1,64 @@
+/** The sentences of what several features show. */
+import { count } from './format'
+
+export const sharedTexts = {
+  muteWithoutEnd: 'Choose a date and a time.',
+  muteEndsInPast: 'Choose a time that is still to come.',
+  muteTooLong: (days: number) => `A mute ends after ${days} days at most.`,
+  largestSize: (replicas: number) => `The package allows at most ${replicas}.`,
+  uninstalled: 'Uninstalled: nothing of it runs.',
+  nothingRunsYet: 'Nothing of it runs yet.',
+  someHealthy: (healthy: number, all: number, reason = '') =>
+    `${healthy} of ${count(all, 'service')} healthy. ${reason}`.trim(),
+  allHealthy: (all: number) => `All ${count(all, 'service')} healthy.`,
+  appliedButBroken: (done: string) => `${done}, but does not work`,
+  appliedUnchecked: (done: string) => `${done}, but the check that it works was cancelled`,
+  superseded: (noun: string, name: string) => `${noun} of ${name} was replaced by a newer request`,
+}
+
+export interface Verb {
+  doing: string
+  done: string
+  undone: string
+  noun: string
+}
+
+/** What each kind of operation is called while it runs and after it. */
+export const operationVerbs = {
+  install: { doing: 'Installing', done: 'is installed', undone: 'was not installed', noun: 'Install' },
+  change: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },
+  rollback: { doing: 'Rolling back', done: 'is rolled back', undone: 'was not rolled back', noun: 'Roll back' },
+  scale: { doing: 'Scaling', done: 'is scaled', undone: 'was not scaled', noun: 'Scale' },
+  install_stack: { doing: 'Installing', done: 'is installed', undone: 'was not installed', noun: 'Install' },
+  change_stack: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },
+  uninstall_stack: { doing: 'Uninstalling', done: 'is uninstalled', undone: 'was not uninstalled', noun: 'Uninstall' },
+  uninstall: { doing: 'Uninstalling', done: 'is uninstalled', undone: 'was not uninstalled', noun: 'Uninstall' },
+  delete_volume: { doing: 'Deleting', done: 'is deleted', undone: 'was not deleted', noun: 'Delete volume' },
+  register: { doing: 'Connecting', done: 'is connected', undone: 'was not connected', noun: 'Connect' },
+  remove: { doing: 'Removing', done: 'is removed', undone: 'was not removed', noun: 'Remove' },
+  refresh: { doing: 'Checking', done: 'is checked', undone: 'could not be checked', noun: 'Check' },
+  replace_credential: {
+    doing: 'Replacing the credential of',
+    done: 'has a new credential',
+    undone: 'kept its old credential',
+    noun: 'Replace credential',
+  },
+  retry: { doing: 'Retrying', done: 'is applied again', undone: 'was not applied again', noun: 'Retry' },
+  restart: { doing: 'Restarting', done: 'is restarted', undone: 'did not finish its restart', noun: 'Restart' },
+  finish: { doing: 'Publishing the address of', done: 'works now', undone: 'does not work yet', noun: 'Late start' },
+  procedure: {
+    doing: 'Running a procedure of',
+    done: 'has run its procedure',
+    undone: 'did not finish its procedure',
+    noun: 'Procedure',
+  },
+  refresh_repository: {
+    doing: 'Refreshing',
+    done: 'is refreshed',
+    undone: 'could not be refreshed',
+    noun: 'Refresh repository',
+  },
+  publish: { doing: 'Publishing', done: 'is published', undone: 'was not published', noun: 'Publish' },
+  preflight: { doing: 'Checking clusters for', done: 'is checked', undone: 'was not checked', noun: 'Check clusters' },
+  plan: { doing: 'Planning', done: 'is planned', undone: 'was not planned', noun: 'Plan' },
+} satisfies Record<string, Verb>
