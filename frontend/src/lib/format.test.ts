@@ -86,7 +86,7 @@ test.each([
     { cpu: '–', memory: '–', disk: '8 GiB' },
   ],
   [null, { cpu: '–', memory: '–', disk: '–' }],
-])('a plan that asks for %o', (requests, said) => expect(amounts(requests)).toEqual(said))
+])('a plan that asks for %o', (requests, expected) => expect(amounts(requests)).toEqual(expected))
 test('what a chart does not ask for is left out', () => {
   expect(requestsText({ cpu: 0.5, memory: 2 ** 30, storage: 0 })).toBe('0.5 cores, 1 GiB memory')
   expect(requestsText({ cpu: 0, memory: 0, storage: 2 ** 33 })).toBe('8 GiB disk')

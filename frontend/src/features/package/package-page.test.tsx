@@ -117,8 +117,8 @@ test('a package that first needs a value says which, and not that a cluster does
     202,
   )
   renderAt('/o/tern/catalogue/kafka')
-  const said = await screen.findByText(`${packageTexts.notChecked} models is empty. Name at least one version.`)
-  expect(said.parentElement?.querySelector('.v-unknown')).toHaveTextContent('prod-eu')
+  const reason = await screen.findByText(`${packageTexts.notChecked} models is empty. Name at least one version.`)
+  expect(reason.parentElement?.querySelector('.v-unknown')).toHaveTextContent('prod-eu')
   expect(screen.queryByText(/cannot be rendered/)).not.toBeInTheDocument()
 })
 

@@ -20,7 +20,7 @@ const schema = {
   },
 }
 const shown = shownFields(schema, [])
-const paths = (said: Corrections) => said.fields?.map((each) => each.path)
+const paths = (corrections: Corrections) => corrections.fields?.map((each) => each.path)
 
 test('a field moves among its group, and at its end into the next one', () => {
   expect(paths(moved({}, shown, 'user', 1))).toEqual(['tag', 'user', 'size'])
@@ -33,9 +33,9 @@ test('a field moves among its group, and at its end into the next one', () => {
 })
 
 test('words are said without moving a field, and an empty text gives back that of the chart', () => {
-  const said = withTexts({}, shown, 'tag', { label: 'Edition' })
-  expect(said.fields).toEqual([{ path: 'user' }, { path: 'tag', label: 'Edition' }, { path: 'size' }])
-  expect(withTexts(said, shown, 'tag', { label: '' }).fields).toEqual([
+  const relabelled = withTexts({}, shown, 'tag', { label: 'Edition' })
+  expect(relabelled.fields).toEqual([{ path: 'user' }, { path: 'tag', label: 'Edition' }, { path: 'size' }])
+  expect(withTexts(relabelled, shown, 'tag', { label: '' }).fields).toEqual([
     { path: 'user' },
     { path: 'tag' },
     { path: 'size' },
@@ -81,8 +81,8 @@ const seen = {
   },
 }
 const echo = (call: Call) => {
-  const said = call.body as Corrections
-  return { ...seen, corrections: said, title: said.title ?? seen.title }
+  const corrections = call.body as Corrections
+  return { ...seen, corrections, title: corrections.title ?? seen.title }
 }
 
 test('a publisher sees form and Connect page as people will', async () => {
