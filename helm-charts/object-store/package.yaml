@@ -168,13 +168,13 @@ snippets:
       import boto3
 
       binding = Path("/bindings/objects")
-      said = {file.name: file.read_text() for file in binding.iterdir() if file.is_file()}
+      entries = {file.name: file.read_text() for file in binding.iterdir() if file.is_file()}
       store = boto3.client(
-          "s3", endpoint_url=said["endpoint"], region_name=said["region"],
-          aws_access_key_id=said["access-key-id"], aws_secret_access_key=said["secret-access-key"],
+          "s3", endpoint_url=entries["endpoint"], region_name=entries["region"],
+          aws_access_key_id=entries["access-key-id"], aws_secret_access_key=entries["secret-access-key"],
           config=boto3.session.Config(s3={"addressing_style": "path"}),
       )
-      store.upload_file("report.csv", said["bucket"], "report.csv")
+      store.upload_file("report.csv", entries["bucket"], "report.csv")
   - id: environment
     title: AWS variables
     language: shell

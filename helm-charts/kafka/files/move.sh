@@ -29,8 +29,8 @@ wait_for_moves() {
 if [ "$verb" = forget ]; then
   for pod in ${number//,/ }; do
     id=$((FIRST_ID + ${pod##*-}))
-    said=$(/opt/kafka/bin/kafka-cluster.sh unregister --bootstrap-server "$servers" --config $login --id "$id" 2>&1) ||
-      { echo "$said"; case $said in *"not found"* | *BrokerIdNotRegistered*) ;; *) exit 1 ;; esac; }
+    output=$(/opt/kafka/bin/kafka-cluster.sh unregister --bootstrap-server "$servers" --config $login --id "$id" 2>&1) ||
+      { echo "$output"; case $output in *"not found"* | *BrokerIdNotRegistered*) ;; *) exit 1 ;; esac; }
     say "the cluster has forgotten node $id"
   done
   exit 0

@@ -168,14 +168,14 @@ http {
 {{/* What clients are sent to now must stay until they are sent elsewhere. Takes (dict "context" $ "now" (dict "1" true)). */}}
 {{- define "models.refuseLive" -}}
 {{- $router := include "common.live" (dict "context" .context "kind" "Deployment") | fromJson -}}
-{{- $said := dig "metadata" "annotations" "anywhere/weights" "" $router -}}
+{{- $liveWeights := dig "metadata" "annotations" "anywhere/weights" "" $router -}}
 {{- $name := dig "metadata" "annotations" "anywhere/model" "" $router -}}
 {{- if and $name (ne $name .context.Values.modelName) -}}
 {{- include "models.fail" (printf "modelName is %s and cannot become %s: clients ask for it under that name. Install the other name as a service of its own." $name .context.Values.modelName) -}}
 {{- end -}}
 {{- $replaced := include "common.rolledOut" $router -}}
 {{- include "models.refuseServer" .context -}}
-{{- range $version, $weight := default "{}" $said | fromJson -}}
+{{- range $version, $weight := default "{}" $liveWeights | fromJson -}}
 {{- if and (not $replaced) (not (hasKey $.now $version)) -}}
 {{- include "models.fail" (printf "The version %s cannot be taken away now: not all routers have been replaced since the last change, and a former one may send requests to it. Wait until they are; when a version does not load, set its weight to 0." $version) -}}
 {{- end -}}

@@ -23,8 +23,8 @@ bucket() {
   echo "the bucket $1 is there"
 }
 versioning() {
-  said=$(ask "$at/$1?versioning=") || true
-  [ "$said" = 200 ] || refused "cannot ask for the versioning of $1"
+  http_status=$(ask "$at/$1?versioning=") || true
+  [ "$http_status" = 200 ] || refused "cannot ask for the versioning of $1"
   now=$(sed -n 's/.*<Status>\(.*\)<.Status>.*/\1/p' /tmp/answer)
   [ "$now" = "$2" ] || [ "${now:-none}${2}" = noneSuspended ] || {
     body="<VersioningConfiguration><Status>$2</Status></VersioningConfiguration>"

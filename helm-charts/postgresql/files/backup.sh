@@ -110,12 +110,12 @@ case ${1:-} in
     export PGPASSFILE=$folder/login
     echo "*:*:*:replicator:$(sed 's/[\\:]/\\&/g' /etc/postgresql/auth/replication-password)" >"$PGPASSFILE"
     login="host=$SERVICE port=5432 user=replicator application_name=backup connect_timeout=10"
-    said=$(psql -XAtq "$login dbname=postgres" -c "SELECT split_part(current_setting('server_version'), ' ', 1), pg_current_wal_lsn(), system_identifier FROM pg_control_system()") || stop "the primary does not answer"
-    IFS='|' read -r version start identity <<<"$said"
+    primary_facts=$(psql -XAtq "$login dbname=postgres" -c "SELECT split_part(current_setting('server_version'), ' ', 1), pg_current_wal_lsn(), system_identifier FROM pg_control_system()") || stop "the primary does not answer"
+    IFS='|' read -r version start identity <<<"$primary_facts"
     claim "$identity"
     say "copying all data to $BACKUP_PREFIX/base/$label"
-    pg_basebackup -d "$login" -D - -F tar -X none -c fast -l "$label" 2>"$folder/said" | gzip -1 |
-      split -b 64M -d -a 5 --filter="bash $settings/backup.sh part $label \$FILE" - part- || { cat "$folder/said" >&2; stop "the backup $label came to no end"; }
+    pg_basebackup -d "$login" -D - -F tar -X none -c fast -l "$label" 2>"$folder/stderr" | gzip -1 |
+      split -b 64M -d -a 5 --filter="bash $settings/backup.sh part $label \$FILE" - part- || { cat "$folder/stderr" >&2; stop "the backup $label came to no end"; }
     parts=$(keys "$BACKUP_PREFIX/base/$label/part-" | wc -l)
     [ "$parts" -gt 0 ] || stop "the object store has no part of the backup $label"
     begin_exchange
@@ -130,8 +130,8 @@ case ${1:-} in
     whole=$(finished "$BACKUP_PREFIX")
     [ -n "$whole" ] || { echo "there is no whole backup in $BACKUP_PREFIX yet"; exit 0; }
     for label in $whole; do
-      said=$(manifest_of "$BACKUP_PREFIX" "$label")
-      echo "$(entry "$said" finished)  PostgreSQL $(entry "$said" version)  parts: $(entry "$said" parts)"
+      each_manifest=$(manifest_of "$BACKUP_PREFIX" "$label")
+      echo "$(entry "$each_manifest" finished)  PostgreSQL $(entry "$each_manifest" version)  parts: $(entry "$each_manifest" parts)"
     done
     last=$(keys "$BACKUP_PREFIX/log/" | sed 's|.*/||' | grep -E '^[0-9A-F]{24}\.gz$' | sort | tail -1)
     echo "restore.prefix: $BACKUP_PREFIX, log up to ${last%.gz}"
@@ -142,8 +142,8 @@ case ${1:-} in
     chosen= limit=9999
     [ -z "$RESTORE_TIME" ] || limit=$(date -u -d "$RESTORE_TIME" +%Y-%m-%dT%H:%M:%SZ)
     for label in $(finished "$RESTORE_PREFIX"); do
-      said=$(manifest_of "$RESTORE_PREFIX" "$label")
-      if [[ ! $(entry "$said" finished) > $limit ]]; then chosen=$label manifest=$said; fi
+      each_manifest=$(manifest_of "$RESTORE_PREFIX" "$label")
+      if [[ ! $(entry "$each_manifest" finished) > $limit ]]; then chosen=$label manifest=$each_manifest; fi
     done
     [ -n "$chosen" ] || stop "the object store has no backup under $RESTORE_PREFIX that was whole before ${RESTORE_TIME:-now}"
     version=$(entry "$manifest" version)

@@ -36,8 +36,8 @@ case ${1:-} in
     [ ${#silent[@]} -le 1 ] || [ "${2:-}" = anyway ] ||
       refuse "${silent[*]} do not answer, and one that is no primary may have more than $chosen. Start it, or run: bash $settings/node.sh promote anyway"
     sql="SELECT pg_promote(true, 60)"
-    if [ "$chosen" = "$HOSTNAME" ]; then said=$(own "$sql"); else said=$(timeout 90 psql -XAtq "$(at "$chosen")" -c "$sql"); fi
-    [ "$said" = t ] || refuse "$chosen did not become the primary. Its log says why."
+    if [ "$chosen" = "$HOSTNAME" ]; then promoted=$(own "$sql"); else promoted=$(timeout 90 psql -XAtq "$(at "$chosen")" -c "$sql"); fi
+    [ "$promoted" = t ] || refuse "$chosen did not become the primary. Its log says why."
     echo "$chosen is the primary now. Up to $place it has what the primary before it had."
     ;;
 

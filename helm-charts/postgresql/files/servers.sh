@@ -19,9 +19,9 @@ ask() { timeout 8 psql -XAtq "$(at "$1")" -c "$2" 2>/dev/null; }
 # The server that is to be the primary: the one to which the Service leads, which is known at once; and while nobody answers there,
 # the one that was mounted, which may be known a minute late.
 declared() {
-  local said=
-  [ -z "$(others)" ] || said=$(timeout 5 psql -XAtq "host=$SERVICE port=5432 user=replicator dbname=postgres connect_timeout=3 tcp_user_timeout=5000" -c 'SHOW cluster_name' 2>/dev/null) || said=
-  case $said in "$name"-[0-9]*) echo "$said" ;; *) echo "$name-$(cat $settings/primary)" ;; esac
+  local primary_name=
+  [ -z "$(others)" ] || primary_name=$(timeout 5 psql -XAtq "host=$SERVICE port=5432 user=replicator dbname=postgres connect_timeout=3 tcp_user_timeout=5000" -c 'SHOW cluster_name' 2>/dev/null) || primary_name=
+  case $primary_name in "$name"-[0-9]*) echo "$primary_name" ;; *) echo "$name-$(cat $settings/primary)" ;; esac
 }
 
 # The other servers there may be.
@@ -49,12 +49,12 @@ segment() { local low=${1#*/}; printf '%08X%08X' "$((16#${1%/*}))" "$((16#$low >
 # Asks all others. Sets leader (who answers as primary; of two, the one with the newer history), leader_timeline, answered (a list of
 # POD|role|timeline|position) and silent (those that do not answer).
 survey() {
-  local pod said role timeline place
+  local pod pod_facts role timeline place
   leader= leader_timeline=0 answered=() silent=()
   for pod in $(others); do
-    if ! said=$(facts "$pod") || [ -z "$said" ]; then silent+=("$pod"); continue; fi
-    IFS='|' read -r role timeline place <<<"$said"
-    answered+=("$pod|$said")
+    if ! pod_facts=$(facts "$pod") || [ -z "$pod_facts" ]; then silent+=("$pod"); continue; fi
+    IFS='|' read -r role timeline place <<<"$pod_facts"
+    answered+=("$pod|$pod_facts")
     if [ "$role" = primary ] && [ "$timeline" -gt "$leader_timeline" ]; then leader=$pod leader_timeline=$timeline; fi
   done
 }

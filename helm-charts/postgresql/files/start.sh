@@ -126,12 +126,12 @@ rejoin() {
 
 # Whether no other server has data: for half a minute all are there and refuse, which one with data would not for so long.
 alone_here() {
-  local pod said
+  local pod connect_error
   [ -n "$(others)" ] || return 0
   for _ in 1 2 3 4 5 6 7 8 9 10; do
     for pod in $(others); do
-      if said=$(timeout 3 bash -c ">/dev/tcp/$pod.$DOMAIN/5432" 2>&1); then return 1; fi
-      case $said in *refused*) ;; *) return 1 ;; esac
+      if connect_error=$(timeout 3 bash -c ">/dev/tcp/$pod.$DOMAIN/5432" 2>&1); then return 1; fi
+      case $connect_error in *refused*) ;; *) return 1 ;; esac
     done
     sleep 3
   done
@@ -139,8 +139,8 @@ alone_here() {
 
 # Ends when it is clear what this server is, and its data are ready for it.
 decide() {
-  local wanted ahead mine said=
-  tell() { [ "$said" = "$*" ] || say "$*"; said=$*; }
+  local wanted ahead mine last_message=
+  tell() { [ "$last_message" = "$*" ] || say "$*"; last_message=$*; }
   while [ -z "$ending" ]; do
     survey
     wanted=$(declared)

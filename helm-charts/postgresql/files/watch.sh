@@ -11,8 +11,8 @@ go_round() {
   exit 0
 }
 
-said=
-tell() { [ "$said" = "$*" ] || say "$*"; said=$*; }
+last_message=
+tell() { [ "$last_message" = "$*" ] || say "$*"; last_message=$*; }
 
 # As primary: drops the slots of servers that left, which would keep the log.
 tidy() {

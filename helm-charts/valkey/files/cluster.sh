@@ -12,9 +12,9 @@ server() { echo "${NAME:-${HOSTNAME%-*}}-$1.$DOMAIN"; }
 # What a server knows of all: ID HOST FLAGS PRIMARY LINK SLOTS OPEN ADDRESS, a line each. "-" stands for nothing; OPEN is how many slots
 # move.
 table() {
-  local said
-  said=$(ask "$1" CLUSTER NODES) || return 1
-  printf '%s\n' "$said" | awk 'NF >= 8 {
+  local node_list
+  node_list=$(ask "$1" CLUSTER NODES) || return 1
+  printf '%s\n' "$node_list" | awk 'NF >= 8 {
     host = split($2, part, ",") > 1 && part[2] != "" ? part[2] : "-"
     slots = open = 0
     for (i = 9; i <= NF; i++) if ($i ~ /^\[/) open++; else slots += split($i, range, "-") == 2 ? range[2] - range[1] + 1 : 1
@@ -100,7 +100,7 @@ balance() {
       cluster_tool $until rebalance --cluster-replace --cluster-threshold 1 --cluster-pipeline 100 $options; then return 0; fi
     sleep 3
   done
-  say "The slots could not be moved: $(tail -n 3 /tmp/cluster.said)"
+  say "The slots could not be moved: $(tail -n 3 /tmp/cluster.output)"
   return 1
 }
 # Closes slots that are open on one side alone, which the tool does not: on a replica, or where no key has come yet. What is said to a
@@ -132,8 +132,8 @@ cluster_tool() {
   shift 2
   [ $left -gt 0 ] || return 1
   REDISCLI_AUTH=$(cat /auth/node-password) timeout $left valkey-cli --user anywhere-node --no-auth-warning \
-    --cluster "$command" "$(server 0):6379" "$@" >/tmp/cluster.said 2>&1 || status=$?
-  tr -d '#' </tmp/cluster.said | grep -E '^(\[ERR\]|ERR|Moving)|rror' >&2 || true
+    --cluster "$command" "$(server 0):6379" "$@" >/tmp/cluster.output 2>&1 || status=$?
+  tr -d '#' </tmp/cluster.output | grep -E '^(\[ERR\]|ERR|Moving)|rror' >&2 || true
   return $status
 }
 
@@ -217,10 +217,10 @@ assigned() { awk '{n += $6} END {print n + 0}'; }
 
 # A new service: the first slots are given out. One that was broken off begins anew: until all slots are given, no server takes a key.
 create() {
-  local number shard=0 chosen said
+  local number shard=0 chosen key_counts
   for number in $(seq 0 $(($1 - 1))); do
-    said=$(ask "$(server "$number")" INFO keyspace) || return 1
-    if printf '%s\n' "$said" | grep -q '^db'; then
+    key_counts=$(ask "$(server "$number")" INFO keyspace) || return 1
+    if printf '%s\n' "$key_counts" | grep -q '^db'; then
       say "Some slots belong to no server, and server $number has keys: a whole shard is away. Bring its pods and volumes back. If they are lost, give its slots to others by \`valkey-cli --cluster fix … --cluster-fix-with-unreachable-primaries\`: its keys are lost then."
       exit 1
     fi

@@ -51,26 +51,26 @@ for database in $(from INFO keyspace | sed -n 's/.*db\([0-9]*\):keys.*/\1/p'); d
     from -n "$database" SCAN $cursor COUNT 100 >/tmp/restore.page
     cursor=$(sed -n '1s/[^"]*"\([0-9]*\)"$/\1/p' /tmp/restore.page)
     sed -n '2,$s/^[^"]*"/"/p' /tmp/restore.page >/tmp/restore.keys
-    write "$to" </tmp/restore.keys >/tmp/restore.said
+    write "$to" </tmp/restore.keys >/tmp/restore.replies
     # Another server of the cluster has the slot of the key; slots that move do so while this runs.
     rounds=0
     while :; do
       failed=
-      if [ "$(wc -l </tmp/restore.said)" != "$(wc -l </tmp/restore.keys)" ]; then failed="the second server broke off: $(tail -n 1 /tmp/restore.log)"; break; fi
-      paste -d ' ' /tmp/restore.said /tmp/restore.keys >/tmp/restore.each
-      written=$((written + $(grep -c '^OK' /tmp/restore.said || true)))
-      failed=$(grep '^(error)' /tmp/restore.said | grep -Ev ' MOVED [0-9]+ [^ ]+$' | head -n 1)
+      if [ "$(wc -l </tmp/restore.replies)" != "$(wc -l </tmp/restore.keys)" ]; then failed="the second server broke off: $(tail -n 1 /tmp/restore.log)"; break; fi
+      paste -d ' ' /tmp/restore.replies /tmp/restore.keys >/tmp/restore.each
+      written=$((written + $(grep -c '^OK' /tmp/restore.replies || true)))
+      failed=$(grep '^(error)' /tmp/restore.replies | grep -Ev ' MOVED [0-9]+ [^ ]+$' | head -n 1)
       [ -z "$failed" ] || break
       sed -n 's/^[^"]* MOVED [0-9]* \([^ ]*\):[0-9]* "/\1 "/p' /tmp/restore.each >/tmp/restore.moved
       [ -s /tmp/restore.moved ] || break
       rounds=$((rounds + 1))
-      if [ $rounds -gt 20 ]; then failed="slots do not come to rest: $(head -n 1 /tmp/restore.said)"; break; fi
+      if [ $rounds -gt 20 ]; then failed="slots do not come to rest: $(head -n 1 /tmp/restore.replies)"; break; fi
       [ $rounds = 1 ] || sleep 1
-      : >/tmp/restore.said; : >/tmp/restore.keys
+      : >/tmp/restore.replies; : >/tmp/restore.keys
       for owner in $(sed 's/ .*//' /tmp/restore.moved | sort -u); do
         sed -n "s/^$owner \"/\"/p" /tmp/restore.moved >/tmp/restore.now
         cat /tmp/restore.now >>/tmp/restore.keys
-        write "$owner" </tmp/restore.now >>/tmp/restore.said
+        write "$owner" </tmp/restore.now >>/tmp/restore.replies
       done
     done
     if [ -n "$failed" ]; then say "$written keys were written, then: ${failed#(error) }"; exit 1; fi

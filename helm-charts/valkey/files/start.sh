@@ -53,9 +53,9 @@ fi
 
 # The primary, once more than half of the sentinels have answered, or after a minute what those say that did.
 ask_who() {
-  said=$(opinions $(all))
-  primary=$(printf '%s\n' "$said" | sort -n | tail -n 1 | cut -d' ' -f2)
-  [ -n "$primary" ] && { [ "$(printf '%s\n' "$said" | wc -l)" -gt $(($(nodes) / 2)) ] || [ $(($(date +%s) - began)) -gt 60 ]; }
+  sentinel_answers=$(opinions $(all))
+  primary=$(printf '%s\n' "$sentinel_answers" | sort -n | tail -n 1 | cut -d' ' -f2)
+  [ -n "$primary" ] && { [ "$(printf '%s\n' "$sentinel_answers" | wc -l)" -gt $(($(nodes) / 2)) ] || [ $(($(date +%s) - began)) -gt 60 ]; }
 }
 
 began=$(date +%s)

@@ -26,9 +26,9 @@ while [ $number -lt "$(nodes)" ]; do
   as $login ACL USERS | grep -vxF "$names" | sed 's/^/ACL DELUSER /' >/tmp/delete || true
   cat /tmp/set /tmp/delete >/tmp/commands
   # shellcheck disable=SC2086
-  as $login </tmp/commands >/tmp/said || true
+  as $login </tmp/commands >/tmp/replies || true
   # One answer to each command: a connection that broke off gives fewer.
-  if [ "$(grep -cxE 'OK|[01]' /tmp/said)" != "$(wc -l </tmp/commands)" ]; then say "$server did not take the whole list"; exit 1; fi
+  if [ "$(grep -cxE 'OK|[01]' /tmp/replies)" != "$(wc -l </tmp/commands)" ]; then say "$server did not take the whole list"; exit 1; fi
   say "$server knows the users"
   number=$((number + 1))
 done

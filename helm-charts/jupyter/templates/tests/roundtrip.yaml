@@ -3,10 +3,10 @@ cat >/tmp/ask.py <<'END'
 import json, urllib.error, urllib.request
 from pathlib import Path
 
-said = {key: Path("/binding", key).read_text() for key in ("uri", "token")}
+entries = {key: Path("/binding", key).read_text() for key in ("uri", "token")}
 
 def ask(path, token, method="GET", body=None):
-    request = urllib.request.Request(said["uri"] + path, method=method, data=body and json.dumps(body).encode(),
+    request = urllib.request.Request(entries["uri"] + path, method=method, data=body and json.dumps(body).encode(),
                                      headers={"Authorization": f"token {token}"} if token else {})
     try:
         with urllib.request.urlopen(request, timeout=30) as answer:
@@ -17,9 +17,9 @@ def ask(path, token, method="GET", body=None):
 file = "api/contents/anywhere-test.txt"
 assert ask("api/contents", "")[0] == 403, "a request without the token is answered"
 assert ask("api/contents", "wrong")[0] == 403, "a request with a wrong token is answered"
-assert ask(file, said["token"], "PUT", {"type": "file", "format": "text", "content": "written and read"})[0] in (200, 201)
-assert ask(file, said["token"])[1]["content"] == "written and read"
-assert ask(file, said["token"], "DELETE")[0] == 204
+assert ask(file, entries["token"], "PUT", {"type": "file", "format": "text", "content": "written and read"})[0] in (200, 201)
+assert ask(file, entries["token"])[1]["content"] == "written and read"
+assert ask(file, entries["token"], "DELETE")[0] == 204
 print("JupyterLab keeps what is written to it, and refuses a wrong token and none.")
 END
 python /tmp/ask.py

@@ -5,11 +5,11 @@ cat >/tmp/ask.py <<'END'
 import json, os, urllib.error, urllib.request
 from pathlib import Path
 
-said = {key: Path("/binding", key).read_text() for key in ("uri", "model-name")}
-model, example = f"/v2/models/{said['model-name']}", json.loads(os.environ["EXAMPLE"])
+entries = {key: Path("/binding", key).read_text() for key in ("uri", "model-name")}
+model, example = f"/v2/models/{entries['model-name']}", json.loads(os.environ["EXAMPLE"])
 
 def ask(path, body=None):
-    request = urllib.request.Request(said["uri"] + path, data=body and json.dumps(body).encode(), headers={"Content-Type": "application/json"})
+    request = urllib.request.Request(entries["uri"] + path, data=body and json.dumps(body).encode(), headers={"Content-Type": "application/json"})
     try:
         with urllib.request.urlopen(request, timeout=60) as answer:
             return answer.status, json.loads(answer.read() or "null")
@@ -19,7 +19,7 @@ def ask(path, body=None):
 assert ask(model + "/ready")[0] == 200, "the model is not ready"
 for version in json.loads(os.environ["VERSIONS"]):
     code, about = ask(f"{model}/versions/{version}")
-    assert (code, about["name"]) == (200, said["model-name"]), f"the version {version} says nothing of itself"
+    assert (code, about["name"]) == (200, entries["model-name"]), f"the version {version} says nothing of itself"
     assert ask(f"{model}/versions/{version}/ready")[0] == 200, f"the version {version} is not ready"
     if example:
         code, answer = ask(f"{model}/versions/{version}/infer", example)
