@@ -1,4 +1,4 @@
-"""Runs groups of checks, all of them even when one fails, and sums up at the end with what the failed ones said.
+"""Runs groups of checks, all of them even when one fails, and sums up at the end with the output of failed ones.
 
 checks.py GROUP [CHECK…]   the checks of a group, or those of them that are named
 """
@@ -159,7 +159,7 @@ CHECKS = {
 
 @dataclass(frozen=True)
 class Outcome:
-    """How a check ended: its code, closing line, seconds, the end of what a failed one said, and files to run again."""
+    """How a check ended: its code, closing line, seconds, the last output of a failed one, and files to run again."""
 
     check: Check
     code: int

@@ -14,7 +14,7 @@ SHELLS = {"sh", "bash", "ash"}
 
 @dataclass
 class Pretended:
-    """What was said on which stream, after how many seconds, and the exit code."""
+    """The output on each stream, after how many seconds, and the exit code."""
 
     exit_code: int = 0
     seconds: float = 0.0

@@ -41,8 +41,8 @@ def test_the_committed_document_is_up_to_date():
 
 def test_every_address_is_in_the_document_with_its_own_name():
     document = generate()
-    said = {(path, method) for path, item in document["paths"].items() for method in item}
-    nameless = {(re.sub(r"\{\w+\}", "{}", path), method) for path, method in said}
+    documented = {(path, method) for path, item in document["paths"].items() for method in item}
+    nameless = {(re.sub(r"\{\w+\}", "{}", path), method) for path, method in documented}
     wanted = {("/api/v1/" + re.sub(r"<\w+:\w+>", "{}", path), method) for path, method in CASES}
     assert wanted - nameless == {("/api/v1/openapi.json", "get"), ("/api/v1/openapi.yaml", "get")}
     ids = [operation["operationId"] for item in document["paths"].values() for operation in item.values()]

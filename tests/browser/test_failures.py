@@ -65,7 +65,7 @@ def test_a_failed_install_names_its_cause_and_a_retry_mends_it(
     assert seat.troubles == []
 
 
-def test_a_wrong_value_is_said_at_its_field(sit: Callable[..., Seat], org: str, cluster: str) -> None:
+def test_a_wrong_value_is_shown_at_its_field(sit: Callable[..., Seat], org: str, cluster: str) -> None:
     seat = sit()
     page = seat.open(f"/o/{org}/catalogue/postgresql/install")
     page.get_by_role("radio", name=re.compile("^rehearsal")).wait_for()
@@ -83,7 +83,7 @@ def test_a_wrong_value_is_said_at_its_field(sit: Callable[..., Seat], org: str, 
     assert seat.faults() == []
 
 
-def test_a_name_that_is_taken_is_said_as_one_types(sit: Callable[..., Seat], api: Any, org: str, cluster: str) -> None:
+def test_a_name_that_is_taken_is_shown_as_one_types(sit: Callable[..., Seat], api: Any, org: str, cluster: str) -> None:
     api.finished(api.install(org, "valkey", "taken", cluster))
     page = sit().open(f"/o/{org}/catalogue/valkey/install")
     where = page.get_by_role("radio", name=re.compile("^rehearsal"))

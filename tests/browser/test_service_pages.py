@@ -50,14 +50,14 @@ def is_shown(page: Page) -> None:
 
 def handshake(page: Page, address: str) -> int:
     """Return the status that a WebSocket of the page gets; Chromium tells that of a refusal in its console alone."""
-    said: list[str] = []
-    page.on("console", lambda message: said.append(message.text))
+    messages: list[str] = []
+    page.on("console", lambda message: messages.append(message.text))
     if page.evaluate(TALK, address):
         return 101
 
     def refusal() -> re.Match[str] | None:
         page.wait_for_timeout(50)  # events arrive while Playwright waits
-        return re.search(r"Unexpected response code: (\d+)", " ".join(said))
+        return re.search(r"Unexpected response code: (\d+)", " ".join(messages))
 
     return int(wait_for(refusal, "the status of the refusal", 10)[1])
 

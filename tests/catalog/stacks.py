@@ -28,6 +28,6 @@ def stack(**changes: Any) -> dict[str, Any]:
     return {**copy.deepcopy(STACK), **changes}
 
 
-def file_of(said: Any) -> bytes:
+def file_of(document: Any) -> bytes:
     """Return the file of a stack."""
-    return yaml.safe_dump(said, sort_keys=False).encode()
+    return yaml.safe_dump(document, sort_keys=False).encode()

@@ -357,15 +357,15 @@ def test_a_changed_stack_is_published_beside_the_old_one(offered, stacks):
 
 
 @pytest.mark.parametrize(
-    ("said", "why"),
+    ("document", "why"),
     [
         (stack(members=[{"name": m, "package": "nothing", "title": m} for m in "ab"]), "nothing"),
         (stack(plans=[{"name": "standard", "title": "S", "summary": "S."}]), "standard"),
         (stack(kind="Heap"), "kind"),
     ],
 )
-def test_a_stack_that_cannot_be_offered_is_left_out_with_a_line_that_says_why(offered, stacks, caplog, said, why):
-    (stacks / "other.yaml").write_bytes(file_of({**said, "name": "other"}))
+def test_a_stack_that_cannot_be_offered_is_left_out_with_a_line_that_says_why(offered, stacks, caplog, document, why):
+    (stacks / "other.yaml").write_bytes(file_of({**document, "name": "other"}))
     assert [v.package.name for v in publish_bundled_stacks(stacks.parent)] == ["pair"]
     (line,) = [record for record in caplog.records if record.message == "stack.not_offered"]
     assert why in line.reason

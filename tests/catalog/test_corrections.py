@@ -57,8 +57,8 @@ def publisher(owner):
     return factories.client(owner)
 
 
-def correct(client, version="1.0.0", **said):
-    return client.put(f"{WEB}versions/{version}/corrections/", said, format="json")
+def correct(client, version="1.0.0", **corrections):
+    return client.put(f"{WEB}versions/{version}/corrections/", corrections, format="json")
 
 
 def next_version(provider, files=FILES, number="1.1.0", **more):
@@ -141,7 +141,7 @@ def test_a_corrected_default_is_that_of_new_services_only(web, publisher, owner)
 
 
 @pytest.mark.parametrize(
-    ("said", "place", "why"),
+    ("corrections", "place", "why"),
     [
         ({"fields": [{"path": "no.such"}]}, "fields.no.such", "has no value no.such"),
         ({"defaults": {"auth": {"password": "known"}}}, "defaults.auth.password", "everybody would know it"),
@@ -152,8 +152,8 @@ def test_a_corrected_default_is_that_of_new_services_only(web, publisher, owner)
         ({"icon": "<svg onload=alert(1)>"}, "icon", "no SVG"),
     ],
 )
-def test_what_the_chart_has_no_place_for_is_refused_at_its_place(web, publisher, said, place, why):
-    answer = correct(publisher, **said)
+def test_what_the_chart_has_no_place_for_is_refused_at_its_place(web, publisher, corrections, place, why):
+    answer = correct(publisher, **corrections)
     assert (answer.status_code, answer.json()["code"]) == (400, "package.corrections_unfit")
     assert why in answer.json()["fields"][place][0]
     assert publisher.get(f"{WEB}versions/1.0.0/corrections/").json()["corrections"] == {}

@@ -55,8 +55,8 @@ def consumer(user, beta):
     return factories.client(user)
 
 
-def describe(client, version, **said):
-    return client.patch(f"{WEB}versions/{version}/", said, format="json")
+def describe(client, version, **changes):
+    return client.patch(f"{WEB}versions/{version}/", changes, format="json")
 
 
 def install(client, beta, **more):
@@ -80,8 +80,8 @@ def test_a_service_that_has_a_withdrawn_version_keeps_it_and_says_so(web, publis
     describe(publisher, "2.0.0", state="withdrawn", reason="It loses data.", successor="1.1.0")
     address = f"/api/v1/services/{service.pk}/"
     shown = consumer.get(address).json()
-    said = (shown["version_state"], shown["version_reason"], shown["successor"], shown["update"])
-    assert said == ("withdrawn", "It loses data.", "1.1.0", None)
+    state = (shown["version_state"], shown["version_reason"], shown["successor"], shown["update"])
+    assert state == ("withdrawn", "It loses data.", "1.1.0", None)
     summary = consumer.get("/api/v1/organizations/beta/services/summaries/").json()["results"][0]
     assert summary["version_state"] == "withdrawn"
     same = consumer.post(f"{address}change/", {"version": "2.0.0", "values": {}}, format="json")
@@ -116,7 +116,7 @@ def test_who_has_a_withdrawn_version_learns_nothing_of_the_next_one_before_it_is
 
 
 @pytest.mark.parametrize(
-    ("before", "said", "code"),
+    ("before", "changes", "code"),
     [
         ("listed", {"state": "draft"}, "package.state_not_possible"),
         ("draft", {"state": "listed"}, "package.state_not_possible"),
@@ -125,9 +125,9 @@ def test_who_has_a_withdrawn_version_learns_nothing_of_the_next_one_before_it_is
         ("listed", {"state": "deprecated", "successor": "2.0.0"}, "package.successor_not_found"),
     ],
 )
-def test_a_state_that_does_not_follow_is_refused(web, publisher, before, said, code):
+def test_a_state_that_does_not_follow_is_refused(web, publisher, before, changes, code):
     web.versions.filter(version="2.0.0").update(state=before)
-    assert describe(publisher, "2.0.0", **said).json()["code"] == code
+    assert describe(publisher, "2.0.0", **changes).json()["code"] == code
 
 
 def test_a_version_that_is_not_listed_is_known_to_its_publisher_alone(web, publisher, consumer, beta):

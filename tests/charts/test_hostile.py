@@ -60,12 +60,12 @@ def check(objects: list[dict]) -> None:
     """Fails for an object that Kubernetes would refuse."""
     for item in objects:
         validate(item, "1.36")
-        said = item["metadata"]
-        assert NAME.fullmatch(said["name"]), said["name"]
+        metadata = item["metadata"]
+        assert NAME.fullmatch(metadata["name"]), metadata["name"]
         pod = item["spec"].get("template", {}).get("metadata", {}) if isinstance(item.get("spec"), dict) else {}
-        for key, text in {**said.get("labels", {}), **pod.get("labels", {})}.items():
+        for key, text in {**metadata.get("labels", {}), **pod.get("labels", {})}.items():
             assert LABEL.fullmatch(text), (key, text)
-        for key, text in {**said.get("annotations", {}), **pod.get("annotations", {})}.items():
+        for key, text in {**metadata.get("annotations", {}), **pod.get("annotations", {})}.items():
             assert isinstance(text, str), (key, text)
 
 
@@ -99,11 +99,11 @@ def test_words_that_yaml_reads_as_something_else_stay_words(chart: Chart, write_
 
 def test_the_program_and_its_arguments_come_as_they_are(packed: Callable, write_values: Callable) -> None:
     text = "\n  \tprint('{{ x }}')\r\nprint(\"$y\\\u2028\x00\")\nthe end"
-    said = ["$(POD_NAME)", "$$(POD_IP)", "$x", "", "'\"{{ x }}\\"]
-    objects = packed("spark-job").render(write_values({"main": {"text": text}, "arguments": said}))
+    arguments = ["$(POD_NAME)", "$$(POD_IP)", "$x", "", "'\"{{ x }}\\"]
+    objects = packed("spark-job").render(write_values({"main": {"text": text}, "arguments": arguments}))
     assert only(objects, "ConfigMap")["data"]["main.py"] == text
     command = only(objects, "Job")["spec"]["template"]["spec"]["containers"][0]["command"]
-    assert [expanded(word) for word in command[-len(said) :]] == said
+    assert [expanded(word) for word in command[-len(arguments) :]] == arguments
 
 
 def expanded(text: str) -> str:
@@ -178,15 +178,15 @@ def test_alerts_name_the_pods_also_under_a_name_of_their_own(chart: Chart, write
         pytest.skip("it has no metrics")
     values = {"fullnameOverride": "orders", "metrics": {"enabled": True, "operator": True}}
     rules = of_kind(chart.render(write_values(values), more=OPERATOR), "PrometheusRule")
-    said = yaml.safe_dump(rules)
-    assert "orders-" in said and 'pod=~"shop-' not in said
+    dumped = yaml.safe_dump(rules)
+    assert "orders-" in dumped and 'pod=~"shop-' not in dumped
 
 
 @pytest.mark.parametrize("name", CHARTS)
 def test_alerts_and_panels_leave_the_pods_of_a_release_with_a_longer_name_alone(name: str, packed: Callable) -> None:
     chart = packed(name)
     text = "".join((chart.path / "monitoring" / file).read_text() for file in ("alerts.yaml", "dashboard.yaml"))
-    asked = {re.compile(said.replace("$release", "shop")) for said in re.findall(r'pod=~"([^"]+)"', text)}
+    asked = {re.compile(pattern.replace("$release", "shop")) for pattern in re.findall(r'pod=~"([^"]+)"', text)}
     own, others = pods_of(chart, "shop"), pods_of(chart, "shop-two")
     assert not [(one, pod) for one in asked for pod in others if one.fullmatch(pod)]
     for one in asked:

@@ -137,8 +137,8 @@ def command(server: http.server.ThreadingHTTPServer, tmp_path: Path) -> Callable
     """The program with small parts and no patience, for a home folder and where it brings copies back from."""
     binding = tmp_path / "binding"
     binding.mkdir()
-    said = {"endpoint": f"http://127.0.0.1:{server.server_port}", "bucket": "data", "access-key-id": "app"}
-    for key, value in {**said, "secret-access-key": SECRET}.items():
+    entries = {"endpoint": f"http://127.0.0.1:{server.server_port}", "bucket": "data", "access-key-id": "app"}
+    for key, value in {**entries, "secret-access-key": SECRET}.items():
         (binding / key).write_text(value)
 
     def make(*words: str, came_from: str = FOLDER) -> list[str]:
@@ -189,10 +189,10 @@ def run(command: Callable[..., list[str]], home: Path) -> Callable[..., subproce
 
 
 def test_a_copy_comes_back_as_it_was(run: Callable, server: http.server.ThreadingHTTPServer, home: Path) -> None:
-    said = run("store").stdout
+    output = run("store").stdout
     (key,) = server.files
-    assert key in said and re.fullmatch(rf"{FOLDER}/[0-9T-]+Z\.tar\.gz", key)
-    assert "queue: left out" in said and "restored-2026-01-01T00-00-00-000000Z: left out" in said
+    assert key in output and re.fullmatch(rf"{FOLDER}/[0-9T-]+Z\.tar\.gz", key)
+    assert "queue: left out" in output and "restored-2026-01-01T00-00-00-000000Z: left out" in output
     assert key in run("list").stdout
     back = home / f"restored-{key.split('/')[1].removesuffix('.tar.gz')}"
     assert f"is in {back}" in run("restore").stdout
@@ -307,11 +307,11 @@ def test_nothing_is_written_outside_of_the_copy(
     long = "a/" * 1200 + "x"
     links = [("a", "../startup"), ("a/00.py", "/tmp/evil.py"), ("a", "again"), ("../up", "x"), ("fine/b", "../in.txt")]
     server.files[OLD[1]] = copy_of({"in.txt": b"in", "../out.txt": b"out", "/abs.txt": b"abs", long: b"x"}, links)
-    said = run("restore").stdout
+    output = run("restore").stdout
     back = home / "restored-2026-01-02T00-00-00-000000Z"
     assert (back / "fine/b").read_text() == "in" and os.readlink(back / "a") == "../startup"
     assert not list((home / "startup").iterdir()) and not (home / "out.txt").exists() and not (home / "up").exists()
-    assert "a/00.py: left out" in said and "../out.txt: left out" in said and "a: left out" in said
+    assert "a/00.py: left out" in output and "../out.txt: left out" in output and "a: left out" in output
 
 
 def test_one_that_is_named_is_brought_back(run: Callable, server: http.server.ThreadingHTTPServer, home: Path) -> None:
@@ -376,6 +376,6 @@ def test_without_a_store_the_answer_is_a_sentence(
     assert "the object store does not answer" in run(verb, code=1).stderr
 
 
-def test_no_copy_yet_is_said(run: Callable) -> None:
+def test_no_copy_yet_is_reported(run: Callable) -> None:
     assert run("list").stdout == "there is no copy yet\n"
     assert "there is no copy yet in the folder team" in run("restore", code=1).stderr

@@ -105,10 +105,10 @@ def start(tmp_path: Path, inner: socket.socket) -> Start:
         over = threading.Timer(seconds + patience, os.killpg, [process.pid, signal.SIGKILL])
         for timer in (told, over):
             timer.start()
-        said = process.communicate()
+        outputs = process.communicate()
         for timer in (told, over):
             timer.cancel()
-        return subprocess.CompletedProcess(process.args, process.returncode, *said)
+        return subprocess.CompletedProcess(process.args, process.returncode, *outputs)
 
     return run
 

@@ -278,8 +278,8 @@ def test_costs_are_what_the_objects_ask_for(chart: Chart) -> None:
             costs[unit] += amount * times
         objects = chart.rendered[file.name]
         asked = total_requests([*objects, *job_of_spark(objects)])
-        said = {"cpu": costs["cpu"], "memory": costs["memory"], "storage": costs["disk"]}
-        assert said == pytest.approx({unit: asked[unit] for unit in said}), file.name
+        declared = {"cpu": costs["cpu"], "memory": costs["memory"], "storage": costs["disk"]}
+        assert declared == pytest.approx({unit: asked[unit] for unit in declared}), file.name
 
 
 def values_of(chart: Chart, file: Path) -> dict:

@@ -65,7 +65,7 @@ def test_every_chart_has_cases_of_each_kind(name: str) -> None:
     words = [case["words"] for _, case in _of(name)]
     binds = "bindings" in yaml.safe_load((ROOT / name / "values.yaml").read_text())
     kinds = KINDS | (BOUND if binds else {})
-    assert not [kind for kind, said in kinds.items() if not any(re.search(said, each) for each in words)]
+    assert not [kind for kind, pattern in kinds.items() if not any(re.search(pattern, each) for each in words)]
 
 
 def test_a_release_with_a_long_name_has_objects_with_names_that_fit(chart: Chart) -> None:

@@ -47,8 +47,8 @@ def test_every_example_is_valid_for_kubernetes(chart: Chart, version: str) -> No
 
 
 def test_it_says_from_which_kubernetes_on_it_works(chart: Chart) -> None:
-    said = yaml.safe_load((chart.path / "Chart.yaml").read_text())
-    assert said["kubeVersion"] == ">=1.29.0-0" == chart.package["requires"]["kubernetes"]
+    metadata = yaml.safe_load((chart.path / "Chart.yaml").read_text())
+    assert metadata["kubeVersion"] == ">=1.29.0-0" == chart.package["requires"]["kubernetes"]
 
 
 @pytest.mark.parametrize("version", ["1.29", "1.36"])
@@ -71,10 +71,10 @@ def test_what_a_person_is_told_names_the_binding_secret_and_holds_no_secret(char
     base = [part for path in chart.base() for part in ("--values", path)]
     answer = chart.run("install", "shop", chart.path, *base, "-n", "apps", "--dry-run=client", "--output", "json")
     assert answer.returncode == 0, answer.stderr
-    said = json.loads(answer.stdout)
-    notes = said["info"]["notes"]
+    release = json.loads(answer.stdout)
+    notes = release["info"]["notes"]
     assert ("shop-binding" in notes) is ("binding" in chart.package)
-    secrets = of_kind(documents(said["manifest"]), "Secret")
+    secrets = of_kind(documents(release["manifest"]), "Secret")
     kept = [value for item in secrets if item["metadata"]["name"] == "shop-auth" for value in item["data"].values()]
     generated_secrets = [value for value in kept if len(value) >= 24]
     assert generated_secrets or not chart.values.get("auth")
@@ -129,9 +129,9 @@ def test_where_the_platform_gives_user_ids_no_pod_asks_for_one(chart: Chart, wri
 
 def test_checksums_are_short_and_stay_text(chart: Chart) -> None:
     for text in chart.texts.values():
-        said = re.findall(r"^ +checksum/[a-z-]+: (.+)$", text, re.MULTILINE)
-        assert said
-        assert all(re.fullmatch(r'"[0-9a-f]{10}"', each) for each in said)
+        checksums = re.findall(r"^ +checksum/[a-z-]+: (.+)$", text, re.MULTILINE)
+        assert checksums
+        assert all(re.fullmatch(r'"[0-9a-f]{10}"', each) for each in checksums)
 
 
 def test_servers_are_probed_and_their_data_outlive_the_release(chart: Chart) -> None:

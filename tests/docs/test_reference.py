@@ -39,7 +39,7 @@ def test_every_variable_that_is_read_is_described():
 
 
 def test_defaults_are_those_of_the_code():
-    said = table(SETTINGS)
+    documented = table(SETTINGS)
     found = {}
     for node in nodes():
         if isinstance(node, ast.Call) and getattr(node.func, "attr", "") in READERS and len(node.args) == 2:
@@ -49,7 +49,7 @@ def test_defaults_are_those_of_the_code():
                     str(default.value).lower() if isinstance(default.value, bool) else str(default.value)
                 )
     assert len(found) > 10
-    assert {name: said.get(name) for name in found if name not in OF_THE_TESTS} == {
+    assert {name: documented.get(name) for name in found if name not in OF_THE_TESTS} == {
         name: default for name, default in found.items() if name not in OF_THE_TESTS
     }
 
@@ -74,13 +74,13 @@ def test_no_measured_run_lost_anything():
 def test_roles_are_those_that_the_api_asks_for():
     needs = {address(method, path): role for (path, method), role in CASES.items()}
     rows = [line.split("|")[1:4:2] for line in ROLES.splitlines() if line.startswith(("| member", "| owner"))]
-    said = {
+    documented = {
         address(method, path): role.strip()
         for role, cell in rows
         for method, path in re.findall(r"`([A-Z]+) ([^`]+)`", cell)
     }
-    assert said == {key: role for key, role in needs.items() if role in (CHANGE, OWN)}
-    others = {address(*found) for found in re.findall(r"`([A-Z]+) ([^`]+)`", ROLES)} - set(said)
+    assert documented == {key: role for key, role in needs.items() if role in (CHANGE, OWN)}
+    others = {address(*found) for found in re.findall(r"`([A-Z]+) ([^`]+)`", ROLES)} - set(documented)
     assert others == {key for key, role in needs.items() if role == ADMINISTRATOR}
 
 

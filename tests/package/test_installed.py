@@ -44,7 +44,7 @@ class Environment:
         return self.folder / "venv" / "bin" / "anywhere"
 
     def pip(self, *arguments: str | Path, **environment: str) -> str:
-        """Return what pip said."""
+        """Return the output of pip."""
         return self.run(self.folder / "venv" / "bin" / "python", "-m", "pip", *arguments, **environment).stdout
 
     def run(self, *command: str | Path, code: int = 0, **environment: str) -> subprocess.CompletedProcess[str]:

@@ -135,10 +135,10 @@ def test_a_pod_that_asks_too_much_is_not_scheduled(practice: Session) -> None:
     body = workload("big")
     body["spec"]["template"]["spec"]["containers"][0]["resources"] = {"requests": {"memory": "64Gi"}}
     practice.make(f"{APPS}/deployments", body)
-    said = eventually(lambda: practice.events("FailedScheduling"))[0]
-    assert said.startswith("0/3 nodes are available: 3 Insufficient memory. ")
+    message = eventually(lambda: practice.events("FailedScheduling"))[0]
+    assert message.startswith("0/3 nodes are available: 3 Insufficient memory. ")
     condition = next(c for c in practice.pods()[0]["status"]["conditions"] if c["type"] == "PodScheduled")
-    assert (condition["status"], condition["reason"], condition["message"]) == ("False", "Unschedulable", said)
+    assert (condition["status"], condition["reason"], condition["message"]) == ("False", "Unschedulable", message)
     patch = {
         "spec": {
             "template": {
@@ -166,8 +166,8 @@ def test_an_unknown_storage_class_leaves_the_claim_pending(practice: Session) ->
         {"metadata": {"name": "a"}, "spec": {"volumes": volumes, "containers": [{"name": "m", "image": "nginx"}]}},
     )
     assert eventually(lambda: practice.events("ProvisioningFailed")) == ['storageclass.storage.k8s.io "nope" not found']
-    said = eventually(lambda: practice.events("FailedScheduling"))[0]
-    assert said == "0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. not found"
+    message = eventually(lambda: practice.events("FailedScheduling"))[0]
+    assert message == "0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. not found"
     practice.make(
         "/apis/storage.k8s.io/v1/storageclasses",
         {"metadata": {"name": "nope"}, "provisioner": "practice.anywhere/volumes"},
@@ -280,8 +280,10 @@ def test_a_cluster_told_to_fail_does(practice: Session, fail: str, reason: str) 
 def test_a_cluster_without_quota_left_makes_no_pods(practice: Session) -> None:
     practice.configure(fail="quota")
     practice.make(f"{APPS}/statefulsets", workload("db", 1, "StatefulSet", serviceName="db"))
-    said = eventually(lambda: practice.events("FailedCreate"))[0]
-    assert said.startswith('create Pod db-0 in StatefulSet db failed error: pods "db-0" is forbidden: exceeded quota: ')
+    message = eventually(lambda: practice.events("FailedCreate"))[0]
+    assert message.startswith(
+        'create Pod db-0 in StatefulSet db failed error: pods "db-0" is forbidden: exceeded quota: '
+    )
     assert practice.pods() == []
 
 
@@ -290,8 +292,8 @@ def test_a_crashing_container_tells_its_code_and_last_lines(practice: Session) -
     eventually(lambda: waiting(practice).get("reason") == "CrashLoopBackOff")
     pod = practice.pods()[0]
     assert pod["status"]["containerStatuses"][0]["lastState"]["terminated"]["exitCode"] == 1
-    said = practice.call("GET", f"{CORE}/pods/{pod['metadata']['name']}/log?previous=true").body
-    assert "exiting with code 1" in said
+    logs = practice.call("GET", f"{CORE}/pods/{pod['metadata']['name']}/log?previous=true").body
+    assert "exiting with code 1" in logs
 
 
 def test_a_rollout_that_stands_still_is_told_after_its_deadline(practice: Session) -> None:

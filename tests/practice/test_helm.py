@@ -108,8 +108,8 @@ def test_a_stateful_chart_keeps_its_claims(run_helm: Helm, practice: Session, tm
 
 def test_a_failing_hook_fails_the_release(run_helm: Helm, practice: Session, tmp_path: Path) -> None:
     chart = stateful_chart(tmp_path / "stateful")
-    said = run_helm("install", "db", chart, "--set", "hookCode=3", "--timeout", "20s", ok=False)
-    assert "pre-install" in said
+    output = run_helm("install", "db", chart, "--set", "hookCode=3", "--timeout", "20s", ok=False)
+    assert "pre-install" in output
     assert status_of(run_helm, "db") == "failed"
     assert practice.get("/apis/apps/v1/namespaces/default/statefulsets")["items"] == []
 
@@ -145,8 +145,8 @@ def test_a_quota_is_told_on_the_replica_set(run_helm: Helm, charts: Path, practi
         "2s",
         ok=False,
     )
-    said = practice.events("FailedCreate")[0]
-    assert "exceeded quota: small, requested: requests.memory=1Gi, used: requests.memory=0, limited: " in said
+    message = practice.events("FailedCreate")[0]
+    assert "exceeded quota: small, requested: requests.memory=1Gi, used: requests.memory=0, limited: " in message
     deployment = practice.get("/apis/apps/v1/namespaces/default/deployments/one-demo")
     assert {c["type"]: c["reason"] for c in deployment["status"]["conditions"]}["ReplicaFailure"] == "FailedCreate"
 
@@ -167,8 +167,8 @@ def test_a_scaled_deployment_conflicts_with_the_next_apply(run_helm: Helm, chart
         "PATCH", f"{path}/scale?fieldManager=somebody", {"spec": {"replicas": 2}}, "application/merge-patch+json"
     )
     assert (scaled.code, scaled.body["spec"]["replicas"]) == (200, 2)
-    said = run_helm("upgrade", "one", chart, "--set", "replicaCount=3", ok=False)
-    assert 'conflict with "somebody"' in said and ".spec.replicas" in said
+    output = run_helm("upgrade", "one", chart, "--set", "replicaCount=3", ok=False)
+    assert 'conflict with "somebody"' in output and ".spec.replicas" in output
     run_helm("upgrade", "one", chart, "--set", "replicaCount=3", "--force-conflicts", "--wait", "--timeout", "20s")
     assert practice.get(path)["spec"]["replicas"] == 3
 

@@ -74,23 +74,23 @@ class AdmissionContract:
         assert against(gateways, store(), DryRunNamespace(namespace)) == {}
         assert gateways.kubernetes.find(Ref("v1", "Secret", "store", namespace)) is None
 
-    @pytest.mark.parametrize(("spec", "said"), QUOTAS.values(), ids=QUOTAS.keys())
+    @pytest.mark.parametrize(("spec", "message"), QUOTAS.values(), ids=QUOTAS.keys())
     def test_a_quota_is_held_against_all_that_will_be_made(
-        self, gateways: Gateways, namespace: str, spec: Object, said: str
+        self, gateways: Gateways, namespace: str, spec: Object, message: str
     ) -> None:
         quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q", "namespace": namespace}}
         gateways.kubernetes.create({**quota, "spec": spec})
         found = against(gateways, store(), DryRunNamespace(namespace))
-        assert set(found) == ({"preflight.quota"} if said else set())
-        assert said in found.get("preflight.quota", "")
+        assert set(found) == ({"preflight.quota"} if message else set())
+        assert message in found.get("preflight.quota", "")
 
     @pytest.mark.parametrize("level", BROKEN)
     def test_pod_security_names_what_is_broken(self, gateways: Gateways, namespace: str, level: str) -> None:
         objects, words = BROKEN[level]
         labels = {"pod-security.kubernetes.io/enforce": level}
         gateways.kubernetes.patch(Ref("v1", "Namespace", namespace), {"metadata": {"labels": labels}})
-        said = against(gateways, objects, DryRunNamespace(namespace))["preflight.pod_security"]
-        assert [word for word in words if word not in said] == []
+        message = against(gateways, objects, DryRunNamespace(namespace))["preflight.pod_security"]
+        assert [word for word in words if word not in message] == []
         assert against(gateways, store(), DryRunNamespace(namespace)) == {}
 
     def test_defaults_of_the_namespace_count(self, gateways: Gateways, namespace: str) -> None:
@@ -103,8 +103,8 @@ class AdmissionContract:
         gateways.kubernetes.create({**made, "spec": {"limits": limits}})
         quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q", "namespace": namespace}}
         gateways.kubernetes.create({**quota, "spec": {"hard": {"limits.memory": "128Mi"}}})
-        said = against(gateways, objects, DryRunNamespace(namespace))["preflight.quota"]
-        assert all(part in said for part in ("q ", "128 MiB of limits.memory", "192 MiB"))
+        message = against(gateways, objects, DryRunNamespace(namespace))["preflight.quota"]
+        assert all(part in message for part in ("q ", "128 MiB of limits.memory", "192 MiB"))
 
     def test_limits_of_the_namespace_are_told(self, gateways: Gateways, namespace: str) -> None:
         limits = [
@@ -113,8 +113,11 @@ class AdmissionContract:
         ]
         made = {"apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": "l", "namespace": namespace}}
         gateways.kubernetes.create({**made, "spec": {"limits": limits}})
-        said = against(gateways, store(), DryRunNamespace(namespace))["preflight.limit_range"]
-        assert "memory usage per Container is 8Mi" in said and "storage usage per PersistentVolumeClaim is 1Mi" in said
+        message = against(gateways, store(), DryRunNamespace(namespace))["preflight.limit_range"]
+        assert (
+            "memory usage per Container is 8Mi" in message
+            and "storage usage per PersistentVolumeClaim is 1Mi" in message
+        )
 
     def test_a_namespace_that_is_not_there_has_one_that_stands_in(self, gateways: Gateways, namespace: str) -> None:
         """Quotas of the one that stands in do not count, what is wrong with the objects does."""

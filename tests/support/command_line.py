@@ -38,10 +38,10 @@ class CommandLine:
             )
         else:
             done = forked.run(arguments, self.env, stdin, seconds)
-        said = (
+        message = (
             f"anywhere {' '.join(arguments)} ended with {done.returncode}:\n{done.stdout[-3000:]}{done.stderr[-3000:]}"
         )
-        assert code is None or done.returncode == code, said
+        assert code is None or done.returncode == code, message
         return done.stdout
 
     def json(self, *arguments: str, **options: Any) -> Any:

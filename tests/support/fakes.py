@@ -346,14 +346,14 @@ class FakeKubernetes:
         if not simulated.is_there(command):
             raise Invalid(f"{command[0]}: executable file not found in $PATH", code="command.not_started")
         done = self.cluster.commands(namespace, pod, list(command))
-        said = "".join(text for _, text in done.output)
-        for line in said.splitlines() if on_line else ():
+        output = "".join(text for _, text in done.output)
+        for line in output.splitlines() if on_line else ():
             assert on_line is not None
             on_line(line)
         if done.seconds > seconds:
-            raise CommandTimedOut(f"The command did not end within {seconds:g} seconds.", output=said)
+            raise CommandTimedOut(f"The command did not end within {seconds:g} seconds.", output=output)
         errors = "".join(text for stream, text in done.output if stream == simulated.STDERR)
-        return Ran(done.exit_code, said, errors=errors)
+        return Ran(done.exit_code, output, errors=errors)
 
     def ask_service(
         self,
@@ -463,8 +463,8 @@ class FakeHelm:
             for obj in objects:
                 if (obj.get("kind"), obj["metadata"]["name"]) in request.unset_replicas:
                     self._keep_replicas(obj, request.namespace)
-            said = request.description or ""
-            return self._store(request.release, request.namespace, objects, request.values, said, request.owner)
+            description = request.description or ""
+            return self._store(request.release, request.namespace, objects, request.values, description, request.owner)
 
     def _keep_replicas(self, obj: Object, namespace: str) -> None:
         """Leave the number of pods as it is, which is one where nobody has said it."""

@@ -76,8 +76,8 @@ async def get(access: ClusterAccess, pod: str, port: int) -> bytes:
     """Return all that a server of HTTP says to a request."""
     async with ClusterStream(access) as cluster, cluster.port(pod, port) as connection:
         await connection.write(b"GET /index.html HTTP/1.0\r\n\r\n")
-        said = b""
+        received = b""
         async with asyncio.timeout(30):
             while data := await connection.read():
-                said += data
-        return said
+                received += data
+        return received

@@ -163,9 +163,9 @@ def test_ctrl_c_says_that_the_operation_goes_on_and_how_to_follow_it(serve):
         time.sleep(0.1)
     time.sleep(0.5)
     command.send_signal(signal.SIGINT)
-    _, said = command.communicate(timeout=20)
+    _, stderr = command.communicate(timeout=20)
     assert command.returncode == 130
-    assert "anywhere operations watch o1" in said
+    assert "anywhere operations watch o1" in stderr
 
 
 def twins(path: str) -> Answer:
@@ -184,8 +184,8 @@ def test_two_services_of_one_name_on_one_cluster_are_told_apart_by_their_namespa
     shown, _ = start(server, "services", "list").communicate(timeout=30)
     assert [line.split()[4] for line in shown.splitlines()] == ["NAMESPACE", "blue", "green"]
     unclear = start(server, "services", "events", "shop")
-    _, said = unclear.communicate(timeout=30)
-    assert (unclear.returncode, "home/blue, home/green" in said, "--namespace" in said) == (2, True, True)
+    _, stderr = unclear.communicate(timeout=30)
+    assert (unclear.returncode, "home/blue, home/green" in stderr, "--namespace" in stderr) == (2, True, True)
     chosen = start(server, "services", "events", "shop", "--namespace", "green")
     chosen.communicate(timeout=30)
     assert (chosen.returncode, server.seen[-1][0]) == (0, "/api/v1/services/green/events/")
@@ -233,18 +233,18 @@ def test_logs_go_on_behind_the_last_line_of_a_broken_stream(serve):
 
 def test_logs_are_plain_text_in_a_pipe(serve):
     server = serve(logs_of_shop(log_lines("a", "a [bold]b[/bold]", "ü <i>") + END))
-    shown, said = start(server, "logs", "shop").communicate(timeout=30)
-    assert (shown, said) == ("web-0/main a [bold]b[/bold]\nweb-0/main ü <i>\n", "")
+    shown, stderr = start(server, "logs", "shop").communicate(timeout=30)
+    assert (shown, stderr) == ("web-0/main a [bold]b[/bold]\nweb-0/main ü <i>\n", "")
 
 
 def test_the_options_of_logs_reach_the_server(serve):
     server = serve(logs_of_shop(log_containers("web-0/main", "web-1/main") + END))
     options = ("--since", "10m", "--pod", "web-0", "--pod", "web-1", "--container", "main", "--previous")
-    shown, said = start(server, "logs", "shop", *options).communicate(timeout=30)
+    shown, stderr = start(server, "logs", "shop", *options).communicate(timeout=30)
     assert parse_qs(urlsplit(server.seen[-1][0]).query) == {
         "follow": ["false"], "since": ["10m"], "pod": ["web-0", "web-1"], "container": ["main"], "previous": ["true"],
     }  # fmt: skip
-    assert shown == "" and "restarted" in said
+    assert shown == "" and "restarted" in stderr
 
 
 @pytest.mark.parametrize(
@@ -325,21 +325,21 @@ def cells(text: str) -> list[list[str]]:
 
 def test_metrics_are_the_figures_of_now_and_name_the_panels(serve):
     server = serve(metrics_of_shop("ready", panel("cores", ("a", [0.1]))))
-    shown, said = start(server, "metrics", "shop").communicate(timeout=30)
+    shown, stderr = start(server, "metrics", "shop").communicate(timeout=30)
     assert cells(shown) == [
         ["WHAT", "USED", "REQUESTED", "LIMIT"], ["CPU", "0.2 cores", "0.5 cores", "–"], ["Memory", "–", "–", "–"],
         ["data-0", "1 GiB", "2 GiB"], ["Restarts", "3"], [""], ["Panels: cpu"],
         ["Show one: anywhere metrics shop --panel cpu"],
     ]  # fmt: skip
-    assert said == "Why.\n"
+    assert stderr == "Why.\n"
 
 
 def test_metrics_that_are_off_come_with_the_command_that_switches_them_on(serve):
     hint = {"code": "metrics.off", "detail": "They are off.", "setting": "metrics.enabled"}
     server = serve(metrics_of_shop("ready", panel("cores"), hint=hint))
-    _, said = start(server, "metrics", "shop", "--namespace", "blue").communicate(timeout=30)
-    assert hint["detail"] in said
-    assert "anywhere services change shop --namespace blue --set metrics.enabled=true" in said
+    _, stderr = start(server, "metrics", "shop", "--namespace", "blue").communicate(timeout=30)
+    assert hint["detail"] in stderr
+    assert "anywhere services change shop --namespace blue --set metrics.enabled=true" in stderr
 
 
 def test_a_panel_is_a_small_table_where_a_gap_is_a_gap(serve):
@@ -355,8 +355,8 @@ def test_a_panel_is_a_small_table_where_a_gap_is_a_gap(serve):
 
 def test_a_panel_that_is_not_there_is_named_with_those_that_are(serve):
     command = start(serve(metrics_of_shop("ready", panel("cores"))), "metrics", "shop", "--panel", "disk")
-    _, said = command.communicate(timeout=30)
-    assert (command.returncode, "It has no disk. It has: cpu." in said) == (3, True)
+    _, stderr = command.communicate(timeout=30)
+    assert (command.returncode, "It has no disk. It has: cpu." in stderr) == (3, True)
 
 
 def test_a_panel_without_monitoring_ends_with_1_and_says_why(serve):
@@ -392,8 +392,8 @@ def test_monitoring_is_shown_installed_named_and_forgotten(serve, options, code,
     answer = OPERATION if "--install" in options else state
     server = serve(lambda path: (200, answer if path.endswith("/clusters/c1/monitoring/") else clusters))
     command = start(server, "clusters", "monitoring", "home", *options)
-    shown, said = command.communicate(timeout=30)
-    assert (command.returncode, server.changes) == (code, changes), said
+    shown, stderr = command.communicate(timeout=30)
+    assert (command.returncode, server.changes) == (code, changes), stderr
     assert options or "anywhere clusters monitoring home --use watch/numbers:9090" in shown
 
 

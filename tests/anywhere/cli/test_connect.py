@@ -43,17 +43,17 @@ def test_a_port_of_this_machine_leads_to_the_service_until_it_is_stopped(aw: Com
     assert running.stdout.readline() == f"orders is at 127.0.0.1:{port}. Ctrl+C ends it.\n"
     assert "practice cluster" in urllib.request.urlopen(f"http://127.0.0.1:{port}", timeout=30).read().decode()
     running.send_signal(signal.SIGINT)
-    said, errors = running.stdout.read(), running.stderr.read()
+    output, errors = running.stdout.read(), running.stderr.read()
     assert running.wait(20) == 0 and "Ended after 1 connection." in errors
-    assert f"psql -h 127.0.0.1 -p {port} -U app" in said
+    assert f"psql -h 127.0.0.1 -p {port} -U app" in output
     with pytest.raises(ConnectionRefusedError):
         socket.create_connection(("127.0.0.1", port), 5)
 
 
 def test_the_addresses_come_with_the_ways_from_this_machine(aw: CommandLine) -> None:
-    said = aw.run("connect", "orders")
-    assert "anywhere connect orders --forward" in said and "anywhere connect orders --exec" in said
-    assert "kubectl" in said
+    output = aw.run("connect", "orders")
+    assert "anywhere connect orders --forward" in output and "anywhere connect orders --exec" in output
+    assert "kubectl" in output
     assert set(aw.json("connect", "orders")) >= {"endpoints", "credentials", "port_forward", "snippets"}
 
 

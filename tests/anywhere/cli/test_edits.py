@@ -71,9 +71,9 @@ def test_waiting_follows_the_request_that_took_the_place_of_the_first(aw: Comman
     with subprocess.Popen(change, env=aw.env, stderr=subprocess.PIPE, text=True) as waits:
         aw.wait_for(lambda: running(aw) - earlier, 60)
         aw.json("services", "change", "db", "--set", "image.tag=null", "--wait")
-        _, said = waits.communicate(timeout=120)
-    assert waits.returncode == 0, said
-    assert "“" in said and "roll back" not in said.lower(), "it names the request that it follows"
+        _, stderr = waits.communicate(timeout=120)
+    assert waits.returncode == 0, stderr
+    assert "“" in stderr and "roll back" not in stderr.lower(), "it names the request that it follows"
 
 
 def test_a_change_that_an_uninstall_took_the_place_of_has_failed(aw: CommandLine):
@@ -82,6 +82,6 @@ def test_a_change_that_an_uninstall_took_the_place_of_has_failed(aw: CommandLine
     with subprocess.Popen(change, env=aw.env, stderr=subprocess.PIPE, text=True) as waits:
         aw.wait_for(lambda: running(aw) - earlier, 60)
         aw.json("services", "uninstall", "db", "--wait")
-        _, said = waits.communicate(timeout=120)
+        _, stderr = waits.communicate(timeout=120)
     assert waits.returncode == 1
-    assert "uninstalled" in said
+    assert "uninstalled" in stderr

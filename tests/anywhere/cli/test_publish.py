@@ -91,17 +91,17 @@ def test_a_ci_job_publishes_without_a_stored_secret(aw, provider, folder, tmp_pa
 
 def test_a_publisher_corrects_a_chart_from_a_file_before_it_is_listed(aw, provider, folder, tmp_path):
     (folder / "Chart.yaml").write_text(CHART.replace("name: web", "name: window"))
-    said = tmp_path / "corrections.yaml"
-    said.write_text("title: Shop window\nfields: [{path: no.such}]\n")
-    refused = publish(aw, folder, provider, "--draft", "--correct", str(said))
+    corrections_file = tmp_path / "corrections.yaml"
+    corrections_file.write_text("title: Shop window\nfields: [{path: no.such}]\n")
+    refused = publish(aw, folder, provider, "--draft", "--correct", str(corrections_file))
     assert (refused.returncode, "has no value no.such" in refused.stderr) == (1, True)
-    said.write_text("title: Shop window\nfields: [{path: image.tag, label: Edition}]\n")
-    done = publish(aw, folder, provider, "--draft", "--correct", str(said))
+    corrections_file.write_text("title: Shop window\nfields: [{path: image.tag, label: Edition}]\n")
+    done = publish(aw, folder, provider, "--draft", "--correct", str(corrections_file))
     assert (done.returncode, "window 1.0.0 is checked" in done.stdout) == (0, True), done.stderr
     printed = aw.run("catalog", "correct", "window")
     assert "# window 1.0.0, corrected since 1.0.0" in printed and "label: Edition" in printed
-    said.write_text(printed.replace("Edition", "Tag"))  # what is printed can be given back
-    aw.run("catalog", "correct", "window", "--file", str(said))
+    corrections_file.write_text(printed.replace("Edition", "Tag"))  # what is printed can be given back
+    aw.run("catalog", "correct", "window", "--file", str(corrections_file))
     aw.run("catalog", "correct", "window", "--summary", "Shows goods.")
     assert "label: Tag" in aw.run("catalog", "correct", "window")
     assert "Shows goods." in aw.run("catalog", "show", "window")

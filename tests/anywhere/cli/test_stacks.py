@@ -19,8 +19,8 @@ def offered(aw: CommandLine, tmp_path_factory: pytest.TempPathFactory) -> None:
 
 def test_a_stack_that_was_waited_for_ends_with_the_command_that_lists_its_services(aw: CommandLine):
     done = forked.run(("install", "shop-stack", "said", "--cluster", "try", "--wait"), aw.env, "", 240)
-    said, _, command = done.stderr.splitlines()[-1].partition(": anywhere ")
-    assert said.startswith("said is installed")
+    message, _, command = done.stderr.splitlines()[-1].partition(": anywhere ")
+    assert message.startswith("said is installed")
     assert "said-db" in aw.run(*command.split())
     aw.run("stacks", "uninstall", "said", "--delete-data", "--confirm", "said", "--wait")
 

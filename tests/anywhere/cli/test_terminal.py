@@ -30,10 +30,10 @@ output.document({"name": "café 東京"})
 def test_characters_fall_back_to_similar_ones_and_json_keeps_them(encoding, row, name):
     env = {**os.environ, "PYTHONPATH": str(ROOT / "platform"), "PYTHONIOENCODING": encoding}
     ended = subprocess.run([sys.executable, "-c", PRINT], env=env, capture_output=True, timeout=60, check=True)
-    said = ended.stdout.decode(encoding)
-    assert row.split() == said.splitlines()[1].split()
-    assert f'"name": "{name}"' in said
-    assert json.loads(said[said.index("{") :]) == {"name": "café 東京"}
+    output = ended.stdout.decode(encoding)
+    assert row.split() == output.splitlines()[1].split()
+    assert f'"name": "{name}"' in output
+    assert json.loads(output[output.index("{") :]) == {"name": "café 東京"}
 
 
 def test_long_lines_are_not_wrapped_where_there_is_no_terminal():

@@ -36,8 +36,8 @@ def test_an_install_that_was_waited_for_ends_with_how_to_connect(aw: CommandLine
         done = forked.run(arguments, aw.env, "", 240)
         assert done.returncode == 0, done.stderr
         assert done.stdout == "", "it is kept for a manifest that is piped to kubectl"
-        said, _, command = done.stderr.splitlines()[-1].partition(": anywhere ")
-        assert said.startswith("cache is installed")
+        message, _, command = done.stderr.splitlines()[-1].partition(": anywhere ")
+        assert message.startswith("cache is installed")
         assert "6379" in aw.run(*command.split())
     failed = forked.run((*install, "--namespace", "third", "--set", "image.tag=missing"), aw.env, "", 240)
     assert failed.returncode == 1 and "anywhere connect" not in failed.stderr

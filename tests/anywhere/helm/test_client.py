@@ -90,7 +90,7 @@ def test_a_chart_is_rendered_without_any_credential(
     assert _seen(spy)[-1]["config"] == ""
 
 
-SAID = """\
+CONFIG_MAP = """\
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: said}
@@ -99,7 +99,7 @@ data: {word: {{ .Values.word | toJson }}, opens: 22:30, version: {{ .Capabilitie
 
 
 def test_a_chart_sees_every_character_and_the_whole_version_of_the_cluster(access: ClusterAccess, places: Path) -> None:
-    chart = write_chart(places / "charts", "said", {"said.yaml": SAID})
+    chart = write_chart(places / "charts", "said", {"said.yaml": CONFIG_MAP})
     word, version = "\U0001f600 \U00020bb7野家 \\ud83d", "v1.33.5-gke.1080.2.3"
     with connect(access) as gateways:
         objects = gateways.helm.template(ReleaseRequest("web", "shop", chart, {"word": word}), version)
@@ -168,7 +168,7 @@ def test_a_chart_that_cannot_be_rendered_says_why(
     assert caught.value.detail and len(caught.value.detail) < 1600
 
 
-def test_what_a_chart_says_when_it_refuses_values_is_all_that_is_said(access: ClusterAccess, places: Path) -> None:
+def test_what_a_chart_says_when_it_refuses_values_is_the_whole_message(access: ClusterAccess, places: Path) -> None:
     chart = write_chart(places / "charts", "broken", {"broken.yaml": '{{ fail "\\n\\nChoose a number.\\n" }}'})
     with connect(access) as gateways, pytest.raises(InvalidChart) as caught:
         gateways.helm.template(ReleaseRequest("web", "shop", chart))
@@ -296,13 +296,15 @@ def test_an_install_that_was_begun_applies_what_was_rendered_when_it_is_requeste
     chart = write_chart(places / "charts", "said", {"said.yaml": HOOKED})
     request = ReleaseRequest("web", "shop", chart, {"word": "\U0001f600 \\ud83d: 'x'"})
     with connect(access) as gateways:
-        said, hook = gateways.helm.begin_install(request)
+        rendered, hook = gateways.helm.begin_install(request)
         assert gateways.helm.status("web", "shop") is None
         session.make("/api/v1/namespaces", {"metadata": {"name": "shop"}})
         assert gateways.helm.install_or_upgrade(request).revision == 1
         live = session.get("/api/v1/namespaces/shop/configmaps/said")
-    assert live["data"] == said["data"] and said["data"]["word"] == request.values["word"]
-    assert "annotations" not in said["metadata"] and hook["metadata"]["annotations"] == {"helm.sh/hook": "post-install"}
+    assert live["data"] == rendered["data"] and rendered["data"]["word"] == request.values["word"]
+    assert "annotations" not in rendered["metadata"] and hook["metadata"]["annotations"] == {
+        "helm.sh/hook": "post-install"
+    }
 
 
 @pytest.mark.parametrize("change", [{"values": {"replicas": 3}}, {"no_hooks": True}], ids=["values", "way"])

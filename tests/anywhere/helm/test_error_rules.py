@@ -16,15 +16,15 @@ REFUSED = "Error: server-side apply failed for object shop/web apps/v1, Kind=Dep
 AWAY = 'Error: kubernetes cluster unreachable: Get "https://192.0.2.1/version": dial tcp: i/o timeout\n'
 
 
-@pytest.mark.parametrize(("said", "kind"), [(REFUSED, Invalid), (AWAY, Unreachable)])
+@pytest.mark.parametrize(("stderr", "kind"), [(REFUSED, Invalid), (AWAY, Unreachable)])
 @pytest.mark.parametrize("before", ["", BROKEN_API])
-def test_an_api_of_others_that_is_away_hides_no_reason(before: str, said: str, kind: type[GatewayError]) -> None:
-    error = error_from_result(ProcessResult(1, b"", (before + said).encode()))
+def test_an_api_of_others_that_is_away_hides_no_reason(before: str, stderr: str, kind: type[GatewayError]) -> None:
+    error = error_from_result(ProcessResult(1, b"", (before + stderr).encode()))
     assert type(error) is kind
-    assert error.detail == said.removeprefix("Error: ").strip()
+    assert error.detail == stderr.removeprefix("Error: ").strip()
 
 
-def test_where_nothing_else_is_said_that_is_told() -> None:
+def test_where_there_is_no_other_message_that_is_told() -> None:
     error = error_from_result(ProcessResult(1, b"", BROKEN_API.encode()))
     assert type(error) is Unreachable and "metrics.k8s.io/v1beta1" in error.detail
 
@@ -62,7 +62,7 @@ FASTER = 'Error: INSTALLATION FAILED: secrets "sh.helm.release.v1.web.v1" alread
 
 
 @pytest.mark.parametrize(
-    ("said", "code", "can_retry_help"),
+    ("stderr", "code", "can_retry_help"),
     [
         (THERE, "release.owned_by_other", False),
         (FIXED, "cluster.immutable_field", False),
@@ -76,8 +76,8 @@ FASTER = 'Error: INSTALLATION FAILED: secrets "sh.helm.release.v1.web.v1" alread
         (FASTER, "release.busy", False),
     ],
 )
-def test_an_error_says_whether_the_same_call_may_work_later(said: str, code: str, can_retry_help: bool) -> None:
-    error = error_from_result(ProcessResult(1, b"", said.encode()))
+def test_an_error_says_whether_the_same_call_may_work_later(stderr: str, code: str, can_retry_help: bool) -> None:
+    error = error_from_result(ProcessResult(1, b"", stderr.encode()))
     assert (error.code, error.retryable) == (code, can_retry_help)
 
 

@@ -37,8 +37,8 @@ def test_what_goes_in_and_comes_out(tmp_path: Path) -> None:
 
 
 def test_arguments_are_not_a_shells(tmp_path: Path) -> None:
-    said = process.run(["/bin/echo", "$(id); `id` && id", "a b"], env=ENV, cwd=tmp_path).stdout
-    assert said == b"$(id); `id` && id a b\n"
+    stdout = process.run(["/bin/echo", "$(id); `id` && id", "a b"], env=ENV, cwd=tmp_path).stdout
+    assert stdout == b"$(id); `id` && id a b\n"
 
 
 def test_the_environment_is_the_given_one_alone(tmp_path: Path) -> None:
@@ -120,8 +120,8 @@ def test_limits_hold_for_the_program_itself(tmp_path: Path) -> None:
         "import resource as r;"
         "print(*(r.getrlimit(x)[0] for x in (r.RLIMIT_CPU, r.RLIMIT_AS, r.RLIMIT_FSIZE, r.RLIMIT_NOFILE)))"
     )
-    said = _python(tmp_path, program, limits=ProcessLimits(7, 1024**3, 1024**2, 64)).stdout
-    assert said.split() == [b"7", str(1024**3).encode(), str(1024**2).encode(), b"64"]
+    stdout = _python(tmp_path, program, limits=ProcessLimits(7, 1024**3, 1024**2, 64)).stdout
+    assert stdout.split() == [b"7", str(1024**3).encode(), str(1024**2).encode(), b"64"]
 
 
 def test_a_program_that_used_up_its_processor_time_is_told_from_one_that_was_killed(tmp_path: Path) -> None:

@@ -181,8 +181,8 @@ def test_what_is_no_websocket_is_refused(serve):
 
 def test_how_it_ended_is_read_from_the_status(serve):
     def ends(**status: object) -> OddServer:
-        said = b"\x03" + json.dumps({"status": "Failure", **status}).encode()
-        return serve(lambda talk: upgrade(talk, frame(said)))
+        payload = b"\x03" + json.dumps({"status": "Failure", **status}).encode()
+        return serve(lambda talk: upgrade(talk, frame(payload)))
 
     causes = {"causes": [{"reason": "ExitCode", "message": "42"}]}
     assert run(ends(reason="NonZeroExitCode", details=causes)).exit_code == 42

@@ -146,13 +146,13 @@ def kept_by_an_earlier_version(place: Path, running: Running) -> tuple[Path, Pat
 @needs_root
 def test_data_that_an_earlier_version_kept_elsewhere_is_moved_home(place: Path, running: Running) -> None:
     folder, target = kept_by_an_earlier_version(place, running)
-    said: list[str] = []
-    server = embedded_postgres(folder, free_port(), "right", report=said.append, shared_place=place / "shared")
+    messages: list[str] = []
+    server = embedded_postgres(folder, free_port(), "right", report=messages.append, shared_place=place / "shared")
     assert server.initialise() is False
     start(server, running, place / "log")
     assert rows(server) == [(7,)]
     assert not folder.is_symlink() and not target.exists()
-    assert len(said) == 1 and str(target) in said[0]
+    assert len(messages) == 1 and str(target) in messages[0]
 
 
 @needs_root

@@ -27,13 +27,13 @@ STUBBORN = [
 
 
 @pytest.fixture
-def said() -> list[str]:
+def messages() -> list[str]:
     return []
 
 
 @pytest.fixture
-def supervisor(tmp_path: Path, said: list[str]) -> Iterator[Supervisor]:
-    made = Supervisor(tmp_path, said.append)
+def supervisor(tmp_path: Path, messages: list[str]) -> Iterator[Supervisor]:
+    made = Supervisor(tmp_path, messages.append)
     yield made
     made.stop_all()
 
@@ -57,21 +57,23 @@ def is_running(pid: int) -> bool:
         return False
 
 
-def test_a_killed_process_is_started_again_and_it_is_said(supervisor: Supervisor, said: list[str]) -> None:
+def test_a_killed_process_is_started_again_and_it_is_reported(supervisor: Supervisor, messages: list[str]) -> None:
     child = supervisor.start(program("web", SLEEPER))
     first = child.process.pid
     os.kill(first, signal.SIGKILL)
     wait_for(lambda: child.process is not None and child.process.pid != first, meanwhile=supervisor.check_programs)
     assert child.restarts == 1
-    (line,) = said
+    (line,) = messages
     assert all(part in line for part in ("web", "SIGKILL", "0.2 s"))
 
 
-def test_a_process_that_keeps_ending_is_started_less_and_less_often(supervisor: Supervisor, said: list[str]) -> None:
+def test_a_process_that_keeps_ending_is_started_less_and_less_often(
+    supervisor: Supervisor, messages: list[str]
+) -> None:
     child = supervisor.start(program("worker", [sys.executable, "-c", "raise SystemExit(3)"]))
     wait_for(lambda: child.restarts >= 3, meanwhile=supervisor.check_programs)
-    assert all(f"{pause} s" in line for line, pause in zip(said, ("0.2", "0.4", "0.8"), strict=False))
-    assert describe_exit(3) in said[0]
+    assert all(f"{pause} s" in line for line, pause in zip(messages, ("0.2", "0.4", "0.8"), strict=False))
+    assert describe_exit(3) in messages[0]
 
 
 def test_stopping_kills_what_does_not_listen_and_says_which(

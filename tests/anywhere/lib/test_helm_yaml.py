@@ -54,9 +54,9 @@ def test_an_option_is_read_as_helm_reads_it(case):
 
 
 def test_a_repeated_name_can_be_a_warning():
-    said = []
-    assert helm_yaml.load("a: 1\nb: {c: 1, c: 2}", warnings=said) == {"a": 1, "b": {"c": 2}}
-    (warning,) = said
+    warnings = []
+    assert helm_yaml.load("a: 1\nb: {c: 1, c: 2}", warnings=warnings) == {"a": 1, "b": {"c": 2}}
+    (warning,) = warnings
     assert "2: c " in warning
 
 

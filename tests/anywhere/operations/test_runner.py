@@ -83,7 +83,7 @@ def test_a_step_that_was_done_before_a_wait_stays_done(kind):
         (Forbidden("no pods"), "The credential may not do this", "cluster", ["retry"]),
     ],
 )
-def test_what_was_refused_is_said_with_who_can_mend_it(kind, refusal, title, whose, ways):
+def test_what_was_refused_is_reported_with_who_can_mend_it(kind, refusal, title, whose, ways):
     def refused(run):
         raise refusal
 

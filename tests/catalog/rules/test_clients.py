@@ -27,7 +27,7 @@ SQL = {"name": "sql", "service": "db", "port": 5432, "scope": "inside", "protoco
         ),
     ],
 )
-def test_what_does_not_fit_is_said(parts, sentence):
+def test_what_does_not_fit_is_reported(parts, sentence):
     assert definition.inconsistencies(parts, {"on": False}, {}, []) == ([sentence] if sentence else [])
 
 

@@ -18,8 +18,8 @@ FACTS = {
 }
 
 
-def read(said, name="pair.yaml"):
-    return rules.read(file_of(said), name, stack_schema())
+def read(document, name="pair.yaml"):
+    return rules.read(file_of(document), name, stack_schema())
 
 
 def member(name, *bound_to):
@@ -150,6 +150,6 @@ def test_the_names_of_secrets_are_put_at_the_paths_of_the_bindings():
 
 @pytest.mark.parametrize("path", sorted((settings.ROOT / "helm-charts/stacks").glob("*.yaml")), ids=lambda p: p.stem)
 def test_the_stacks_that_come_with_the_portal_are_right(path):
-    said = rules.read(path.read_bytes(), path.name, stack_schema())
-    assert [plan["name"] for plan in said["plans"]] == ["small", "standard", "large"]
+    parsed = rules.read(path.read_bytes(), path.name, stack_schema())
+    assert [plan["name"] for plan in parsed["plans"]] == ["small", "standard", "large"]
     assert yaml.safe_load(path.read_text())["members"][-1]["bindings"], "the last one is bound to the others"

@@ -107,7 +107,7 @@ def test_the_words_themselves_are_no_value():
     assert problems({"properties": {"name": worded("^[a-z]+$", "a name")}}, {"name": "a name"})
 
 
-def test_a_value_that_is_reserved_is_said_so():
+def test_a_value_that_is_reserved_is_reported_as_reserved():
     schema = {"properties": {"name": {"not": {"anyOf": [{"const": "root"}, {"pattern": "^pg_"}]}}}}
     assert [problem.code for problem in problems(schema, {"name": "root"})] == ["not"]
 

@@ -77,7 +77,7 @@ class Writer:
         self.insert.is_idempotent = True
 
     def __call__(self, number: int) -> None:
-        """Gives when the number is acknowledged; raises what the server said."""
+        """Gives when the number is acknowledged; raises the server's error."""
         self.session.execute(self.insert, (number % 16, number))
 
 

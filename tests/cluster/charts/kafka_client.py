@@ -103,7 +103,7 @@ def replicas_in_sync(release: Release, topic: str) -> int:
 
 def voters(release: Release, number: int) -> dict[int, str]:
     """The voters of the controllers' quorum and the ids of their directories, as a node of the release says."""
-    said = release.execute(f"{release.name}-{number}", "bash", "-c", QUORUM)
-    found = re.search(r"CurrentVoters:\s*(\[.*\])", said)
-    assert found, said
+    output = release.execute(f"{release.name}-{number}", "bash", "-c", QUORUM)
+    found = re.search(r"CurrentVoters:\s*(\[.*\])", output)
+    assert found, output
     return {voter["id"]: voter["directoryId"] for voter in json.loads(found.group(1))}

@@ -33,14 +33,14 @@ class Writer:
         self.producer = Producer(login(release, acks="all", **more))
 
     def __call__(self, number: int) -> None:
-        """Gives when the number is acknowledged; raises what the server said."""
-        said: list = []
+        """Gives when the number is acknowledged; raises the server's error."""
+        errors: list = []
         self.producer.produce(
-            self.topic, str(number), partition=number % PARTITIONS, on_delivery=lambda error, _: said.append(error)
+            self.topic, str(number), partition=number % PARTITIONS, on_delivery=lambda error, _: errors.append(error)
         )
         self.producer.flush(130)
-        if not said or said[0] is not None:
-            raise KafkaException(said[0] if said else None)
+        if not errors or errors[0] is not None:
+            raise KafkaException(errors[0] if errors else None)
 
 
 def read_all(release: Release, topic: str) -> dict[int, list[int]]:

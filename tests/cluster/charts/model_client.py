@@ -79,9 +79,9 @@ def train(release: Release, image: str, more: str = "") -> dict[str, bytes]:
     release.api.create_namespaced_pod(release.namespace, pod)
     read = lambda: release.api.read_namespaced_pod("train", release.namespace)  # noqa: E731
     eventually(lambda: read().status.phase in ("Succeeded", "Failed"), "the models are trained", 300)
-    said = release.api.read_namespaced_pod_log("train", release.namespace)
-    assert read().status.phase == "Succeeded", said
-    return {version: base64.b64decode(text) for version, text in (line.split() for line in said.splitlines())}
+    logs = release.api.read_namespaced_pod_log("train", release.namespace)
+    assert read().status.phase == "Succeeded", logs
+    return {version: base64.b64decode(text) for version, text in (line.split() for line in logs.splitlines())}
 
 
 def address(release: Release, node: str = "") -> str:
@@ -123,12 +123,12 @@ class Client:
             return False
 
     def infer(self, version: str = "", body: object = REQUEST, **headers: str) -> tuple[str, list]:
-        """The version that answered and what it said."""
+        """The version that answered and its output."""
         path = f"/v2/models/{MODEL}{f'/versions/{version}' if version else ''}/infer"
         answer = self._made(path, json=body, headers=headers)
         assert answer.status_code == 200, f"{answer.status_code} {answer.text[:200]}"
-        said = answer.json()
-        return said["model_version"], said["outputs"][0]["data"]
+        result = answer.json()
+        return result["model_version"], result["outputs"][0]["data"]
 
     def servers(self, requests: int = 30) -> set[str]:
         """The versions of the server that answer so many requests."""

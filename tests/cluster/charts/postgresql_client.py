@@ -85,8 +85,8 @@ def roles(release: Release) -> dict[str, str]:
     for pod in release.pods():
         found[pod.metadata.name] = ""
         with suppress(psycopg2.OperationalError):
-            said = rows(release, "SELECT pg_is_in_recovery()", pod.metadata.name)[0][0]
-            found[pod.metadata.name] = "replica" if said else "primary"
+            in_recovery = rows(release, "SELECT pg_is_in_recovery()", pod.metadata.name)[0][0]
+            found[pod.metadata.name] = "replica" if in_recovery else "primary"
     return found
 
 
@@ -137,7 +137,7 @@ class Writer:
         self.connection: psycopg2.extensions.connection | None = None
 
     def __call__(self, number: int) -> None:
-        """Gives when the number is acknowledged; raises what the server or the network said."""
+        """Gives when the number is acknowledged; raises the error of the server or the network."""
         try:
             if self.connection is None:
                 self.connection = psycopg2.connect(host=self.hosts[0], **self.where)

@@ -176,7 +176,7 @@ class Release:
         eventually(settled, f"all of {self.name} is as asked for", seconds)
 
     def steps(self, when: str, before: int, after: int, component: str = "server") -> list[str]:
-        """Runs the commands of package.yaml for a change of size, as the portal does; gives what they said.
+        """Runs the commands of package.yaml for a change of size, as the portal does; gives their output.
 
         `when` is beforeIn, afterIn or afterOut; `before` and `after` are the numbers of nodes.
         """
@@ -190,7 +190,7 @@ class Release:
             "leaving": range(high - 1, low - 1, -1), "joining": range(low, high), "staying": range(low),
             "each": range(high if when == "beforeIn" else after), "one": range(1),
         }  # fmt: skip
-        said = []
+        outputs = []
         for command in entry.get(when, []):
             for ordinal in pods[command["pods"]]:
                 facts = {
@@ -198,23 +198,23 @@ class Release:
                     "replicas": str(after), "leaving": ",".join(f"{workload}-{number}" for number in pods["leaving"]),
                 }  # fmt: skip
                 words = [expand(word, facts) for word in command["command"]]
-                said.append(self.execute(facts["pod"], *words, container=command.get("container")))
-        return said
+                outputs.append(self.execute(facts["pod"], *words, container=command.get("container")))
+        return outputs
 
     def procedure(self, name: str, first: str = "") -> str:
-        """Runs a procedure of package.yaml, as the portal does; gives what it said.
+        """Runs a procedure of package.yaml, as the portal does; gives its output.
 
         A step for one pod runs in `first`, or in the pod with the lowest number.
         """
         package = yaml.safe_load((self.chart / "package.yaml").read_text())
-        said = []
+        outputs = []
         values = self.values()
         offered = [entry for entry in package["procedures"] if holds({"when": entry.get("showIf")}, values)]
         for step in next(entry["steps"] for entry in offered if entry["name"] == name):
             pods = [pod.metadata.name for pod in self.pods(step["component"])]
             for pod in pods if step["pods"] == "each" else [first or pods[0]]:
-                said.append(self.execute(pod, *step["command"], container=step["container"]))
-        return "\n".join(said)
+                outputs.append(self.execute(pod, *step["command"], container=step["container"]))
+        return "\n".join(outputs)
 
     def told(self, component: str, what: str = "role") -> dict[str, str]:
         """What each pod of a part says about itself by the command of package.yaml; `what` is role or lag."""

@@ -39,7 +39,7 @@ def numbers(client, bucket: str) -> list[int]:
     found = []
     for page in client.get_paginator("list_objects_v2").paginate(Bucket=bucket, Prefix="numbers/"):
         for item in page.get("Contents", []):
-            said = client.get_object(Bucket=bucket, Key=item["Key"])["Body"].read()
-            assert said == item["Key"].encode(), item["Key"]
+            content = client.get_object(Bucket=bucket, Key=item["Key"])["Body"].read()
+            assert content == item["Key"].encode(), item["Key"]
             found.append(int(item["Key"].removeprefix("numbers/")))
     return found

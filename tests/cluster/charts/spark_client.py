@@ -120,7 +120,7 @@ class Numbers:
         self.release, self.table, self.session = release, table, None
 
     def __call__(self, number: int) -> None:
-        """Gives when the file with the number has been written; raises what the server said."""
+        """Gives when the file with the number has been written; raises the server's error."""
         try:
             if self.session is None:
                 self.session = SparkSession.builder.remote(uri(self.release)).create()

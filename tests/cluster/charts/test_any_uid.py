@@ -151,6 +151,6 @@ def test_postgresql_stores_a_backup_with_them(release: Callable[[str, str], Rele
     assert answer.returncode == 0, answer.stderr
     batch = client.BatchV1Api(made.api.api_client)
     eventually(lambda: batch.read_namespaced_job_status("once", made.namespace).status.succeeded, "the backup", 300)
-    said = made.execute("orders-0", "bash", "/etc/postgresql/conf/backup.sh", "list", container="postgresql")
-    assert "parts" in said
+    output = made.execute("orders-0", "bash", "/etc/postgresql/conf/backup.sh", "list", container="postgresql")
+    assert "parts" in output
     assert all(given(pod) for pod in pods(made))

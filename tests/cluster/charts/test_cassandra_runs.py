@@ -72,8 +72,8 @@ def test_a_killed_pod_comes_back_with_its_data(rows: Release) -> None:
 
 
 def test_growing_by_two_nodes_at_once_is_refused(rows: Release) -> None:
-    said = rows.refused({**NAMED, "replicas": 3})
-    assert "one comes at a time, so that it gets its copies: go from 1 to 2 first" in said
+    message = rows.refused({**NAMED, "replicas": 3})
+    assert "one comes at a time, so that it gets its copies: go from 1 to 2 first" in message
 
 
 @pytest.mark.parametrize(
@@ -102,8 +102,8 @@ def test_a_leap_over_a_series_and_an_older_one_are_refused(rows: Release, versio
 
 
 def test_another_datacenter_is_refused_before_a_node_would_not_start(rows: Release) -> None:
-    said = rows.refused({**NAMED, "datacenter": "dc2"})
-    assert "datacenter was dc1 when the data were made and cannot become dc2" in said
+    message = rows.refused({**NAMED, "datacenter": "dc2"})
+    assert "datacenter was dc1 when the data were made and cannot become dc2" in message
 
 
 def test_uninstalled_and_installed_again_it_has_its_data_and_another_password_works(rows: Release) -> None:

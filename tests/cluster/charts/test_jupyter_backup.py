@@ -41,12 +41,12 @@ def ada(release: Callable[[str, str], Release], lake: Release) -> Release:
 
 def test_a_copy_is_stored_and_brought_back_beside_what_is_there(ada: Release, lake: Release) -> None:
     digest = ada.execute("ada-0", "sh", "-c", FILL).split()[0]
-    said = ada.procedure("backup")
+    output = ada.procedure("backup")
     (key,) = keys(lake)
-    assert key in said and key.startswith(f"{ada.namespace}/ada/")
+    assert key in output and key.startswith(f"{ada.namespace}/ada/")
     ada.execute("ada-0", "sh", "-c", f"echo later >{HOME}/work/deep/notes.txt; rm {HOME}/work/large")
-    said = ada.procedure("restore")
-    back = said.split(" is in ")[1].split(":")[0]
+    output = ada.procedure("restore")
+    back = output.split(" is in ")[1].split(":")[0]
     assert ada.execute("ada-0", "cat", f"{back}/work/deep/link") == "hello\n"
     assert ada.execute("ada-0", "sh", "-c", f"sha256sum <{back}/work/large").split()[0] == digest
     assert ada.execute("ada-0", "cat", f"{HOME}/work/deep/notes.txt") == "later\n"
@@ -77,9 +77,9 @@ def test_another_notebook_brings_it_back(ada: Release, lake: Release, release: C
     newest = max(keys(lake))
     made = release("bea", "jupyter")
     made.bring_up({**BOUND, "backup": {"enabled": True, "from": f"{ada.namespace}/ada"}})
-    said = made.procedure("restore")
-    assert newest in said
-    back = said.split(" is in ")[1].split(":")[0]
+    output = made.procedure("restore")
+    assert newest in output
+    back = output.split(" is in ")[1].split(":")[0]
     assert made.execute("bea-0", "cat", f"{back}/work/deep/notes.txt") == "later\n"
     made.uninstall()
 
@@ -87,8 +87,8 @@ def test_another_notebook_brings_it_back(ada: Release, lake: Release, release: C
 def test_without_the_store_nothing_is_half_stored_and_the_answer_says_why(ada: Release, lake: Release) -> None:
     before, secret = keys(lake), lake.binding()["secret-access-key"]
     lake.uninstall()
-    said = refused(ada, "store")
-    assert "the object store does not answer" in said and secret not in said
+    output = refused(ada, "store")
+    assert "the object store does not answer" in output and secret not in output
     lake.bring_up()
     assert keys(lake) == before
 
@@ -97,7 +97,7 @@ def test_a_copy_that_is_broken_off_leaves_no_parts_in_the_store(ada: Release, la
     before = keys(lake)
     fill = f"while sleep 0.1; do head -c 9000000 /dev/urandom >{HOME}/work/$((n = n + 1)); [ $n -lt 30 ] || break; done"
     ada.execute("ada-0", "sh", "-c", fill)
-    ada.execute("ada-0", "sh", "-c", "python /etc/anywhere/backup.py store >/tmp/said 2>&1 & echo $! >/tmp/pid")
+    ada.execute("ada-0", "sh", "-c", "python /etc/anywhere/backup.py store >/tmp/output 2>&1 & echo $! >/tmp/pid")
     eventually(lambda: uploads(lake), "parts have come", 60)
     ada.execute("ada-0", "sh", "-c", "kill $(cat /tmp/pid)")
     eventually(lambda: not uploads(lake), "the parts are gone", 60)

@@ -53,7 +53,7 @@ def test_notebooks_that_cannot_be_had_are_told_in_the_status_of_the_pod(
     release: Callable[[str, str], Release], address: str, source: dict, words: str
 ) -> None:
     made = release("refused", "jupyter")
-    whole = {kind: {**said, "url": address + said["url"]} for kind, said in source.items()}
+    whole = {kind: {**entry, "url": address + entry["url"]} for kind, entry in source.items()}
     assert made.apply({**SMALL, "source": whole}).returncode == 0
 
     def told() -> bool:

@@ -125,8 +125,8 @@ def test_a_node_is_killed_while_a_client_writes(apart: Release, ledger: Ledger) 
 
 def active_controller(release: Release) -> int:
     """The id of the controller that decides just now, as a node of the release says."""
-    said = release.execute(f"{release.name}-0", "bash", "-c", QUORUM)
-    return int(re.search(r"^LeaderId:\s*(\d+)", said, re.MULTILINE)[1])
+    output = release.execute(f"{release.name}-0", "bash", "-c", QUORUM)
+    return int(re.search(r"^LeaderId:\s*(\d+)", output, re.MULTILINE)[1])
 
 
 def test_the_active_controller_is_killed_while_a_client_writes(apart: Release, ledger: Ledger) -> None:

@@ -51,8 +51,8 @@ def test_the_later_series_reads_the_data_and_going_back_is_refused(single: Relea
     single.install(single.external)
     assert single.pods()[0].spec.containers[0].image.endswith("kafka:4.3.1")
     assert len(read(single, "events", 100)) == 100
-    said = single.refused({**single.external, "serverVersion": "4.2.1"})
-    assert "Kafka 4.2.1 cannot read the data that Kafka 4.3.1 wrote" in said
+    message = single.refused({**single.external, "serverVersion": "4.2.1"})
+    assert "Kafka 4.2.1 cannot read the data that Kafka 4.3.1 wrote" in message
 
 
 def test_helm_test_writes_and_reads(single: Release) -> None:
@@ -91,8 +91,8 @@ def test_no_acknowledged_record_is_lost_when_a_broker_is_killed(three: Release) 
 
 @pytest.mark.slow
 def test_three_nodes_are_not_made_one(three: Release) -> None:
-    said = three.refused({**three.external, "replicas": 1})
-    assert "Kafka keeps replicas of its data on 3 brokers and cannot go down to 1" in said
+    message = three.refused({**three.external, "replicas": 1})
+    assert "Kafka keeps replicas of its data on 3 brokers and cannot go down to 1" in message
 
 
 @pytest.mark.slow

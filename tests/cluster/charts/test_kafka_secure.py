@@ -55,16 +55,16 @@ def as_shop(release: Release, **more: object) -> dict:
 
 
 def write(settings: dict, topic: str, record: str) -> KafkaError | None:
-    """What the server said to a record: None when it has acknowledged it."""
-    said: list[KafkaError | None] = []
+    """The server's error for a record: None when it has acknowledged it."""
+    errors: list[KafkaError | None] = []
     producer = Producer({**settings, "acks": "all", "delivery.timeout.ms": 60000})
-    producer.produce(topic, record, on_delivery=lambda error, _: said.append(error))
+    producer.produce(topic, record, on_delivery=lambda error, _: errors.append(error))
     assert producer.flush(70) == 0
-    return said[0]
+    return errors[0]
 
 
 def read(settings: dict, topic: str, group: str) -> str | KafkaError:
-    """The first record of a topic for a group that has not read yet, or what the server said instead."""
+    """The first record of a topic for a group that has not read yet, or the server's error instead."""
     consumer = Consumer({**settings, "group.id": group, "auto.offset.reset": "earliest", "enable.auto.commit": False})
     try:
         consumer.subscribe([topic])
@@ -76,12 +76,12 @@ def read(settings: dict, topic: str, group: str) -> str | KafkaError:
 
 def refusal(settings: dict) -> list[str]:
     """Why a client gets no answer, in its own words; an assertion when it gets one."""
-    said: list[str] = []
-    admin = AdminClient({**settings, "error_cb": lambda error: said.append(error.str())})
+    errors: list[str] = []
+    admin = AdminClient({**settings, "error_cb": lambda error: errors.append(error.str())})
     with pytest.raises(KafkaException):
         admin.list_topics(timeout=10)
     admin.poll(1)
-    return said
+    return errors
 
 
 def test_a_client_that_checks_the_authority_writes_and_reads(secure: Release, authority: Authority) -> None:
@@ -93,8 +93,8 @@ def test_a_client_that_checks_the_authority_writes_and_reads(secure: Release, au
 
 
 def test_a_client_that_does_not_know_the_authority_is_refused_by_itself(secure: Release) -> None:
-    said = refusal(login(secure, **{"ssl.ca.pem": Authority("another").certificate}))
-    assert any("certificate verify failed" in words for words in said), said
+    errors = refusal(login(secure, **{"ssl.ca.pem": Authority("another").certificate}))
+    assert any("certificate verify failed" in words for words in errors), errors
 
 
 def test_a_client_without_encryption_gets_no_answer(secure: Release) -> None:
@@ -103,8 +103,8 @@ def test_a_client_without_encryption_gets_no_answer(secure: Release) -> None:
 
 @pytest.mark.parametrize("wrong", [{"sasl.password": "not-the-password"}, {"sasl.mechanism": "PLAIN"}])
 def test_a_wrong_password_or_mechanism_is_refused(secure: Release, wrong: dict) -> None:
-    said = refusal(login(secure, **wrong))
-    assert any("Authentication failed" in words or "mechanism" in words for words in said), said
+    errors = refusal(login(secure, **wrong))
+    assert any("Authentication failed" in words or "mechanism" in words for words in errors), errors
 
 
 def test_a_user_writes_and_reads_what_it_may(secure: Release) -> None:

@@ -111,10 +111,10 @@ def test_a_version_that_does_not_load_gets_no_request(models: Release, asked: Cl
         states = [status.last_state.terminated for pod in pods for status in pod.status.init_container_statuses or []]
         return next((state.message for state in states if state), "")
 
-    said = str(eventually(why, "the model cannot be fetched", 240))
-    assert "Cannot fetch s3://models/plane/3/model.joblib: the answer is 404" in said
+    message = str(eventually(why, "the model cannot be fetched", 240))
+    assert "Cannot fetch s3://models/plane/3/model.joblib: the answer is 404" in message
     secret = models.api.read_namespaced_secret("objects-binding", models.namespace)
-    assert secret.data["secret-access-key"] not in said
+    assert secret.data["secret-access-key"] not in message
     assert asked.share(40).keys() == {"1", "2"}, "the former router goes on with the former weights"
     assert stay(models, "12") == before
     answer = models.apply({**models.external, "models": [missing]})

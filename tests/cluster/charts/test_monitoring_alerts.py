@@ -61,7 +61,7 @@ def trials(rule: dict, namespace: str, release: str, told: dict) -> Iterator[dic
                 "interval": "1m",
                 "input_series": [*named(mine, *own), *named(others, *other)],
                 "alert_rule_test": [
-                    {"eval_time": f"{minute}m", "alertname": name, "exp_alerts": said} for minute, said in expected
+                    {"eval_time": f"{minute}m", "alertname": name, "exp_alerts": firing} for minute, firing in expected
                 ],
             }
 

@@ -39,9 +39,9 @@ def connected(release: Release, secret: str = "binding", **login: str) -> Iterat
 
 def code(call: Callable[[], object]) -> str:
     """The code of the error that the server answers with."""
-    with pytest.raises(ClientError) as said:
+    with pytest.raises(ClientError) as raised:
         call()
-    return said.value.response["Error"]["Code"]
+    return raised.value.response["Error"]["Code"]
 
 
 def test_what_is_declared_is_there_and_an_object_is_kept(objects: Release) -> None:
@@ -80,12 +80,12 @@ def test_earlier_versions_are_kept_where_it_is_declared(objects: Release) -> Non
 
 
 def test_a_wrong_key_an_unknown_one_and_none_are_refused(objects: Release) -> None:
-    for login, said in (
+    for login, error_code in (
         ({"secret_access_key": "wrong"}, "SignatureDoesNotMatch"),
         ({"access_key_id": "NOBODY"}, "InvalidAccessKeyId"),
     ):
         with connected(objects, **login) as client:
-            assert code(lambda client=client: client.list_objects_v2(Bucket="data")) == said
+            assert code(lambda client=client: client.list_objects_v2(Bucket="data")) == error_code
     with pytest.raises(urllib.error.HTTPError, match="403"):
         urllib.request.urlopen(f"http://{objects.pods()[0].status.pod_ip}:8333/data/a/word", timeout=10)
 
@@ -145,8 +145,8 @@ def test_nothing_is_lost_when_the_pod_is_killed_and_when_a_new_version_comes(obj
         report = ledger.report(what, numbers(client, "data"), seconds)
         assert client.get_object(Bucket="data", Key="a/word")["Body"].read() == b"first"
     assert report.lost == 0
-    said = objects.refused({**DECLARED, "serverVersion": "4.47"})
-    assert "SeaweedFS 4.47 cannot read the data that SeaweedFS 4.48 wrote" in said
+    message = objects.refused({**DECLARED, "serverVersion": "4.47"})
+    assert "SeaweedFS 4.47 cannot read the data that SeaweedFS 4.48 wrote" in message
 
 
 def test_a_new_bucket_and_a_new_user_are_made_and_the_others_keep_their_keys(objects: Release) -> None:
@@ -160,8 +160,8 @@ def test_a_new_bucket_and_a_new_user_are_made_and_the_others_keep_their_keys(obj
 
 
 def test_one_server_does_not_become_several(objects: Release) -> None:
-    said = objects.refused(DECLARED, plan="standard")
-    assert "This object store was made as one server and cannot become several servers" in said
+    message = objects.refused(DECLARED, plan="standard")
+    assert "This object store was made as one server and cannot become several servers" in message
 
 
 @pytest.mark.slow

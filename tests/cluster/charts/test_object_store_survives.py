@@ -124,8 +124,8 @@ def test_s3_servers_come_and_leave_and_nothing_is_lost(objects: Release) -> None
 
 def room(objects: Release) -> int:
     """How many files of objects all volume servers may have together; an empty server is listed by nothing else."""
-    said = objects.execute("many-volume-0", "sh", "-c", ". /etc/anywhere/admin.sh; shell volume.list")
-    found = re.search(r"volume:\d+/(\d+)", said)
+    output = objects.execute("many-volume-0", "sh", "-c", ". /etc/anywhere/admin.sh; shell volume.list")
+    found = re.search(r"volume:\d+/(\d+)", output)
     return int(found[1]) if found else 0
 
 
@@ -145,8 +145,8 @@ def test_a_volume_server_comes_and_leaves_and_nothing_is_lost(objects: Release) 
         answer = objects.apply(objects.external, "standard")
         assert answer.returncode != 0
         assert "has data on 4 pods and cannot go down to 3" in answer.stderr
-        said = objects.steps("beforeIn", 4, 3, "volume")
-        assert "nothing is left on many-volume-3" in said[-1]
+        outputs = objects.steps("beforeIn", 4, 3, "volume")
+        assert "nothing is left on many-volume-3" in outputs[-1]
         assert "nothing is left on many-volume-3" in objects.steps("beforeIn", 4, 3, "volume")[-1]
         seconds += objects.bring_up({**objects.external, "scaleIn": {"confirmed": True}}, "standard")
     what = "object-store, 3 to 4 and to 3 volume servers"

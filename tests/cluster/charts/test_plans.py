@@ -30,8 +30,8 @@ def leaves(values: Mapping, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[
 
 def asked(chart: str, plan: str) -> dict[tuple[str, ...], object]:
     """What a plan says, but for the amounts that are less here."""
-    said = yaml.safe_load((ROOT / chart / "plans" / f"{plan}.yaml").read_text())
-    return {way: value for way, value in leaves(said) if way[-1] not in AMOUNTS}
+    plan_values = yaml.safe_load((ROOT / chart / "plans" / f"{plan}.yaml").read_text())
+    return {way: value for way, value in leaves(plan_values) if way[-1] not in AMOUNTS}
 
 
 def grown(made: Release) -> bool:
@@ -68,8 +68,8 @@ def test_it_starts_and_answers(chart: str, plan: str, release: Callable[[str, st
     made.wait_for_all(SLOW)
     seconds = time.monotonic() - started
     live = dict(leaves(made.values()))
-    said = asked(chart, plan)
-    assert {way: live.get(way) for way in said} == said
+    expected = asked(chart, plan)
+    assert {way: live.get(way) for way in expected} == expected
     made.test()
     made.uninstall()
     keep(Healthy(f"{chart}, plan {plan}", seconds))

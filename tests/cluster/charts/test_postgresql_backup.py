@@ -52,8 +52,8 @@ class Kept:
 
     def listed(self) -> list[str]:
         """The lines of the backups there are."""
-        said = self.orders.execute(self.primary(), *SCRIPT, "list", container="postgresql")
-        return [line for line in said.splitlines() if "parts" in line]
+        output = self.orders.execute(self.primary(), *SCRIPT, "list", container="postgresql")
+        return [line for line in output.splitlines() if "parts" in line]
 
     def store_all(self) -> None:
         """Ends the piece of log that is being written, and waits until the object store has it."""
@@ -138,8 +138,10 @@ def test_the_schedule_makes_a_backup_and_the_oldest_goes(kept: Kept) -> None:
     assert answer.returncode == 0, answer.stderr
 
     def succeeded() -> bool:
-        said = kept.orders.run(kept.orders.kubectl, "-n", kept.orders.namespace, "get", "job", "by-hand", "-o", "json")
-        return json.loads(said.stdout)["status"].get("succeeded") == 1
+        result = kept.orders.run(
+            kept.orders.kubectl, "-n", kept.orders.namespace, "get", "job", "by-hand", "-o", "json"
+        )
+        return json.loads(result.stdout)["status"].get("succeeded") == 1
 
     eventually(succeeded, "the job of the schedule is done", 240)
     assert len(kept.listed()) == 2
@@ -192,11 +194,11 @@ def test_keys_are_in_no_log_and_no_argument(kept: Kept) -> None:
 
 
 def test_the_exporter_has_the_numbers_of_every_alert_and_panel(kept: Kept) -> None:
-    said = ""
+    metrics = ""
     for number in (0, 1):
         with kept.orders.forwarded(9187, f"pod/orders-{number}") as port:
-            said += kept.orders.run("curl", "-s", f"http://127.0.0.1:{port}/metrics").stdout
+            metrics += kept.orders.run("curl", "-s", f"http://127.0.0.1:{port}/metrics").stdout
     for file in ("alerts", "dashboard"):
         text = (kept.orders.chart / f"monitoring/{file}.yaml").read_text()
         wanted = {word for word in text.replace("(", " ").replace("{", " ").split() if word.startswith("pg_")}
-        assert wanted and not {word for word in wanted if f"\n{word}" not in said}
+        assert wanted and not {word for word in wanted if f"\n{word}" not in metrics}

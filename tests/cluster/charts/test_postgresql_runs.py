@@ -86,8 +86,8 @@ def test_another_major_version_is_refused_before_anything_is_touched(orders: Rel
 
 
 def test_another_size_is_refused_with_the_way_to_do_it(orders: Release) -> None:
-    said = orders.refused({"persistence": {"size": "7Gi"}})
-    assert "persistence.size is 5Gi and cannot become 7Gi by an upgrade alone" in said
+    message = orders.refused({"persistence": {"size": "7Gi"}})
+    assert "persistence.size is 5Gi and cannot become 7Gi by an upgrade alone" in message
 
 
 def test_uninstalled_and_installed_again_it_has_its_data_and_its_password(orders: Release) -> None:

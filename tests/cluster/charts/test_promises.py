@@ -157,8 +157,8 @@ def test_its_nodes_say_what_they_are(made: Release) -> None:
     asked = 0
     for node in package(made.chart.name)["nodes"]:
         for what in {"role", "lag"} & node.keys():
-            for pod, said in made.told(node["component"], what).items():
-                assert said.isdigit() if what == "lag" else said.isalpha(), (pod, said)
+            for pod, output in made.told(node["component"], what).items():
+                assert output.isdigit() if what == "lag" else output.isalpha(), (pod, output)
                 asked += 1
     assert asked or made.chart.name in {"model-server", "object-store"}, "these nodes are all alike"
 
@@ -167,8 +167,8 @@ def test_an_earlier_series_is_refused_once_a_later_one_runs(made: Release) -> No
     chart = made.chart.name
     later = {"jupyter": "2099-01-01", "postgresql": "18.99"}.get(chart, "99.9.9")
     with made.written_by(later, "the-model-server-version-2" if chart == "model-server" else ""):
-        said = made.refused(values(chart))
-    assert later.rpartition(".")[0] in said and ("cannot" in said or "is older" in said), said
+        message = made.refused(values(chart))
+    assert later.rpartition(".")[0] in message and ("cannot" in message or "is older" in message), message
 
 
 def test_no_major_version_is_skipped(made: Release) -> None:
@@ -267,7 +267,7 @@ def test_a_secret_that_is_named_and_not_there_is_refused(
     wanted = release(f"no-{chart}", chart)
     answer = wanted.apply(overlay([LESS[chart], named]))
     assert answer.returncode != 0
-    said = answer.stderr
-    assert path in said and "nowhere" in said and "not in the namespace" in said
+    stderr = answer.stderr
+    assert path in stderr and "nowhere" in stderr and "not in the namespace" in stderr
     records = wanted.api.list_namespaced_secret(wanted.namespace, label_selector=f"owner=helm,name={wanted.name}")
     assert not records.items and not secrets(wanted)

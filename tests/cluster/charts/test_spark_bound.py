@@ -136,7 +136,7 @@ def mirror(api: client.CoreV1Api, namespace: str) -> str:
 
 
 def fetched(release: Release, component: str) -> str:
-    """What the official image said when it fetched the jars for a part."""
+    """The output of the official image when it fetched the jars for a part."""
     pod = release.pods(component)[-1].metadata.name
     return release.api.read_namespaced_pod_log(pod, release.namespace, container="connectors")
 
@@ -175,8 +175,8 @@ def test_no_bound_secret_stands_on_a_command_line_or_in_the_configuration(
     bound = [events.binding()["password"], views.binding()["password"], lake.binding()["secret-access-key"]]
     told = str(spark.api.read_namespaced_config_map(spark.name, spark.namespace).data)
     for component in ("master", "worker", "connect", "history"):
-        said = command_lines(spark, component)
-        assert not [secret for secret in bound if secret in said or secret in told]
+        commands = command_lines(spark, component)
+        assert not [secret for secret in bound if secret in commands or secret in told]
 
 
 def test_the_pages_of_spark_connect_do_not_show_them(spark: Release, views: Release, lake: Release) -> None:

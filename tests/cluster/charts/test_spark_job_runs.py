@@ -107,8 +107,8 @@ def test_the_driver_may_make_pods_and_nothing_else(
 ) -> None:
     job = release("plain", "spark-job")
     account = f"system:serviceaccount:{job.namespace}:plain"
-    said = job.run(job.kubectl, "-n", job.namespace, "auth", "can-i", verb, what, "--as", account)
-    assert said.stdout.strip() == answer
+    result = job.run(job.kubectl, "-n", job.namespace, "auth", "can-i", verb, what, "--as", account)
+    assert result.stdout.strip() == answer
 
 
 def test_a_program_of_the_object_store_reads_and_writes_there(

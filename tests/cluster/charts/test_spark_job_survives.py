@@ -67,7 +67,7 @@ def jobs(job: Release) -> list[client.V1Job]:
     return batch.list_namespaced_job(job.namespace, label_selector=f"app.kubernetes.io/instance={job.name}").items
 
 
-def said(job: Release) -> str:
+def driver_logs(job: Release) -> str:
     """What all drivers have printed, nothing while one starts."""
     with contextlib.suppress(client.ApiException):
         return log(job)
@@ -110,7 +110,7 @@ def test_a_driver_that_is_evicted_costs_no_retry(release: Callable[[str, str], R
     job = release("evicted", "spark-job")
     text = "import time\nprint('BEGIN', flush=True)\ntime.sleep(60)\nprint('done')\n"
     assert job.apply({**SMALL, "main": {"text": text}, "retries": 0}).returncode == 0
-    eventually(lambda: "BEGIN" in said(job), "the program runs", SLOW)
+    eventually(lambda: "BEGIN" in driver_logs(job), "the program runs", SLOW)
     old = job.pods("driver")[0].metadata
     body = client.V1Eviction(metadata=client.V1ObjectMeta(name=old.name))
     job.api.create_namespaced_pod_eviction(old.name, job.namespace, body)

@@ -47,9 +47,9 @@ def test_no_secret_stands_on_a_command_line_or_in_the_configuration(sums: Releas
     kept = sums.secret("auth")
     told = sums.api.read_namespaced_config_map(sums.name, sums.namespace).data
     for component in ("master", "worker", "connect"):
-        said = command_lines(sums, component)
-        assert "spark" in said
-        assert not [key for key, value in kept.items() if value in said or value in str(told)]
+        commands = command_lines(sums, component)
+        assert "spark" in commands
+        assert not [key for key, value in kept.items() if value in commands or value in str(told)]
 
 
 def test_the_pages_of_the_master_lead_to_those_of_spark_connect(sums: Release) -> None:
@@ -78,8 +78,8 @@ def test_the_pages_of_the_master_lead_to_those_of_spark_connect(sums: Release) -
 def test_each_part_has_its_numbers_for_prometheus(sums: Release, component: str, port: int, number: str) -> None:
     address = sums.pods(component)[0].status.pod_ip
     with urllib.request.urlopen(f"http://{address}:{port}/metrics/prometheus/", timeout=20) as answer:
-        said = dict(line.rsplit(" ", 1) for line in answer.read().decode().splitlines() if line)
-    assert float(said[number + '{type="gauges"}']) >= 1
+        samples = dict(line.rsplit(" ", 1) for line in answer.read().decode().splitlines() if line)
+    assert float(samples[number + '{type="gauges"}']) >= 1
 
 
 def test_prometheus_finds_numbers_for_every_alert_and_panel(sums: Release) -> None:

@@ -200,13 +200,13 @@ def shards(release: Release, servers: int = 6, copies: int = 1) -> dict[int, int
 
 def known(release: Release) -> list[tuple[str, str, str]]:
     """What each sentinel knows: replicas, other sentinels, votes needed."""
-    said = []
+    counts = []
     for pod in release.pods():
         ask = ". /settings/lib.sh; sentinel 127.0.0.1 SENTINEL MASTER valkey"
         lines = release.execute(pod.metadata.name, "sh", "-c", ask, container="valkey").split()
         facts = dict(zip(lines[::2], lines[1::2], strict=False))
-        said.append((facts["num-slaves"], facts["num-other-sentinels"], facts["quorum"]))
-    return said
+        counts.append((facts["num-slaves"], facts["num-other-sentinels"], facts["quorum"]))
+    return counts
 
 
 def wait_for_sentinels(release: Release, servers: int = 3) -> None:

@@ -161,9 +161,9 @@ def assert_nothing_left(portal: Portal, api: Api, kubeconfig: str, names: list[s
 
 
 def _left(portal: Portal) -> list[str]:
-    said = [f"helm {pid} runs" for pid in helms(portal)]
-    said += [str(file) for file in (portal.home / "run").rglob("kubeconfig")]
-    return said + [f"{name} is not back" for name, pattern in PROCESSES.items() if not portal.find(pattern)]
+    leftovers = [f"helm {pid} runs" for pid in helms(portal)]
+    leftovers += [str(file) for file in (portal.home / "run").rglob("kubeconfig")]
+    return leftovers + [f"{name} is not back" for name, pattern in PROCESSES.items() if not portal.find(pattern)]
 
 
 def cluster_tool() -> list[str]:

@@ -143,11 +143,11 @@ class Nats(Client):
         """Return TEXT when it answers."""
         with socket.create_connection(("127.0.0.1", self.port), timeout=20) as connection:
             connection.sendall(b"CONNECT {}\r\nPING\r\n")
-            said = b""
-            while b"PONG" not in said:
+            received = b""
+            while b"PONG" not in received:
                 part = connection.recv(4096)
-                assert part, said
-                said += part
+                assert part, received
+                received += part
         return TEXT
 
 

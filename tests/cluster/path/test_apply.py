@@ -136,9 +136,9 @@ def test_a_finished_job_that_cannot_change_is_made_anew_when_asked(
 def test_a_failed_hook_tells_its_last_words_and_can_be_left_out(
     chart: Any, aw: CommandLine, kubeconfig: str, name: str, policy: str
 ) -> None:
-    said = "echo moving users; sleep 4; echo there is no table users >&2; sleep 3; exit 3"
+    script = "echo moving users; sleep 4; echo there is no table users >&2; sleep 3; exit 3"
     package = chart(HOOK.replace("HOOK_POLICY", policy), SETTINGS)
-    failed = aw.json("install", package, name, "--cluster", "real", "--set", f"migrate={said}", "--wait", code=1)
+    failed = aw.json("install", package, name, "--cluster", "real", "--set", f"migrate={script}", "--wait", code=1)
     assert failed["error"]["code"] == "helm.hook_failed" and f"{name}-migrate" in failed["error"]["title"]
     assert "there is no table users" in failed["error"]["cause"]["log_tail"]
     assert "skip_hooks" in actions(failed)

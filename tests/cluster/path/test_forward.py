@@ -33,12 +33,12 @@ def forwarded(
     command = [*aw.program, "connect", name, "--json", "--forward", *options]
     running = subprocess.Popen(command, env=aw.env, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
     assert running.stdout and running.stderr
-    said = ""
-    while not said.endswith("}\n") or said.count("{") != said.count("}"):
+    output = ""
+    while not output.endswith("}\n") or output.count("{") != output.count("}"):
         line = running.stdout.readline()
         assert line, running.stderr.read()
-        said += line
-    yield running, json.loads(said)["ports"]
+        output += line
+    yield running, json.loads(output)["ports"]
     running.send_signal(signal.SIGINT)
     assert running.wait(20) == 0, running.stderr.read()
 

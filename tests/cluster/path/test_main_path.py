@@ -45,7 +45,7 @@ def test_postgresql_from_install_to_reinstall(aw: CommandLine, kubectl: Kubectl,
     with forward(name, endpoint["host"].split(".")[0], 5432) as port:
         assert rows(port, credentials, "create table t(a int)", "insert into t values (7)", "table t") == [(7,)]
 
-    _changes_as_its_plan_said(aw, kubectl, name)
+    _changes_as_planned(aw, kubectl, name)
     _refuses_another_major(aw, kubectl, name, "17.12")
     _grows(aw, kubectl, name)
 
@@ -71,7 +71,7 @@ def _pod(kubectl: Kubectl, name: str) -> dict[str, Any]:
     return pod
 
 
-def _changes_as_its_plan_said(aw: CommandLine, kubectl: Kubectl, name: str) -> None:
+def _changes_as_planned(aw: CommandLine, kubectl: Kubectl, name: str) -> None:
     before = _pod(kubectl, name)["metadata"]["uid"]
     show = ("-n", name, "exec", f"{name}-0", "--", "psql", "-U", "postgres", "-tAc", "show max_connections")
     at_first = kubectl(*show)

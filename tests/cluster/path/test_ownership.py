@@ -36,8 +36,8 @@ def test_every_volume_survives_an_uninstall_that_keeps_the_data(
     assert claims(kubectl, name) == volumes
 
     aw.json("install", chart, name, "--cluster", "real", "--set", "word=second", "--wait")
-    said = kubectl("-n", name, "exec", f"deployment/{name}", "--", "cat", "/data/words")
-    assert said.split() == ["first", "second"]
+    content = kubectl("-n", name, "exec", f"deployment/{name}", "--", "cat", "/data/words")
+    assert content.split() == ["first", "second"]
     aw.run("services", "uninstall", name, "--wait")
     listed = {volume["name"]: volume for volume in aw.json("volumes", "list") if volume["namespace"] == name}
     assert (sorted(listed), listed[volumes[1]]["service"]["name"], listed[volumes[1]]["size"]) == (

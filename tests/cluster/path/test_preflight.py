@@ -33,7 +33,7 @@ def test_a_plan_lists_only_what_changes(package: Any, aw: CommandLine, name: str
     assert [line for line in change["diff"].splitlines() if line[0] in "+-"] == ["-  replicas: 1", "+  replicas: 2"]
 
 
-def test_what_a_namespace_refuses_is_said_before_an_install(
+def test_what_a_namespace_refuses_is_reported_before_an_install(
     package: Any, aw: CommandLine, api: Api, kubectl: Kubectl, name: str
 ) -> None:
     chart = package(foreign.shift)

@@ -23,7 +23,7 @@ def offered(portal: Portal, tmp_path: Path) -> None:
     stacks.publish(portal, tmp_path)
 
 
-def said(kubectl: Kubectl, name: str) -> tuple[str, str]:
+def stored_data(kubectl: Kubectl, name: str) -> tuple[str, str]:
     """Return what the shop wrote: the rows of its database, and the value in its cache."""
     rows = kubectl(
         "-n", name, "exec", f"{name}-db-0", "--", "psql", "-U", "postgres", "-d", "app", "-tAc", "table shop"
@@ -42,7 +42,7 @@ def test_a_stack_from_install_to_uninstall(aw: CommandLine, kubectl: Kubectl, na
     assert [(s["name"], s["state"]) for s in operation["steps"]] == [
         (step, "done") for step in ("preflight", "db", "cache", "shop")
     ]  # fmt: skip
-    assert said(kubectl, name) == ("bound", "bound"), "the shop is ready only once both have answered it"
+    assert stored_data(kubectl, name) == ("bound", "bound"), "the shop is ready only once both have answered it"
     aw.wait_for(lambda: aw.json("stacks", "show", name)["health"]["verdict"] == "healthy", 60, "all are seen healthy")
     assert {f"{name}-db", f"{name}-cache"} == {
         s["name"] for s in aw.json("services", "show", f"{name}-shop")["bound_to"]
@@ -59,7 +59,7 @@ def test_a_stack_from_install_to_uninstall(aw: CommandLine, kubectl: Kubectl, na
 
     again = aw.json("install", "shop-stack", name, "--cluster", "real", "--wait", "--timeout", "600", seconds=650)
     assert again["state"] == "succeeded", again["error"]
-    assert said(kubectl, name)[0] == "bound\nbound", "the kept data was found, and the shop wrote once more"
+    assert stored_data(kubectl, name)[0] == "bound\nbound", "the kept data was found, and the shop wrote once more"
     aw.run("stacks", "uninstall", name, "--delete-data", code=4)
     aw.run("stacks", "uninstall", name, "--delete-data", "--confirm", name, "--wait", seconds=400)
     assert kubectl("-n", name, "get", "pvc", "-o", "name") == ""

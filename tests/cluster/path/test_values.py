@@ -16,7 +16,7 @@ from tests.support.command_line import CommandLine
 pytestmark = pytest.mark.cluster
 
 GADGET = 'apiVersion: NAME.example.com/v1\nkind: Gadget\nmetadata: {name: "{{ .Release.Name }}"}\n'
-SAID = """\
+CONFIG_MAP = """\
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: "{{ .Release.Name }}"}
@@ -49,7 +49,7 @@ def publishable(folder: Path, name: str) -> Path:
     files = {
         "crds/gadget.yaml": CRD.replace("NAME", name),
         "templates/gadget.yaml": GADGET.replace("NAME", name),
-        "templates/said.yaml": SAID,
+        "templates/said.yaml": CONFIG_MAP,
         "templates/deployment.yaml": None,
         "ci/example-values.yaml": "owner: somebody\n",
         "values.yaml": VALUES,

@@ -38,12 +38,12 @@ class Program:
 
     async def end(self) -> tuple[bytes, dict[str, Any]]:
         """Return all bytes that came, and why it ended."""
-        said, told = b"", {}
+        received, told = b"", {}
         async with asyncio.timeout(20):
             while (answer := await self.answers.get())["type"] != "websocket.close":
-                said += answer.get("bytes") or b""
+                received += answer.get("bytes") or b""
                 told = json.loads(answer["text"]) if answer.get("text") else told
-        return said, told
+        return received, told
 
 
 @asynccontextmanager
@@ -90,15 +90,19 @@ async def test_bytes_go_both_ways_and_one_entry_counts_them(web, token):
             program.send("")
             program.send(asked[:9])
             program.send(asked[9:])
-            said, told = await program.end()
-            assert said.startswith(b"HTTP/1.1 200 OK") and b"practice cluster" in said and told == {}
+            received, told = await program.end()
+            assert received.startswith(b"HTTP/1.1 200 OK") and b"practice cluster" in received and told == {}
     assert await entries() == [("service.forward_port", {})]
     assert await sync_to_async(end_unused)() == 0, "it may be used again at once"
     await PortForward.objects.aupdate(seen_at=timezone.now() - timedelta(minutes=4))
     assert await sync_to_async(end_unused)() == 1
     action, detail = (await entries())[-1]
     assert action == "service.end_forward_port"
-    assert (detail["connections"], detail["bytes_sent"], detail["bytes_received"]) == (2, 2 * len(asked), 2 * len(said))
+    assert (detail["connections"], detail["bytes_sent"], detail["bytes_received"]) == (
+        2,
+        2 * len(asked),
+        2 * len(received),
+    )
 
 
 async def test_only_those_who_see_the_credentials_may(web, token, monkeypatch):

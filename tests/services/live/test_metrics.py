@@ -128,9 +128,9 @@ def with_volume(there, *answers):
 
     def answer(namespace, pod, command):
         ran.append(command)
-        if isinstance(said := answers[len(ran) - 1], Exception):
-            raise said
-        return Pretended(output=[(STDOUT, said)])
+        if isinstance(reply := answers[len(ran) - 1], Exception):
+            raise reply
+        return Pretended(output=[(STDOUT, reply)])
 
     there.commands = answer
     return made, ran
@@ -185,14 +185,14 @@ def test_the_cluster_itself_tells_what_is_used(there):
 
 
 @pytest.mark.parametrize(
-    ("error", "said"),
+    ("error", "message"),
     [
         (Unreachable("no endpoints available"), "no endpoints available"),
         (Forbidden("is forbidden"), "Replace the credential"),
         (None, "no Prometheus prometheus in the namespace monitoring"),
     ],
 )
-def test_a_prometheus_that_cannot_be_asked_is_a_state_with_what_to_do(there, error, said):
+def test_a_prometheus_that_cannot_be_asked_is_a_state_with_what_to_do(there, error, message):
     def refuse(path, query):
         raise error
 
@@ -200,7 +200,7 @@ def test_a_prometheus_that_cannot_be_asked_is_a_state_with_what_to_do(there, err
         prometheus(there, refuse)
     found = read(service(there))
     assert (found["state"], found["panels"]) == ("unreachable", [])
-    assert said in found["detail"] and found["now"]["restarts"] == 3
+    assert message in found["detail"] and found["now"]["restarts"] == 3
 
 
 def test_a_cluster_that_does_not_answer_is_a_state(there):
@@ -338,19 +338,19 @@ def test_operations_and_changes_of_health_are_marks(there):
 
 
 @pytest.mark.parametrize(
-    ("query", "said"),
+    ("query", "message"),
     [
         ("range=2h", "1h, 6h"), ("from=yesterday", "2026-01-31"), ("to=2026-01-31T12:00:00Z", "Give `from`"),
         ("from=2001-01-31T12:00:00Z", "90 days"), ("from=2090-01-31T12:00:00Z", "before now"),
         ("range=1h&from=2026-01-31T12:00:00Z", "either"),
     ],
 )  # fmt: skip
-def test_a_range_that_is_none_is_refused_with_the_reason(there, query, said):
+def test_a_range_that_is_none_is_refused_with_the_reason(there, query, message):
     made = service(there)
     owner = factories.user()
     made.organization.memberships.create(user=owner, role=10)
     answer = factories.client(owner).get(f"/api/v1/services/{made.pk}/metrics/?{query}")
-    assert answer.status_code == 400 and said in answer.json()["detail"]
+    assert answer.status_code == 400 and message in answer.json()["detail"]
 
 
 def test_the_address_answers_as_described(there):

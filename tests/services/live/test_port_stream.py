@@ -41,13 +41,13 @@ async def run(port: Side, client: Side, limits: Limits = LONG) -> tuple[str, Por
         return await stream.run(), stream
 
 
-async def test_all_that_the_pod_said_arrives_before_it_ends():
+async def test_all_that_the_pod_sent_arrives_before_it_ends():
     client = Side(slow=0.1)
     why, stream = await run(Side(b"a" * 9, b"b", b""), client)
     assert (why, client.heard, stream.received) == ("closed", b"a" * 9 + b"b", 10)
 
 
-async def test_the_answer_is_waited_for_when_the_client_has_said_all(monkeypatch):
+async def test_the_answer_is_waited_for_when_the_client_has_sent_all(monkeypatch):
     monkeypatch.setattr(port_stream, "LINGER_SECONDS", 2)
     port = Side()
     why, stream = await run(port, Side(b"question", b""))

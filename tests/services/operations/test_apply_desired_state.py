@@ -293,9 +293,9 @@ def test_a_chart_that_refuses_the_values_says_why_and_nothing_is_applied(world):
     world.cell.render = refuse
     assert work(operation) == "failed"
     operation.refresh_from_db()
-    said = operation.error
-    assert (said["code"], said["whose"]) == ("chart.invalid", "yours")
-    assert (said["title"], said["detail"]) == (InvalidChart.title, "primary is 7; choose 0.")
+    error = operation.error
+    assert (error["code"], error["whose"]) == ("chart.invalid", "yours")
+    assert (error["title"], error["detail"]) == (InvalidChart.title, "primary is 7; choose 0.")
     assert not world.cell.releases.get((service.name, service.name))
 
 
@@ -316,11 +316,11 @@ def test_a_cancel_before_any_call_says_what_was_left_and_a_retry_finishes(world)
             is_applied = (service.name, service.name) in world.cell.releases and bool(
                 world.cell.releases[service.name, service.name]
             )
-            said = operation.error["kept"]
+            kept = operation.error["kept"]
             done, started = failures.revision_applied(1, service.namespace), failures.apply_started(service.namespace)
-            assert said in ((done, started) if is_applied else (failures.NOTHING_APPLIED, started))
+            assert kept in ((done, started) if is_applied else (failures.NOTHING_APPLIED, started))
             assert {s["state"] for s in operation.steps} <= {"done", "skipped", "cancelled"}, operation.steps
-            revisions += int(said == done)
+            revisions += int(kept == done)
             operation = service_requests.request_retry(service, world.owner)
             assert finish(operation).state == "succeeded"
         assert_deployed_once(world, service, operation, revisions=revisions)

@@ -86,7 +86,7 @@ def test_a_job_that_still_runs_is_left_alone(world):
     assert "delete" not in world.cell.verbs()
 
 
-def failing_hook(world, monkeypatch, said="failed post-install: 1 error occurred"):
+def failing_hook(world, monkeypatch, message="failed post-install: 1 error occurred"):
     """Have the chart's hook fail while Helm waits for it, its pod still there."""
     also_renders(world, HOOK)
 
@@ -97,7 +97,7 @@ def failing_hook(world, monkeypatch, said="failed post-install: 1 error occurred
         meta = {"name": "db-migrate-x1", "namespace": "db", "ownerReferences": [owner]}
         self.cluster.put({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "status": {"phase": "Failed"}})
         self.cluster.becomes_ready = True
-        raise HelmFailed(said, code="helm.hook_failed")
+        raise HelmFailed(message, code="helm.hook_failed")
 
     done = MortalHelm.install_or_upgrade
     monkeypatch.setattr(MortalHelm, "install_or_upgrade", install_or_upgrade)
@@ -155,7 +155,7 @@ def test_a_hook_whose_image_is_not_there_ends_the_wait_with_the_reason(world, mo
 @pytest.mark.parametrize(
     ("of_service", "of_package", "seconds"), [(None, {}, 1800), (None, {"timeoutSeconds": 60}, 60), (90, {}, 90)]
 )
-def test_how_long_a_hook_may_run_is_said_by_the_service_its_package_or_us(world, of_service, of_package, seconds):
+def test_how_long_a_hook_may_run_is_set_by_the_service_its_package_or_us(world, of_service, of_package, seconds):
     world.version.definition = {**world.version.definition, "hooks": of_package}
     world.version.save(update_fields=["definition"])
     also_renders(world, HOOK)

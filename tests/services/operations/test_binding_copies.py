@@ -169,13 +169,13 @@ def test_preflight_says_what_is_copied_and_who_is_kept_out(world, files):
         )  # fmt: skip
         return dict(finish(question).result["clusters"][0])
 
-    said = asked(COPY)
-    assert (said["verdict"], [f["code"] for f in said["findings"]]) == ("fits", ["preflight.binding_copied"])
+    report = asked(COPY)
+    assert (report["verdict"], [f["code"] for f in report["findings"]]) == ("fits", ["preflight.binding_copied"])
     assert copy_in(world, "db") is None, "a question changes nothing"
     policy: dict[str, Any] = {"networkPolicy": {"enabled": True, "clients": "namespace"}}
     assert work(world.change(files, values={**policy, "auth": {"password": "first"}})) == "succeeded"
-    said = asked(COPY)
-    assert (said["verdict"], said["findings"][0]["code"]) == ("risk", "preflight.binding_blocked")
+    report = asked(COPY)
+    assert (report["verdict"], report["findings"][0]["code"]) == ("risk", "preflight.binding_blocked")
     policy["networkPolicy"]["namespaces"] = ["db"]
     assert work(world.change(files, values={**policy, "auth": {"password": "first"}})) == "succeeded"
     assert asked(COPY)["verdict"] == "fits"

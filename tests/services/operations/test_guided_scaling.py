@@ -201,8 +201,8 @@ def test_nodes_leave_one_by_one_each_through_all_the_steps(ring):
     service.refresh_from_db()
     assert "mayShrink" not in str(service.values)
     assert not Revision.objects.filter(service=service, values__has_key="mayShrink").exists()
-    said = OperationEvent.objects.filter(operation=operation, message="ring-2: move is done")
-    assert said.exists()
+    done_events = OperationEvent.objects.filter(operation=operation, message="ring-2: move is done")
+    assert done_events.exists()
 
 
 def test_the_volumes_that_go_with_nodes_are_named_before_the_change(ring):
@@ -333,8 +333,8 @@ def test_a_worker_killed_while_helm_applies_a_round_is_replaced(ring):
 
 def test_a_failed_command_fails_with_its_last_words_and_takes_nothing_away(ring):
     service = installed(ring, 3)
-    said = [(STDERR, "2 replicas of orders have no place\n"), (STDOUT, "looking for room\n")]
-    ring.cell.answers["move"] = Pretended(4, 0, said)
+    output = [(STDERR, "2 replicas of orders have no place\n"), (STDOUT, "looking for room\n")]
+    ring.cell.answers["move"] = Pretended(4, 0, output)
     operation = scale(ring, service, 2)
     assert work(operation) == "failed"
     operation.refresh_from_db()

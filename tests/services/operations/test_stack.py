@@ -235,7 +235,7 @@ def test_the_question_asked_before_answers_for_all_members_together(world, pair)
     assert (answer["verdict"], answer["findings"]) == ("fits", [])
 
 
-def test_what_is_worth_saying_of_a_member_is_said_with_its_name(world, pair):
+def test_what_is_worth_reporting_of_a_member_is_reported_with_its_name(world, pair):
     wanted = stack_requests.StackChoice(pair, "small", "x", "x", {"first": {"replica": 2}})
     ask = {"wanted": wanted, "clusters": [world.cluster]}
     answer = work_all(stack_requests.request_preflight(world.organization, world.owner, **ask)).result["clusters"][0]

@@ -33,7 +33,7 @@ def answer(kind: str, code: str, detail: str, part_of: str = "", resource: str =
 
 
 @pytest.mark.parametrize(
-    ("refusal", "code", "said"),
+    ("refusal", "code", "message"),
     [
         (answer("Pod", "cluster.pod_security", SECURITY, "db"), "preflight.pod_security", "sysctls (kernel.msgmax)"),
         (answer("CronJob", "cluster.forbidden", RIGHT, resource="cronjobs.batch"), "preflight.forbidden",
@@ -52,10 +52,10 @@ def answer(kind: str, code: str, detail: str, part_of: str = "", resource: str =
          "preflight.invalid", "Service db: .spec.x: field not declared in schema."),
     ],
 )  # fmt: skip
-def test_a_refusal_leads_to_a_finding_that_tells_the_reason(refusal: DryRunResult, code: str, said: str) -> None:
+def test_a_refusal_leads_to_a_finding_that_tells_the_reason(refusal: DryRunResult, code: str, message: str) -> None:
     [finding] = findings([refusal])
     assert (finding.code, finding.level) == (code, "error")
-    assert said in finding.detail and finding.fix
+    assert message in finding.detail and finding.fix
 
 
 def forbidden(kind: str, resource: str, *, is_namespaced: bool = True, **fields: Any) -> DryRunResult:
@@ -96,8 +96,8 @@ def test_an_account_of_one_namespace_gets_rights_on_namespaced_kinds_there_alone
 
 
 def test_a_quota_on_limits_asks_for_limits_not_for_room() -> None:
-    said = 'pods "db" is forbidden: failed quota: q: must specify limits.memory for: main'
-    [finding] = findings([answer("Pod", "cluster.forbidden", said, "db")])
+    message = 'pods "db" is forbidden: failed quota: q: must specify limits.memory for: main'
+    [finding] = findings([answer("Pod", "cluster.forbidden", message, "db")])
     assert finding == quota_needs_limits("Pod db: q: must specify limits.memory for: main.")
 
 
@@ -121,5 +121,5 @@ def test_a_refusal_that_the_apply_will_not_meet_is_no_finding(refusal: DryRunRes
 def test_objects_that_are_there_belong_to_the_release_another_one_or_nobody(release: str, found: list[Any]) -> None:
     notes = {"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": "team"} if release else {}
     obj = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db-auth", "annotations": notes}}
-    said = foreign([DryRunResult(Question(obj), "secrets", obj, is_there=True)], "db", "team")
-    assert [(one.level, one.detail[: len(words)]) for one, (_, words) in zip(said, found, strict=True)] == found
+    reported = foreign([DryRunResult(Question(obj), "secrets", obj, is_there=True)], "db", "team")
+    assert [(one.level, one.detail[: len(words)]) for one, (_, words) in zip(reported, found, strict=True)] == found

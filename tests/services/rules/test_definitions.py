@@ -28,5 +28,5 @@ def test_a_version_in_which_objects_are_stored_may_not_vanish():
 
 def test_who_else_uses_the_kind_is_told():
     assert definitions.resource_of(definition("v1", "v2")) == "example.com/v2/gadgets"
-    said = definitions.others(definition("v1"), [f"n{number}" for number in range(7)])
-    assert said.endswith("it is used in n0, n1, n2, n3, n4 and 2 more.")
+    message = definitions.others(definition("v1"), [f"n{number}" for number in range(7)])
+    assert message.endswith("it is used in n0, n1, n2, n3, n4 and 2 more.")

@@ -140,7 +140,7 @@ def test_a_service_says_the_version_of_its_server_beside_that_of_its_package():
         ("It was cancelled", "", "It was cancelled"),
     ],
 )
-def test_why_an_operation_failed_is_said_once(title: str, detail: str, why: str):
+def test_why_an_operation_failed_is_reported_once(title: str, detail: str, why: str):
     organization = factories.organization()
     service = installed(factories.package(), organization, "db")
     operation = failed(service, "x")

@@ -54,8 +54,8 @@ def written(watcher: Watcher) -> None:
 @pytest.mark.parametrize("word", ODD)
 def test_an_odd_word_in_one_finding_keeps_no_other_back_and_is_written_without_it(services, word):
     watcher = Watcher()
-    for service, said in zip(services, ("plain", word, "plain"), strict=True):
-        watcher.on_health(finding(service, said, {"workloads": [{"reason": said}]}), None, "")
+    for service, text in zip(services, ("plain", word, "plain"), strict=True):
+        watcher.on_health(finding(service, text, {"workloads": [{"reason": text}]}), None, "")
     written(watcher)
     rows = [Service.objects.get(pk=service.pk) for service in services]
     assert [row.verdict for row in rows] == ["degraded"] * 3
@@ -69,8 +69,8 @@ def test_an_odd_word_in_one_finding_keeps_no_other_back_and_is_written_without_i
 def test_an_odd_word_in_an_event_or_in_a_refusal_keeps_no_other_back(services, word):
     watcher = Watcher()
     watcher.on_reachability(Reachability(services[0].cluster_id, False, NOW, NOW, f"cluster.{word}", word))
-    for uid, service, said in (("a", services[0], ""), (f"b{word}", services[1], word), ("c", services[2], "")):
-        watcher.on_event(ServiceEvent(service.pk, event(uid, said)))
+    for uid, service, text in (("a", services[0], ""), (f"b{word}", services[1], word), ("c", services[2], "")):
+        watcher.on_event(ServiceEvent(service.pk, event(uid, text)))
     written(watcher)
     assert {s.service_id for s in Sighting.objects.all()} == {service.pk for service in services}
     assert Service.objects.select_related("cluster").get(pk=services[0].pk).cluster.reachable is False

@@ -360,9 +360,9 @@ def test_what_kubectl_created_is_named_when_the_cluster_is_not_connected(api, fa
     cluster = Cluster.objects.get()
     assert (failed.state, cluster.state) == ("failed", "failed")
     removed = carry_out(api.delete(f"/api/v1/clusters/{cluster.pk}/").json())
-    for said in (failed.error["kept"], *removed.result["left"]):
-        assert f"clusterrole{'/' if has_agent else ' '}{join['will_create']['service_account']}" in said
-        assert ("deployment/anywhere-agent-" in said) == has_agent
+    for message in (failed.error["kept"], *removed.result["left"]):
+        assert f"clusterrole{'/' if has_agent else ' '}{join['will_create']['service_account']}" in message
+        assert ("deployment/anywhere-agent-" in message) == has_agent
     assert removed.result["left"]
 
 

@@ -163,9 +163,9 @@ def test_an_object_of_our_accounts_name_that_is_not_ours_is_left_alone(
     operation = carry_out(actions.request_remove(Cluster.objects.get(), alice))
     assert fake.objects == before
     assert (operation.state, Cluster.objects.get().state) == ("succeeded", "removed")
-    (said,) = operation.result["left"]
-    assert found["metadata"]["name"] in said and "kubectl" not in said
-    assert OperationEvent.objects.filter(operation=operation, level="warning", message=said).exists()
+    (message,) = operation.result["left"]
+    assert found["metadata"]["name"] in message and "kubectl" not in message
+    assert OperationEvent.objects.filter(operation=operation, level="warning", message=message).exists()
 
 
 @SHAPES
@@ -198,7 +198,7 @@ def test_services_that_live_there_stand_in_the_way(registered, alice):
     assert registered.state == "registered"
 
 
-def test_services_are_let_go_when_that_is_said(registered, alice, carry_out):
+def test_services_are_let_go_when_that_is_requested(registered, alice, carry_out):
     service = a_service(registered)
     assert carry_out(actions.request_remove(registered, alice, forget=True)).state == "succeeded"
     service.refresh_from_db()
@@ -206,7 +206,7 @@ def test_services_are_let_go_when_that_is_said(registered, alice, carry_out):
     assert service.reason == REMOVED
 
 
-def test_a_silent_cluster_is_removed_and_the_rest_is_said(registered, alice, carry_out, fake):
+def test_a_silent_cluster_is_removed_and_the_rest_is_reported(registered, alice, carry_out, fake):
     fake.reachable = False
     operation = carry_out(actions.request_remove(registered, alice))
     assert operation.state == "succeeded"

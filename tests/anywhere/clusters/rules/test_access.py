@@ -97,7 +97,7 @@ def test_rules_are_cut_down_to_what_can_be_granted():
     ]
 
 
-def test_what_is_missing_is_said_once_and_in_plain_words():
+def test_what_is_missing_is_reported_once_and_in_plain_words():
     lacking = access.missing(CLUSTER_WIDE, lambda verb, group, resource: resource not in {"nodes", "storageclasses"})
     sentences = access.limits("namespace", "shop", lacking)
     assert sentences[0] == access.only_namespace("shop")

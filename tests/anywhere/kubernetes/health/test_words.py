@@ -12,9 +12,9 @@ def test_the_end_of_a_text_is_cut_between_words() -> None:
 
 @pytest.mark.parametrize("padding", range(0, 60, 3))
 @pytest.mark.parametrize(
-    "said", ["password=Sup3rS3cretWord", "Authorization: Bearer Sup3rS3cretWord", "Sup3rS3cretWord"]
+    "secret_text", ["password=Sup3rS3cretWord", "Authorization: Bearer Sup3rS3cretWord", "Sup3rS3cretWord"]
 )
-def test_a_cut_leaves_no_part_of_a_secret(padding: int, said: str) -> None:
-    text = shorten_start(f"{'x' * 30} {said} {'y' * padding}", 70)
-    whole = said if said == "Sup3rS3cretWord" else ""  # only the one who knows it can tell
+def test_a_cut_leaves_no_part_of_a_secret(padding: int, secret_text: str) -> None:
+    text = shorten_start(f"{'x' * 30} {secret_text} {'y' * padding}", 70)
+    whole = secret_text if secret_text == "Sup3rS3cretWord" else ""  # only the one who knows it can tell
     assert "3cretWord" not in text.replace(whole or "nothing", "")

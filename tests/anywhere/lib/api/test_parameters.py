@@ -73,8 +73,8 @@ def test_a_cursor_is_taken_as_it_is_and_as_the_address_that_holds_it(client):
 
 
 def test_a_page_says_how_many_rows_it_has_at_most(client):
-    said = {limit: client.get(f"{ACME}services/", {"limit": limit}).json()["limit"] for limit in (2, 999)}
-    assert said == {2: 2, 999: 200}
+    limits = {limit: client.get(f"{ACME}services/", {"limit": limit}).json()["limit"] for limit in (2, 999)}
+    assert limits == {2: 2, 999: 200}
 
 
 def test_an_address_without_its_last_slash_does_the_same(client):
