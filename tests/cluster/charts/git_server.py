@@ -52,13 +52,13 @@ class Handler(BaseHTTPRequestHandler):
             self.wfile.write(open("/tmp/served" + self.path, "rb").read())
             return
         path, _, query = self.path.partition("?")
-        variables = {"GIT_PROJECT_ROOT": "/tmp/served", "GIT_HTTP_EXPORT_ALL": "1", "PATH_INFO": path, "QUERY_STRING": query,
-                "REQUEST_METHOD": self.command, "CONTENT_TYPE": self.headers.get("Content-Type", ""),
-                "HTTP_CONTENT_ENCODING": self.headers.get("Content-Encoding", ""),
-                "GIT_PROTOCOL": self.headers.get("Git-Protocol", "")}
+        env = {"GIT_PROJECT_ROOT": "/tmp/served", "GIT_HTTP_EXPORT_ALL": "1", "PATH_INFO": path, "QUERY_STRING": query,
+               "REQUEST_METHOD": self.command, "CONTENT_TYPE": self.headers.get("Content-Type", ""),
+               "HTTP_CONTENT_ENCODING": self.headers.get("Content-Encoding", ""),
+               "GIT_PROTOCOL": self.headers.get("Git-Protocol", "")}
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
-        words, variables = ["git", "http-backend"], {**os.environ, **variables}
-        answer = subprocess.run(words, env=variables, input=body, stdout=subprocess.PIPE)
+        words, env = ["git", "http-backend"], {**os.environ, **env}
+        answer = subprocess.run(words, env=env, input=body, stdout=subprocess.PIPE)
         head, _, rest = answer.stdout.partition(b"\\r\\n\\r\\n")
         lines = dict(line.split(": ", 1) for line in head.decode().splitlines())
         self.send_response(int(lines.pop("Status", "200").split()[0]))
