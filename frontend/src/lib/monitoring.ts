@@ -1,7 +1,7 @@
 /** Whether a cluster has a Prometheus that the portal asks, and how it gets one. */
-import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
+import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { api } from '../api/client'
-import type { Monitoring, Operation, PrometheusEndpoint } from '../api/types'
+import type { Cluster, Monitoring, Operation, PrometheusEndpoint } from '../api/types'
 import { refreshAround } from './subjects'
 
 export const monitoringQuery = (cluster: string) =>
@@ -9,6 +9,13 @@ export const monitoringQuery = (cluster: string) =>
     queryKey: ['cluster', cluster, 'monitoring'],
     queryFn: ({ signal }) => api.get<Monitoring>(`clusters/${cluster}/monitoring/`, { signal }),
   })
+
+/** Whether a real cluster has none yet. That holds while it is being installed, so that the offer shows how it goes. */
+export function useLacksMonitoring(cluster: Pick<Cluster, 'id' | 'state' | 'is_practice'> | undefined): boolean {
+  const enabled = cluster?.state === 'registered' && !cluster.is_practice
+  const { data } = useQuery({ ...monitoringQuery(cluster?.id ?? ''), enabled })
+  return enabled && (data?.state === 'not_installed' || data?.state === 'installing')
+}
 
 /** After a change of the monitoring every service of the cluster may have other metrics. */
 function useRefresh(cluster: string): () => Promise<unknown> {

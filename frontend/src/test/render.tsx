@@ -22,6 +22,7 @@ export function renderAt(address: string) {
   )
   return {
     ...view,
+    queryClient,
     user,
     router,
     path: () => router.state.location.pathname,

@@ -7,11 +7,13 @@ import type { Cluster } from '../../api/types'
 import { Button, ButtonLink } from '../../components/button'
 import { Icon, VerdictIcon } from '../../components/icon'
 import { Menu } from '../../components/menu'
+import { MonitoringOffer } from '../../components/monitoring-offer'
 import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { QueryView, SkeletonCard } from '../../components/states'
 import { Ago, TextWithTimes, useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
+import { useLacksMonitoring } from '../../lib/monitoring'
 import { isActive, operationTitle } from '../../lib/operations'
 import { useMayChange, useSession } from '../../lib/session'
 import { clusterQuery } from '../../lib/subjects'
@@ -25,7 +27,7 @@ import { ReleasesCard } from './components/releases-card'
 import { RoomCard } from './components/room-card'
 import { ServicesCard } from './components/services-card'
 import { abilities } from './rules/abilities'
-import { credentialLine, reach } from './rules/reach'
+import { credentialLine, isJustConnected, reach } from './rules/reach'
 import { factsLine } from './rules/room'
 import { clusterTexts } from './rules/texts'
 
@@ -254,12 +256,15 @@ function Ready({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
   const close = () =>
     void navigate({ to: '/o/$org/clusters/$id', params: { org, id: cluster.id }, search: {}, replace: true })
   const stale = cluster.reachability.reachable === false
+  const now = useNow()
+  const offersMonitoring = useLacksMonitoring(cluster) && !stale && isJustConnected(cluster, now)
   const { features } = useSession()
   const mayChange = useMayChange()
   return (
     <>
       <Head cluster={cluster} org={org} />
       <Notes cluster={cluster} org={org} />
+      {offersMonitoring && <MonitoringOffer cluster={cluster.id} org={org} />}
       <div className="split">
         <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
           <RoomCard cluster={cluster} />
@@ -290,7 +295,7 @@ function Ready({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
               </div>
             </section>
           )}
-          {cluster.state === 'registered' && <MonitoringCard cluster={cluster} org={org} />}
+          {cluster.state === 'registered' && !offersMonitoring && <MonitoringCard cluster={cluster} org={org} />}
           <Reaching cluster={cluster} org={org} />
         </aside>
       </div>

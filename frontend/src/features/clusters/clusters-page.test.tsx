@@ -302,11 +302,35 @@ describe('one cluster', () => {
     expect(screen.getByText('No storage class')).toBeInTheDocument()
     expect(await violations()).toEqual([])
   })
+  test('one that was just connected offers monitoring first, and only there', async () => {
+    open({ ...cluster, created_at: new Date().toISOString() })
+    const offer = within(await screen.findByRole('region', { name: 'Next: monitoring' }))
+    expect(screen.getAllByRole('button', { name: 'Install monitoring' })).toEqual([
+      offer.getByRole('button', { name: 'Install monitoring' }),
+    ])
+    expect(await violations()).toEqual([])
+  })
+  test('later the offer stands at the side', async () => {
+    open({ ...cluster, created_at: '2020-01-01T00:00:00Z' })
+    const side = within(await screen.findByRole('complementary', { name: 'About this cluster' }))
+    expect(await side.findByRole('button', { name: 'Install monitoring' })).toBeInTheDocument()
+    expect(screen.queryByRole('region', { name: 'Next: monitoring' })).not.toBeInTheDocument()
+  })
   test('a silent one keeps its last numbers and says why', async () => {
     open(silent)
     expect(await screen.findByText(clusterTexts.silent('plant-ham'))).toBeInTheDocument()
     expect(screen.getByText(/Connection refused\./)).toBeInTheDocument()
     expect(screen.getByText('Was ready')).toBeInTheDocument()
+  })
+  test.each([
+    ['healthy', cluster],
+    ['unknown', silent],
+  ])('monitoring that worked is %s as the cluster answers or not', async (verdict, given) => {
+    const ready = { state: 'ready', detail: '', service: null, endpoint: null, found: [], operation: null }
+    answer('get', `clusters/${given.id}/monitoring/`, ready)
+    open(given)
+    const card = await screen.findByRole('region', { name: 'Monitoring' })
+    await waitFor(() => expect(card.querySelector('.v')).toHaveClass(`v-${verdict}`))
   })
   test('an account with the rights of an earlier version leads to another credential', async () => {
     const { user, search } = open({ ...cluster, access: { ...cluster.access, outdated: true } })

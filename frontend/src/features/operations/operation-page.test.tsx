@@ -5,6 +5,7 @@ import { operationVerbs, sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem, server, session } from '../../test/server'
+import { operationTexts } from './rules/texts'
 
 const operation: Operation = {
   id: 'o1',
@@ -188,7 +189,7 @@ test('stops after saying what that means', async () => {
   const { user } = renderAt('/o/tern/operations/o1')
   await user.click(await screen.findByRole('button', { name: 'Cancel' }))
   const dialog = await screen.findByRole('dialog')
-  expect(dialog).toHaveTextContent('stays in the cluster')
+  expect(dialog).toHaveTextContent(operationTexts.cancelling)
   await user.click(within(dialog).getByRole('button', { name: 'Cancel operation' }))
   await waitFor(() => expect(calls).toHaveLength(1))
   expect(calls[0]?.headers.get('Idempotency-Key')).toBeTruthy()
@@ -489,4 +490,42 @@ test.each([
   await user.click(await screen.findByRole('button', { name: 'Retry' }))
   await screen.findByText('Changed meanwhile')
   expect(calls.map((call) => call.headers.get('If-Match'))).toEqual(expected)
+})
+
+describe('the end of connecting a cluster', () => {
+  const subject = { type: 'cluster', id: 'c1', name: 'prod-eu' }
+  const none = { state: 'not_installed', detail: '', service: null, endpoint: null, found: [], operation: null }
+  const open = (isPractice: boolean) => {
+    answer('get', 'operations/o1/', { ...operation, kind: 'register', state: 'succeeded', subject })
+    answer('get', 'operations/o1/events/', listOf([]))
+    answer('get', 'clusters/c1/', {
+      id: 'c1',
+      name: 'prod-eu',
+      state: 'registered',
+      is_practice: isPractice,
+      reachability: { reachable: true },
+    })
+    return renderAt('/o/tern/operations/o1')
+  }
+  test('offers monitoring, and leads to its install', async () => {
+    answer('get', 'packages/monitoring/', { plans: [] })
+    const calls = answer('post', 'clusters/c1/monitoring/', { ...operation, id: 'o2' }, 202)
+    const { user } = open(false)
+    const offer = within(await screen.findByRole('region', { name: 'Next: monitoring' }))
+    await user.click(offer.getByRole('button', { name: 'Install monitoring' }))
+    answer('get', 'clusters/c1/monitoring/', { ...none, state: 'installing', operation: 'o2' })
+    await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Install' }))
+    expect(await offer.findByRole('link', { name: 'View operation' })).toHaveAttribute('href', '/o/tern/operations/o2')
+    expect(calls).toHaveLength(1)
+  })
+  test.each([
+    ['a practice cluster', true, 'not_installed'],
+    ['one that has monitoring', false, 'ready'],
+  ])('offers none to %s', async (_, isPractice, state) => {
+    answer('get', 'clusters/c1/monitoring/', { ...none, state })
+    const { queryClient } = open(isPractice)
+    await screen.findByText('Reachable')
+    await waitFor(() => expect(queryClient.isFetching()).toBe(0))
+    expect(screen.queryByRole('region', { name: 'Next: monitoring' })).not.toBeInTheDocument()
+  })
 })

@@ -8,23 +8,27 @@ import { Button, ButtonLink } from '../../components/button'
 import { ChangeProblem } from '../../components/changed-meanwhile'
 import { ConnectionLost } from '../../components/connection-lost'
 import { ConfirmDialog } from '../../components/dialog'
+import { MonitoringOffer } from '../../components/monitoring-offer'
 import { OpenButton } from '../../components/open-button'
 import { PageHead } from '../../components/page'
 import { QueryView, SkeletonCard } from '../../components/states'
 import { Moment } from '../../components/time'
 import { OperationBadge } from '../../components/verdict'
 import { useFollow } from '../../lib/follow'
+import { useLacksMonitoring } from '../../lib/monitoring'
 import { isFinal, operationTitle } from '../../lib/operations'
 import { useRetry } from '../../lib/retry'
 import { pagesQuery } from '../../lib/service-pages'
 import { useMayChange } from '../../lib/session'
 import type { LineState } from '../../lib/sse'
+import { clusterQuery } from '../../lib/subjects'
 import { useCancelOperation } from './api/cancel-operation'
 import { useLiveOperation } from './api/live-operation'
 import { Cause, ClusterOutput } from './components/cause'
 import { OperationFacts } from './components/facts'
 import { Log } from './components/log'
 import { Steps } from './components/steps'
+import { operationTexts } from './rules/texts'
 
 function Cancel({ operation }: { operation: Operation }): ReactElement | null {
   const [asking, setAsking] = useState(false)
@@ -57,9 +61,7 @@ function Cancel({ operation }: { operation: Operation }): ReactElement | null {
         problem={cancel.error}
         onConfirm={() => cancel.mutate(undefined, { onSuccess: () => setAsking(false) })}
       >
-        <p>
-          It stops at the next safe point. Anything already created stays in the cluster and is listed on this page.
-        </p>
+        <p>{operationTexts.cancelling}</p>
       </ConfirmDialog>
     </>
   )
@@ -153,6 +155,12 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
     )
   }
   return null
+}
+
+/** What is worth doing with a cluster that has just come. */
+function Connected({ cluster, org }: { cluster: string; org: string }): ReactElement | null {
+  const { data } = useQuery(clusterQuery(cluster))
+  return useLacksMonitoring(data) ? <MonitoringOffer cluster={cluster} org={org} /> : null
 }
 
 /** What a cancel left behind, and how to go on. */
@@ -292,6 +300,9 @@ function Ready({
         <Cause operation={operation} org={org} />
       ) : (
         <OperationFacts operation={operation} />
+      )}
+      {operation.kind === 'register' && operation.state === 'succeeded' && operation.subject.id !== null && (
+        <Connected cluster={operation.subject.id} org={org} />
       )}
       {operation.state === 'superseded' && <Replaced operation={operation} org={org} />}
       {operation.state === 'cancelled' && <Cancelled operation={operation} org={org} />}

@@ -14,15 +14,20 @@ const states: Record<Monitoring['state'], { verdict: VerdictName; word: string }
   no_rights: { verdict: 'degraded', word: 'No permission' },
 }
 
+const unseen = { verdict: 'unknown', word: 'Unknown' } as const
+
 export function MonitoringCard({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
   const { data } = useQuery(monitoringQuery(cluster.id))
+  // The state is that of the last look, which a silent cluster cannot confirm.
+  const isUnseen = data?.state === 'ready' && cluster.reachability.reachable === false
+  const shown = data && (isUnseen ? unseen : states[data.state])
   return (
     <section className="card" aria-labelledby="monitoring">
       <header>
         <h2 id="monitoring">Monitoring</h2>
-        {data && (
+        {shown && (
           <span className="end small">
-            <Verdict verdict={states[data.state].verdict}>{states[data.state].word}</Verdict>
+            <Verdict verdict={shown.verdict}>{shown.word}</Verdict>
           </span>
         )}
       </header>

@@ -55,3 +55,8 @@ export function credentialLine(credential: Cluster['credential'], now: number): 
   }
   return parts.join(', ') || 'does not expire'
 }
+
+/** In its first hour the page of a cluster is the end of connecting it. */
+export function isJustConnected(cluster: Pick<Cluster, 'created_at'>, now: number): boolean {
+  return now - Date.parse(cluster.created_at) < 3_600_000
+}

@@ -1,0 +1,6 @@
+/** The sentences of the page of an operation. */
+
+export const operationTexts = {
+  cancelling:
+    'It stops at the next safe point. Anything already created stays in the cluster and is listed on this page.',
+}
