@@ -13,6 +13,12 @@ export const isNotInstalled = (
   service: Pick<Service, 'state' | 'installed'> & { operation: Pick<Operation, 'state'> | null },
 ): boolean => service.state === 'present' && service.installed === false && !isActive(service.operation)
 
+/** The word in place of the verdict's for a service that the cluster does not have. */
+export function absenceWord(service: Parameters<typeof isNotInstalled>[0]): string | undefined {
+  if (service.state === 'uninstalled') return 'Uninstalled'
+  return isNotInstalled(service) ? 'Not installed' : undefined
+}
+
 export const servicesQuery = (org: string, filters: ServiceFilters = {}) =>
   infiniteQueryOptions({
     queryKey: ['org', org, 'services', filters],

@@ -8,7 +8,7 @@ import { Icon } from '../../components/icon'
 import { Skeleton } from '../../components/states'
 import { Moment, useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
-import { isNotInstalled } from '../../lib/services'
+import { absenceWord } from '../../lib/services'
 import { serviceQuery } from '../../lib/subjects'
 import { SupportCard } from '../support'
 import { connectionQuery } from './api/get-connection'
@@ -47,7 +47,7 @@ function Facts({ service, org }: { service: Service; org: string }): ReactElemen
       <div className={`seen v-${view.verdict}`}>
         <h2>Current state</h2>
         <p className="big" role="status">
-          <Verdict verdict={view.verdict}>{isNotInstalled(service) ? 'Not installed' : undefined}</Verdict>{' '}
+          <Verdict verdict={view.verdict}>{absenceWord(service)}</Verdict>{' '}
           <span className="small dim plain-weight">{view.since}</span>
         </p>
         <p className="small break">{view.text}</p>

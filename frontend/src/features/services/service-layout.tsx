@@ -17,7 +17,7 @@ import { Verdict } from '../../components/verdict'
 import { isActive, operationTitle } from '../../lib/operations'
 import { referenceOf } from '../../lib/packages'
 import { pagesQuery } from '../../lib/service-pages'
-import { isNotInstalled } from '../../lib/services'
+import { absenceWord, isNotInstalled } from '../../lib/services'
 import { useMayChange } from '../../lib/session'
 import { serviceQuery } from '../../lib/subjects'
 import { proceduresQuery } from './api/procedures'
@@ -170,7 +170,7 @@ function Health({ service }: { service: Service }): ReactElement {
   const view = seen(service, useNow())
   return (
     <span title={view.text || undefined}>
-      <Verdict verdict={view.verdict}>{isNotInstalled(service) ? 'Not installed' : undefined}</Verdict>
+      <Verdict verdict={view.verdict}>{absenceWord(service)}</Verdict>
     </span>
   )
 }

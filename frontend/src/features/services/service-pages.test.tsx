@@ -876,6 +876,14 @@ test('a service that is not there is said as a page, and not asked for again', a
   vi.useRealTimers()
 })
 
+test('an uninstalled service is not called suspended', async () => {
+  given({ state: 'uninstalled' })
+  renderAt('/o/tern/services/s1')
+  const facts = await screen.findByRole('region', { name: 'Requested, in progress and current state' })
+  expect(within(facts).getByRole('status')).toHaveTextContent('Uninstalled')
+  expect(screen.queryByText('Suspended')).not.toBeInTheDocument()
+})
+
 test('an uninstalled service leads to its install with all that it was', async () => {
   given({ state: 'uninstalled' })
   renderAt('/o/tern/services/s1')

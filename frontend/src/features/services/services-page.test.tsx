@@ -99,7 +99,7 @@ describe('the list', () => {
     )
     renderAt('/o/tern/services?state=uninstalled')
     const row = (await screen.findByRole('link', { name: 'orders' })).closest('tr')
-    expect(row).toHaveTextContent('Suspended')
+    expect(row?.querySelector('.v')).toHaveTextContent('Uninstalled')
     expect(row).toHaveTextContent(sharedTexts.uninstalled)
     expect(row).not.toHaveTextContent('Unknown')
     expect(row).not.toHaveTextContent(serviceTexts.stale)

@@ -82,7 +82,7 @@ function Facts({ stack }: { stack: Stack }): ReactElement {
       <div className={`seen v-${view.verdict}`}>
         <h2>Current state</h2>
         <p className="big" role="status">
-          <Verdict verdict={view.verdict} />
+          <Verdict verdict={view.verdict}>{stack.state === 'uninstalled' ? 'Uninstalled' : undefined}</Verdict>
         </p>
         <p className="small break">
           <TextWithTimes text={view.text} />

@@ -7,7 +7,7 @@ import { Icon, VerdictIcon } from '../../../components/icon'
 import { type PlanRow, summarizePlan } from '../rules/plan-summary'
 
 const severities = { none: null, restart: 'degraded', data: 'failed' } as const
-const severityLabels = { none: '', restart: 'Restarts', data: 'Affects data' }
+const severityLabels = { none: '', restart: 'Warning: pods stop or restart', data: 'Warning: affects data' }
 
 function Row({ row }: { row: PlanRow }): ReactElement {
   const verdict = severities[row.severity]

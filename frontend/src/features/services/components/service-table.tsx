@@ -9,7 +9,7 @@ import { Since, TextWithTimes } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
 import { isActive, operationTitle } from '../../../lib/operations'
 import { nextSort, type Sort, type sorts } from '../../../lib/service-filters'
-import { isNotInstalled } from '../../../lib/services'
+import { absenceWord } from '../../../lib/services'
 import { sharedTexts } from '../../../lib/texts'
 import { serviceTexts } from '../rules/texts'
 import { LabelTags } from './label-tags'
@@ -146,7 +146,7 @@ export function ServiceTable({ org, services, sort, onSort, selection }: Service
               </div>
             </td>
             <td className="health-cell">
-              <Verdict verdict={verdictOf(service)}>{isNotInstalled(service) ? 'Not installed' : undefined}</Verdict>
+              <Verdict verdict={verdictOf(service)}>{absenceWord(service)}</Verdict>
               <div className="small dim break">
                 <Reason service={service} />
               </div>

@@ -29,18 +29,24 @@ const labels: Record<Change['action'], string> = {
 }
 const weight: Record<Change['severity'], number> = { data: 0, restart: 1, none: 2 }
 
+/** A Job cannot be changed, so packages make theirs anew with any change: that is never what was asked for. */
+const rank = ({ object, severity }: Change): number =>
+  object.kind === 'Job' && severity !== 'data' ? weight.none + 1 : weight[severity]
+const keyOf = ({ object }: Change): string => `${object.kind}/${object.namespace}/${object.name}`
+
 /** What to show before the click: refused, nothing to do, or the changes with those that hurt first. */
 export function summarizePlan(plan: PlanResult): PlanSummary {
-  const rows = plan.changes
+  const rows = [...plan.changes]
+    .sort((a, b) => rank(a) - rank(b) || keyOf(a).localeCompare(keyOf(b)))
     .map((change) => ({
-      key: `${change.object.kind}/${change.object.namespace}/${change.object.name}`,
+      key: keyOf(change),
       action: labels[change.action],
       what: `${change.object.kind} ${change.object.name}`,
       effect: change.effect,
       severity: change.severity,
       diff: change.diff,
     }))
-    .sort((a, b) => weight[a.severity] - weight[b.severity] || a.key.localeCompare(b.key))
+
   const restarts = rows.filter((row) => row.severity === 'restart').length
   const touchesData = rows.some((row) => row.severity === 'data')
   const base = { refusals: plan.refusals, rows, restarts, touchesData }

@@ -218,6 +218,19 @@ describe('the plan of a change', () => {
       'Changed ConfigMap a',
     ])
   })
+  test('a Job that is made anew comes after what was asked for', () => {
+    const job = (name: string) => ({ kind: 'Job', name, namespace: 'n' })
+    const changes = [
+      change({ object: job('setup-1'), action: 'delete', severity: 'restart' }),
+      change({ object: job('setup-2'), action: 'create' }),
+      change({ object: { kind: 'Service', name: 'db', namespace: 'n' } }),
+    ]
+    expect(summarizePlan({ changes, refusals: [], summary: '' }).rows.map((row) => row.what)).toEqual([
+      'Service db',
+      'Job setup-1',
+      'Job setup-2',
+    ])
+  })
   test('a refusal wins over the changes', () => {
     expect(
       summarizePlan({

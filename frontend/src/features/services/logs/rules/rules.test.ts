@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { LogContainer } from '../../../../api/types'
 import { asText } from './buffer'
 import { matcher, nextMatch, pieces } from './search'
-import { emptyTexts, lineTime, logTexts, shortPod } from './texts'
+import { emptyTexts, lineTime, logTexts, shortPod, sourceName } from './texts'
 import { firstLines, logQuery, readLogView, shownContainers, startAt } from './view'
 
 const container = (more: Partial<LogContainer>): LogContainer => ({
@@ -110,4 +110,9 @@ test('an empty log says why', () => {
     text: 'Not started yet: ContainerCreating.',
   })
   expect(emptyTexts([container({ state: 'waiting' }), container({})]).title).toBe(logTexts.noLines)
+})
+
+test('a long name of a pod keeps its beginning and its end', () => {
+  const source = { pod: 'orders-create-topics-5f6d7c8b9a-x7k2p', container: 'setup' }
+  expect(sourceName(source, 'orders', false)).toBe('create-topics…-x7k2p')
 })

@@ -19,13 +19,20 @@ export function shortPod(pod: string, service: string): string {
   return /^\d/.test(rest) ? pod : rest
 }
 
+const longestName = 20
+
+/** Without its middle where it is long: pods of one Job differ at the end. */
+function shortened(name: string): string {
+  return name.length > longestName ? `${name.slice(0, longestName - 7)}…${name.slice(-6)}` : name
+}
+
 /** The pod, with the container where the pods have several. */
 export function sourceName(
   source: Pick<LogContainer, 'pod' | 'container'>,
   service: string,
   hasContainers: boolean,
 ): string {
-  const pod = shortPod(source.pod, service)
+  const pod = shortened(shortPod(source.pod, service))
   return hasContainers ? `${pod}/${source.container}` : pod
 }
 
