@@ -20,6 +20,7 @@ BENCHES = (
     "metrics",
     "install_throughput",
     "kubernetes_client",
+    "exec_memory",
     "first_use",
     "tunnel",
     "chart_repository",

@@ -66,9 +66,9 @@ def measure() -> Iterator[Result]:
             found = [_crash(taken, space, name, id_) for name, id_ in services.items()]
     for share, name, goal in ((0.5, "median", None), (0.95, "p95", GOAL)):
         ours, peer = (percentile([one[side] for one in found], share) for side in (0, 1))
-        met, said = goal is None or ours <= goal, f"≤ {goal} s" if goal else "none"
+        met, goal_text = goal is None or ours <= goal, f"≤ {goal} s" if goal else "none"
         note = f"{CRASHES} crashes; the peer is kubectl get --watch"
-        yield Result(f"Crash to notice on an open page, {name}", ours, peer, "s", said, met, note)
+        yield Result(f"Crash to notice on an open page, {name}", ours, peer, "s", goal_text, met, note)
 
 
 def _crash(taken: Any, space: str, name: str, id_: str) -> tuple[float, float]:

@@ -3,20 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 
 from tests.cluster.path.chaos import Api, eventually
+from tests.cluster.path.life_ways import Rest
 from tests.cluster.path.told import install_monitoring
+from tests.support.charts import deployment
 from tests.support.command_line import CommandLine
+from tests.support.stacks import PACKAGE
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]  # the image of Prometheus is not on every cluster of tests
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def monitored(api: Api, kubectl: Callable[..., str]) -> Iterator[str]:
-    """Return the id of the cluster, with monitoring installed by the portal until the end of the test."""
+    """Return the id of the cluster, with monitoring installed by the portal until the end of these tests."""
     yield install_monitoring(api)
     kubectl("delete", "namespace", "monitoring", "--wait=false", "--ignore-not-found", check=False)
 
@@ -38,3 +43,53 @@ def test_a_service_shows_its_series(aw: CommandLine, api: Api, monitored: str, n
 
     panels = eventually(filled, "CPU, memory and the panels of the package have values", 240)
     assert not any(panel["problem"] for panel in panels.values())
+
+
+def write_watcher(folder: Path, **selectors: str) -> str:
+    """Return the folder of a chart with a panel of memory for each selector of series."""
+    query = "sum by (pod) (container_memory_working_set_bytes{%s})"
+    panels = [
+        {"title": title, "kind": "line", "unit": "bytes", "queries": [{"label": "{{pod}}", "expression": query % one}]}
+        for title, one in selectors.items()
+    ]
+    about = yaml.safe_load(PACKAGE) | {"monitoring": {"dashboard": "dashboard.yaml"}}
+    files = {
+        "Chart.yaml": "apiVersion: v2\nname: watcher\nversion: 1.0.0\n",
+        "values.yaml": "size: 1\n",
+        "package.yaml": yaml.safe_dump(about),
+        "plans/small.yaml": "{}",
+        "dashboard.yaml": yaml.safe_dump({"panels": panels}),
+        "templates/main.yaml": deployment({"image": "registry.k8s.io/pause:3.10.1"}),
+    }
+    for file, text in files.items():
+        (folder / file).parent.mkdir(exist_ok=True)
+        (folder / file).write_text(text)
+    return str(folder)
+
+
+def test_an_organization_does_not_get_the_series_of_another(
+    aw: CommandLine, api: Api, monitored: str, kubeconfig: str, name: str, tmp_path: Path
+) -> None:
+    Rest(api, name).install("valkey", "", {})
+    theirs = Rest(api, "watcher", organization=name, cluster="theirs")
+    api.call("POST", "organizations/", {"name": name, "slug": name})
+    api.call("POST", "providers/", {"organization": name, "slug": name, "name": name})
+    registration = {"name": "theirs", "kubeconfig": Path(kubeconfig).read_text()}
+    cluster = theirs.run("POST", f"organizations/{name}/clusters/", registration)["subject"]["id"]
+    endpoint = {"namespace": "monitoring", "service": "prometheus", "port": 9090}
+    api.call("POST", f"clusters/{cluster}/monitoring/", {"endpoint": endpoint})
+
+    named = aw.json("publish", write_watcher(tmp_path, Named=f'namespace="{name}"'), "--provider", name, code=1)
+    assert named["error"]["code"] == "package.dashboard"
+
+    own, whole = 'namespace="$namespace", pod=~"$release-.*"', 'namespace="$namespace"'
+    aw.json("publish", write_watcher(tmp_path, Own=own, Whole=whole), "--provider", name)
+    theirs.install(f"{name}/watcher", "", {}, namespace=name)
+
+    def filled() -> dict[str, Any] | None:
+        panels = {panel["id"]: panel for panel in api.call("GET", f"{theirs.service}metrics/")["panels"]}
+        return panels if panels.get("own", {}).get("series") else None
+
+    panels = eventually(filled, "the panel of its own pods has values", 240)
+    assert panels["whole"]["problem"] and not panels["whole"]["series"]
+    assert not [one["label"] for panel in panels.values() for one in panel["series"] if name in one["label"]]
