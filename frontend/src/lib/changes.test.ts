@@ -29,6 +29,8 @@ test.each<[string, unknown[], Partial<Changes>, boolean]>([
   ['repositories after a refresh', ['org', 'tern', 'repositories'], { repositories: ['r1'] }, true],
   ['installs after one', ['provider', 'acme', 'installs', true], { installs: ['p1'] }, true],
   ['an upload after its operation', ['provider', 'acme', 'uploads', 'o1'], { operations: ['o1'] }, true],
+  ['monitoring after a service', ['cluster', 'c1', 'monitoring'], { services: ['s1'] }, true],
+  ['monitoring of a cluster that is being removed', ['cluster', 'c1', 'monitoring'], { clusters: ['c1'] }, false],
   ['a join after itself', ['join', 'j1'], { joins: ['j1'] }, true],
   ['an operation after its step', ['operation', 'o1'], { steps: ['o1'] }, true],
   ['the list of operations after a step', ['org', 'tern', 'operations', {}], { steps: ['o1'] }, false],

@@ -97,7 +97,6 @@ const seen = new Set([
   'nodes',
   'consoles',
   'alert-rules',
-  'monitoring',
 ])
 
 /** Lists below a provider or a service that are read again whichever of their rows changed. */
@@ -112,7 +111,7 @@ const also: Record<string, (id: string, changes: Changes) => boolean> = {
   'service/events': (id, { events }) => events.includes(id),
   'service/timeline': (id, { events, alerts }) => events.includes(id) || alerts.length > 0,
   'service/alert-rules': (_, { alerts }) => alerts.length > 0,
-  'cluster/monitoring': (_, { operations }) => operations.length > 0,
+  'cluster/monitoring': (_, { everything, services }) => everything || services.length > 0,
   'operation/': (id, { steps }) => steps.includes(id),
 }
 
@@ -133,10 +132,8 @@ export function isOld([kind, id, part, ...rest]: QueryKey, org: string, changes:
   // What is below a list, such as the look at a service that is shown to its provider, is recorded: it is never asked
   // by itself.
   if (listed) return rest.length === 0 && anyOf([listed])
+  if (also[place]?.(String(id), changes)) return true
   const thing = things[String(kind)]
-  return (
-    thing !== undefined &&
-    seen.has(part as string | undefined) &&
-    (changes.everything || changes[thing].includes(String(id)) || also[place]?.(String(id), changes) === true)
-  )
+  if (thing === undefined || !seen.has(part as string | undefined)) return false
+  return changes.everything || changes[thing].includes(String(id))
 }
