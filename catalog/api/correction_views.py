@@ -18,6 +18,7 @@ class Corrections(ApiView):
     """What a publisher corrects of a version and of those after it; the chart itself stays as it is."""
 
     is_compressed = True
+    is_question = True
 
     @extend_schema(operation_id="packages_corrections", responses=CorrectionsOut)
     def get(self, request: ApiRequest, name: str, version: str) -> Response:

@@ -1170,12 +1170,6 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
-      - in: header
-        name: If-Match
-        schema:
-          type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -3663,12 +3657,6 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
-      - in: header
-        name: If-Match
-        schema:
-          type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
       - in: path
         name: org
         schema:
@@ -5458,12 +5446,6 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
-      - in: header
-        name: If-Match
-        schema:
-          type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
       - in: path
         name: name
         schema:
@@ -7781,12 +7763,6 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
-      - in: header
-        name: If-Match
-        schema:
-          type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -8631,12 +8607,6 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body gives the first answer again,
           for 24 hours.
-      - in: header
-        name: If-Match
-        schema:
-          type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
       - in: path
         name: id
         schema:

@@ -97,6 +97,8 @@ class StackDetail(ApiView):
 class StackPlan(ApiView):
     """What a change of a stack would do."""
 
+    is_question = True
+
     @extend_schema(operation_id="stacks_plan", request=shapes.StackPatchIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the question's operation; its result has the changes and refusals of all services."""

@@ -168,6 +168,8 @@ class Bindable(ApiView):
 class Preflight(ApiView):
     """Whether a package fits on clusters."""
 
+    is_question = True
+
     @extend_schema(operation_id="services_preflight", request=shapes.PreflightIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
         """Return the question's operation; its result has the answer."""
@@ -244,6 +246,8 @@ class ServiceSizes(ApiView):
 
 class ServicePlan(ApiView):
     """What a change would do."""
+
+    is_question = True
 
     @extend_schema(operation_id="services_plan", request=shapes.PlanIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:

@@ -15,6 +15,7 @@ OWN_ROW = "SELECT NEW.organization_id, NEW.id"
 PACKAGE = (
     "SELECT provider.organization_id, package.id FROM catalog_package package"
     " JOIN catalog_provider provider ON provider.id = package.provider_id WHERE package.id = NEW.package_id"
+    " AND NOT provider.is_repository"  # who adds a repository does not see who installs from it
 )
 
 

@@ -6,9 +6,9 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from anywhere.clusters.gateways import Gateways
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import CommandTimedOut, Forbidden, GatewayError, NotFound, Stopped
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
-from anywhere.kubernetes.kinds import ROLLED_OUT
 from anywhere.kubernetes.objects import is_condition_true, ordinal_key
 from anywhere.lib import redact
 from anywhere.operations.errors import OperationFailed
@@ -99,8 +99,8 @@ def _wait_for_pods(run: Run, kubernetes: KubernetesGateway, namespace: str, task
 
 def find_workload(kubernetes: KubernetesGateway, namespace: str, name: str) -> Object | None:
     """Return the StatefulSet, Deployment or DaemonSet of a name."""
-    for kind in ROLLED_OUT:
-        if (found := kubernetes.find(Ref("apps/v1", kind, name, namespace))) is not None:
+    for kind in kinds.ROLLED_OUT:
+        if (found := kubernetes.find(Ref(kinds.named(kind).api_version, kind, name, namespace))) is not None:
             return found
     return None
 

@@ -3,19 +3,31 @@
 from __future__ import annotations
 
 import pytest
+from django.db import transaction
 
+from anywhere.lib.api.conditions import parent_of
+from anywhere.lib.api.pagination import CursorPages
 from tests.api.cases import ADMINISTRATOR, EVERY, INVITED, PUBLIC
 from tests.api.test_tenancy import address as address_of
 from tests.support import factories
 
-NOTHING_READABLE_CHANGES = ("/password/", "/inspect/", "/received/", "/test/", "/names/", "/reveal/", "/open/")
+NOTHING_READABLE_CHANGES = (
+    "/password/", "/inspect/", "/received/", "/test/", "/names/", "/reveal/", "/open/", "/plan/", "/preflight/",
+    "/corrections/",
+)  # fmt: skip
 READ_FROM_A_CLUSTER = ("/adopt/", ">/practice/")
-WITHOUT_ETAG = ("/accept/", "/decline/", "/verification/", "/messages/")
+WITHOUT_ETAG = (
+    "invitations/<uuid:invitation>/accept/",
+    "invitations/<uuid:invitation>/decline/",
+    "providers/<slug:provider>/verification/",
+    "providers/<slug:provider>/support/<uuid:support>/messages/",
+)
 BODIES = {"/channel/": {"channel": ""}, "/rollback/": {"revision": 1}, "/scale/": {"component": "node", "replicas": 2}}
 CHANGES = [
     pytest.param(path, method, id=f"{method} {path}")
     for (path, method), kind in EVERY.items()
-    if method != "get" and kind != PUBLIC and not path.endswith(NOTHING_READABLE_CHANGES + READ_FROM_A_CLUSTER)
+    if method != "get" and kind != PUBLIC and not path.endswith(READ_FROM_A_CLUSTER)
+    if method != "post" or not path.endswith(NOTHING_READABLE_CHANGES)
 ]
 
 
@@ -64,11 +76,29 @@ def test_every_change_refuses_a_stale_etag_and_takes_the_current_one(world, path
     body = next((body for end, body in BODIES.items() if path.endswith(end)), {})
 
     def change(etag):
-        return getattr(client, method)(address, body, headers={"If-Match": etag}).status_code
+        with transaction.atomic():
+            status = getattr(client, method)(address, body, headers={"If-Match": etag}).status_code
+            transaction.set_rollback(True)
+        return status
 
     assert change('"987654.stale"') == 412
-    read = "/".join(address.split("/")[:5]) + "/" if path.startswith(("services/", "stacks/")) else address
-    for own in (address, address.rstrip("/").rpartition("/")[0] + "/", read):
-        if (etag := client.get(own).get("ETag")) and change(etag) != 412:
-            return
-    assert path.endswith(WITHOUT_ETAG)
+    if path not in WITHOUT_ETAG:
+        service = "/".join(address.split("/")[:5]) + "/"
+        places = (address, parent_of(address), service)
+        assert change("*") in {change(etag) for place in places if (etag := client.get(place).get("ETag"))}
+
+
+@pytest.mark.django_db
+def test_a_plan_does_not_look_at_the_header(world):
+    address = address_of("services/<uuid:service>/plan/", world.names)
+    assert factories.client(world.people["owner"]).post(address, {}, headers={"If-Match": '"0"'}).status_code != 412
+
+
+@pytest.mark.django_db
+def test_an_action_below_a_list_of_several_pages_takes_its_etag():
+    person = factories.user()
+    organization = factories.organization(owner=person)
+    for _ in range(CursorPages.page_size + 1):
+        factories.cluster(organization)
+    client, address = factories.client(person), f"/api/v1/organizations/{organization.slug}/clusters/"
+    assert client.post(f"{address}practice/", {}, headers={"If-Match": client.get(address)["ETag"]}).status_code == 202

@@ -31,11 +31,15 @@ LENGTH = 200  # of a line, with its end
 MOST_BEHIND = int(WRITTEN * 1e6 / LENGTH)  # lines that the page may have and not show yet: those of a second
 MOST_PARTS = SECONDS / 10 + 2  # a kubelet rotates every ten seconds at most
 IMAGE = "docker.io/library/python:3.13-slim"
+TEXT = (
+    "2030-01-31 08:00:00,123 INFO [Worker-3] com.example.shop.OrderHandler: Handled request GET /api/orders/48213 "
+    "status=200 bytes=5120 duration=12ms client=10.1.2.3 agent=Mozilla/5.0 (X11; Linux x86_64) Firefox/140.0"
+)[: LENGTH - 11]
 # Each line has its number; what is due is written at once, 20 times a second.
 WRITER = f"""
 import sys, time
 begun, number, rate = time.monotonic(), 0, {WRITTEN * 1e6 / LENGTH}
-rest = "x" * {LENGTH - 11}
+rest = {TEXT!r}
 while True:
     due = int((time.monotonic() - begun) * rate)
     sys.stdout.write("".join([f"{{n:09d}} {{rest}}\\n" for n in range(number, due)]))
@@ -120,14 +124,14 @@ def measure() -> Iterator[Result]:
             still = taken.page.evaluate(FRAMES, 5000)
             taken.page.add_init_script(COUNTER)
             page = taken.open(f"/o/home/services/{service}/logs")
-            page.get_by_role("log").get_by_text("xxxx").first.wait_for()
+            page.get_by_role("log").get_by_text("OrderHandler").first.wait_for()
             time.sleep(3)
             before = page.evaluate(COUNTED)
             frames = page.evaluate(FRAMES, SECONDS * 1000)
             shown = _read_by_page(before, page.evaluate(COUNTED))
     yield from _results("Lines lost on its page", shown, peer)
-    late, calm = percentile(frames, 0.95), percentile(still, 0.95)
-    yield Result("Frames of the page meanwhile, p95", late, calm, "ms", f"≤ {GOAL_MS:.0f} ms", late <= GOAL_MS,
+    late, at_rest = percentile(frames, 0.95), percentile(still, 0.95)
+    yield Result("Frames of the page meanwhile, p95", late, at_rest, "ms", f"≤ {GOAL_MS:.0f} ms", late <= GOAL_MS,
                  f"median {percentile(frames, 0.5):.0f} ms; the peer is a page where nothing moves")  # fmt: skip
 
 

@@ -50,15 +50,25 @@ def record_traffic(page: Page) -> tuple[list[int], Counter[str]]:
     return loaded, requests
 
 
-def test_idle_pages_load_next_to_nothing(sit: Callable[..., Seat], api: Any, org: str) -> None:
-    service = api.call("GET", f"organizations/{org}/services/?q=cache-one")["results"][0]["id"]
-    own = ["", "/services", "/activity", "/operations", "/clusters", "/alerts", "/repositories", "/people"]
-    own += [f"/services/{service}{tab}" for tab in ("", "/metrics", "/timeline", "/console")]
+IDLE = {
+    "organization": ["", "/services", "/activity", "/operations", "/clusters", "/alerts", "/repositories", "/people"],
+    "others": ["/catalogue", "/catalogue/valkey/install", "/clusters/{cluster}", "/operations/{operation}", "/volumes"],
+    "service": [
+        f"/services/{{service}}/{tab}" for tab in "metrics timeline console logs connect history events".split()
+    ],
+    "portal": ["/usage", "/services/{service}", "/p/anywhere/packages", "/p/anywhere/rollouts", "/status"],
+}
+
+
+@pytest.mark.parametrize("group", IDLE)
+def test_idle_pages_load_next_to_nothing(sit: Callable[..., Seat], api: Any, org: str, group: str) -> None:
+    lists = {"service": "services/?q=cache-one", "cluster": "clusters/", "operation": "operations/"}
+    ids = {kind: api.call("GET", f"organizations/{org}/{one}")["results"][0]["id"] for kind, one in lists.items()}
     pages: dict[str, Page] = {}
-    for path in [*(f"/o/{org}{one}" for one in own), "/p/anywhere/packages", "/p/anywhere/rollouts", "/status"]:
+    for path in IDLE[group]:
         seat = sit()
         seat.page.clock.install()
-        pages[path] = seat.open(path)
+        pages[path] = seat.open(path if path.startswith(("/p/", "/status")) else f"/o/{org}{path.format(**ids)}")
 
     def run_for(milliseconds: int, then_wait: int) -> None:
         for page in pages.values():

@@ -7413,8 +7413,6 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
-                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -9469,8 +9467,6 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
-                "If-Match"?: string;
             };
             path: {
                 org: string;
@@ -10873,8 +10869,6 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
-                "If-Match"?: string;
             };
             path: {
                 name: string;
@@ -12823,8 +12817,6 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
-                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -13528,8 +13520,6 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
-                "If-Match"?: string;
             };
             path: {
                 id: string;

@@ -97,6 +97,7 @@ const seen = new Set([
   'nodes',
   'consoles',
   'alert-rules',
+  'monitoring',
 ])
 
 /** Lists below a provider or a service that are read again whichever of their rows changed. */
@@ -111,7 +112,7 @@ const also: Record<string, (id: string, changes: Changes) => boolean> = {
   'service/events': (id, { events }) => events.includes(id),
   'service/timeline': (id, { events, alerts }) => events.includes(id) || alerts.length > 0,
   'service/alert-rules': (_, { alerts }) => alerts.length > 0,
-  'cluster/monitoring': (_, { everything, services }) => everything || services.length > 0,
+  'cluster/monitoring': (_, { operations }) => operations.length > 0,
   'operation/': (id, { steps }) => steps.includes(id),
 }
 

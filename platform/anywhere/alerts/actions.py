@@ -96,10 +96,14 @@ def _set_quiet_hours(row: Channel, user: User, hours: Mapping[str, str] | None) 
         row.quiet_hours, row.quiet_for = hours, None
         return
     email = hours.get("person", user.email)
-    person = User.objects.filter(email__iexact=email, memberships__organization=row.organization).first()
-    if person is None or not person.time_zone:
-        raise errors.no_time_zone(email) if person else errors.no_member(email)
-    row.quiet_hours, row.quiet_for = {"from": hours["from"], "to": hours["to"], "time_zone": person.time_zone}, person
+    member = row.organization.memberships.select_related("user").filter(user__email__iexact=email).first()
+    if member is None:
+        raise errors.no_member(email)
+    if not (zone := member.user.time_zone):
+        raise errors.no_time_zone(email)
+    if hours.get("time_zone", zone) != zone:
+        raise errors.other_time_zone(email, zone)
+    row.quiet_hours, row.quiet_for = {"from": hours["from"], "to": hours["to"], "time_zone": zone}, member
 
 
 def _save(row: Channel, user: User, action: str) -> None:

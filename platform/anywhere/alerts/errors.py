@@ -87,3 +87,9 @@ def no_time_zone(email: str) -> InvalidRequest:
     """Return the refusal of quiet hours for a person whose time zone is not known."""
     reason = f"The account of {email} has no time zone. Have it set there, or choose a time zone for these hours."
     return InvalidRequest(reason, fields={"quiet_hours.person": [reason]})
+
+
+def other_time_zone(email: str, zone: str) -> InvalidRequest:
+    """Return the refusal of quiet hours that name a person and a time zone that is not theirs."""
+    reason = f"The time zone of {email} is {zone}. Leave out `person` for a fixed time zone."
+    return InvalidRequest(reason, fields={"quiet_hours.time_zone": [reason]})

@@ -8,7 +8,7 @@ from django.conf import settings
 from django.db import models
 from django.db.models import Case, Q, Value, When
 
-from anywhere.accounts.models import Organization, User
+from anywhere.accounts.models import Membership, Organization
 from anywhere.lib.encryption import CannotDecrypt, Sealed, SealedField
 from anywhere.lib.models import Row
 
@@ -174,8 +174,8 @@ class Channel(Row):
     packages = models.JSONField(default=list, blank=True)
     labels = models.JSONField(default=dict, blank=True)
     quiet_hours = models.JSONField(null=True, blank=True)  # {from, to, time_zone}
-    # whose time zone the quiet hours follow
-    quiet_for = models.ForeignKey(User, null=True, blank=True, on_delete=models.SET_NULL, related_name="+")
+    # whose time zone the quiet hours follow; once they leave, the stored one holds
+    quiet_for = models.ForeignKey(Membership, null=True, blank=True, on_delete=models.SET_NULL, related_name="+")
     failing_since = models.DateTimeField(null=True, blank=True)
     retry_at = models.DateTimeField(null=True, blank=True)  # nothing is sent before
     last_error = models.CharField(max_length=500, blank=True)
@@ -192,7 +192,7 @@ class Channel(Row):
     @property
     def current_quiet_hours(self) -> dict[str, str] | None:
         """Return the quiet hours, in the time zone that their person has now."""
-        hours, person = self.quiet_hours, self.quiet_for
+        hours, person = self.quiet_hours, self.quiet_for and self.quiet_for.user
         return {**hours, "time_zone": person.time_zone, "person": person.email} if hours and person else hours
 
     def known_secrets(self) -> dict[str, Any]:

@@ -1,6 +1,7 @@
 """The registry of Kubernetes kinds: one row says everything that the portal knows of a kind. Pure.
 
 To add a kind: a row here, its rule in `health`, what the rule reads in `health_inputs`, and the rule's cases.
+A kind that the portal's account may not read yet also needs a right, with its reason, in `clusters/rules/access.py`.
 """
 
 from __future__ import annotations
@@ -231,9 +232,14 @@ def find(api_version: str, name: str) -> Kind | None:
     return _BY_GROUP.get((group_of(api_version), name))
 
 
+def named(name: str) -> Kind:
+    """Return the first row of a kind of this name."""
+    return next(row for row in KINDS if row.name == name)
+
+
 def plurals(*names: str) -> tuple[str, ...]:
     """Return the plurals of kinds, as roles name them."""
-    return tuple(next(row for row in KINDS if row.name == name).resource.plural for name in names)
+    return tuple(named(name).resource.plural for name in names)
 
 
 def resource_of(text: str) -> Resource:
@@ -298,4 +304,4 @@ def pod_count(obj: Raw) -> int:
 def pod_owner(workload: str) -> Kind:
     """Return the kind that owns the pods of a workload of this kind: of a Deployment, the ReplicaSet it makes."""
     made = (row for row in KINDS if row.pods and row.owner == workload)
-    return next(made, None) or next(row for row in KINDS if row.name == workload)
+    return next(made, None) or named(workload)

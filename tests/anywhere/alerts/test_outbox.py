@@ -130,7 +130,13 @@ def test_quiet_hours_follow_the_time_zone_of_their_person(channel):
     assert Notice.objects.get().due_at == datetime(2026, 1, 2, 22, tzinfo=UTC)
     stranger = factories.user()
     assert client.patch(address, {"quiet_hours": {**night, "person": stranger.email}}).status_code == 400
+    assert client.patch(address, {"quiet_hours": {**shown, "time_zone": "UTC"}}).status_code == 400
     assert client.patch(address, {"quiet_hours": NIGHT}).json()["quiet_hours"] == NIGHT
+
+    client.patch(address, {"quiet_hours": night})
+    person.memberships.all().delete()
+    client.patch("/api/v1/account/", {"time_zone": "America/Lima"})
+    assert Channel.objects.get(pk=channel.pk).current_quiet_hours == {**night, "time_zone": "Asia/Tokyo"}
 
 
 @pytest.mark.parametrize(

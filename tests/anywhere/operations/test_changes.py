@@ -74,7 +74,14 @@ def test_a_provider_hears_of_its_package_and_not_of_the_service(acme):
     service = factories.service(acme)
     begun = changes.now()
     Service.objects.filter(pk=service.pk).update(verdict="failed")
-    assert told(service.package.provider.organization, begun) == {("install", service.package_id)}
+    provider = service.package.provider
+    assert told(provider.organization, begun) == {("install", service.package_id)}
+
+    provider.is_repository = True
+    provider.save()
+    begun = changes.now()
+    Service.objects.filter(pk=service.pk).update(verdict="healthy")
+    assert told(provider.organization, begun) == set()
 
 
 def test_audited_actions_joins_and_steps_within_an_operation_are_changes(acme):

@@ -41,7 +41,7 @@ class Channels(ApiView):
     def get(self, request: ApiRequest, org: str) -> Response:
         """Return a page of channels, by name."""
         organization = organizations.get_organization(request.user, org, to="own")
-        rows = Channel.objects.filter(organization=organization).select_related("quiet_for")
+        rows = Channel.objects.filter(organization=organization).select_related("quiet_for__user")
         return self.page(rows, shapes.ChannelOut)
 
     @extend_schema(operation_id="channels_create", request=shapes.ChannelIn, responses={201: shapes.ChannelOut})

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from copy import copy
 from typing import Any, ClassVar
 
 from django.db import transaction
@@ -11,7 +12,7 @@ from django.urls import Resolver404, resolve
 from django.utils.cache import get_conditional_response
 from django.utils.encoding import force_bytes
 from rest_framework import serializers
-from rest_framework.request import Request
+from rest_framework.request import Request, clone_request
 from rest_framework.response import Response
 from rest_framework.views import APIView
 
@@ -39,6 +40,7 @@ class ApiView(APIView):
     - Every GET answer has an ETag and is 304 when `If-None-Match` fits (`has_etag = False` turns it off). Every change
       of the same address takes it as `If-Match`, and so does an action below it, such as `…/pause/`. A view that checks
       that header against a generation sets `has_generation = True` and `self.generation`: the ETag begins with it.
+      A POST that changes nothing sets `is_question = True`, and does not look at the header.
     - Every POST takes an Idempotency-Key, and so does each method in `keyed_methods`. `keep_answers` says how its
       answer is kept for 24 hours: "clear", "sealed" (the answer has a secret) or "no" (nothing is done by it, or
       nothing may be kept). With a key the whole request is one transaction: queue work with `transaction.on_commit`.
@@ -51,6 +53,7 @@ class ApiView(APIView):
     keyed_methods: ClassVar[tuple[str, ...]] = ("POST",)
     has_etag: ClassVar[bool] = True
     has_generation: ClassVar[bool] = False
+    is_question: ClassVar[bool] = False
     is_paged: ClassVar[bool] = False
     is_compressed: ClassVar[bool] = False
     ordering: ClassVar[str | tuple[str, ...]] = ("-created_at", "-id")
@@ -84,7 +87,7 @@ class ApiView(APIView):
 
     def takes_if_match(self, method: str | None) -> bool:
         """Return whether `If-Match` of a request with this method is compared with the ETag of what it changes."""
-        is_question = method == "POST" and self.keep_answers == "no"
+        is_question = method == "POST" and (self.is_question or self.keep_answers == "no")
         is_change = method in conditions.METHODS and method in self.allowed_methods and not is_question
         return is_change and self.has_etag and not self.has_generation
 
@@ -99,8 +102,11 @@ class ApiView(APIView):
             return None
         if kind is None or not hasattr(kind, "get") or not kind.has_etag:
             return None
-        view = kind(request=self.request, args=self.args, kwargs=self.kwargs)
-        shown = view.get(self.request, *self.args, **self.kwargs)
+        reading = clone_request(self.request, "GET")
+        reading._request = copy(self.request._request)
+        reading._request.path = reading._request.path_info = address  # a list links to its next page
+        view = kind(request=reading, args=self.args, kwargs=self.kwargs)
+        shown = view.get(reading, *self.args, **self.kwargs)
         content = self.request.accepted_renderer.render(shown.data, self.request.accepted_media_type)
         return conditions.etag_of(force_bytes(content), view.generation)
 

@@ -21,6 +21,7 @@ from anywhere.kubernetes.errors import Forbidden, Unauthorized
 from anywhere.kubernetes.gateway import Ref
 from practice import client
 from tests.practice.conftest import PracticeServer
+from tests.support import factories
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -65,6 +66,14 @@ def test_a_practice_cluster_is_made_and_registered(cluster):
     assert inventory["unseen"] == []
     credential = Credential.objects.get()
     assert (credential.purpose, credential.kind, credential.renew_at is None) == ("portal", "service-account", False)
+
+
+def test_its_settings_are_not_changed_from_a_stale_state(cluster, alice):
+    api, address = factories.client(alice), f"/api/v1/clusters/{cluster.pk}/practice/"
+    seen = {"If-Match": api.get(address)["ETag"]}
+    assert api.patch(address, {"fail": "quota"}, headers=seen).status_code == 200
+    assert api.patch(address, {"fail": None}, headers=seen).status_code == 412
+    assert api.get(address).json()["fail"] == "quota"
 
 
 def test_our_account_is_not_the_administrator(cluster):

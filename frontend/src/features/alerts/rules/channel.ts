@@ -73,7 +73,7 @@ export function draftOf(form: ChannelForm): Omit<ChannelDraft, 'kind'> {
     clusters: form.clusters,
     packages: form.packages,
     labels: form.labels,
-    quiet_hours: form.quiet,
+    quiet_hours: form.quiet?.person ? { ...form.quiet, time_zone: undefined } : form.quiet,
   }
 }
 
