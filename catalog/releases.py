@@ -118,7 +118,7 @@ def correct_version(version: Version, actor: User | None, wanted: dict[str, Any]
 
 
 def set_staged(version: Version, is_staged: bool) -> None:
-    """Say whether a rollout decides who is offered a version, and show the package accordingly."""
+    """Set whether a rollout decides who is offered a version, and show the package accordingly."""
     package = Package.objects.select_for_update().get(pk=version.package_id)
     Version.objects.filter(pk=version.pk).update(is_staged=is_staged)
     order_versions(package)

@@ -110,9 +110,7 @@ CHECKS = {
         browser_tests("not long"),
     ],
     "long": [python_tests("long"), browser_tests("long")],
-    "contracts": [
-        Check("Released clients and data, API and commands", [*PYTEST, *spread("3"), *CONTRACTS], "tests")
-    ],
+    "contracts": [Check("Released clients and data, API and commands", [*PYTEST, *spread("3"), *CONTRACTS], "tests")],
     "cluster": [
         Check(
             "Portal on a cluster",
@@ -196,7 +194,7 @@ def main(arguments: Sequence[str]) -> int:
         outcomes = [alone(outcome) if 0 < len(outcome.failed) <= FEW else outcome for outcome in outcomes]
     for outcome in outcomes:
         if outcome.code != 0:
-            print(f"\n── What {outcome.check.title} said:", *outcome.output, sep="\n")
+            print(f"\n── Output of {outcome.check.title}:", *outcome.output, sep="\n")
     print("", *outcomes, sep="\n")
     if interrupted.is_set():
         return INTERRUPTED
@@ -217,7 +215,7 @@ def interrupt(*_: object) -> None:
 
 def alone(before: Outcome) -> Outcome:
     """Run the files of failed tests again, nothing beside them; the closing line tells of both runs."""
-    print(f"\n── What {before.check.title} said:", *before.output, sep="\n")
+    print(f"\n── Output of {before.check.title}:", *before.output, sep="\n")
     marks = before.check.command[len(PYTEST) :]
     marks = marks[marks.index("-m") :] if "-m" in marks else ()
     again = run(replace(before.check, title=f"{before.check.title}, again", command=[*PYTEST, *before.failed, *marks]))

@@ -71,7 +71,7 @@ class Verification(ApiView):
 
     @extend_schema(operation_id="providers_verify", request=VerificationIn, responses=VerificationOut)
     def post(self, request: ApiRequest, slug: str) -> Response:
-        """Say whether a provider is a verified publisher; for administrators of the portal."""
+        """Set whether a provider is a verified publisher; for administrators of the portal."""
         check_administrator(request.user)
         provider = found(Provider.objects.select_related("organization").filter(slug=slug))
         return self.show(VerificationOut, listing.verify(provider, request.user, self.read(VerificationIn)["verified"]))

@@ -6344,7 +6344,7 @@ paths:
   /api/v1/providers/{slug}/verification/:
     post:
       operationId: providers_verify
-      description: Say whether a provider is a verified publisher; for administrators
+      description: Set whether a provider is a verified publisher; for administrators
         of the portal.
       parameters:
       - in: header

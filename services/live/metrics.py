@@ -144,11 +144,16 @@ def _why_no_data(step: int) -> str:
     return RARE_VALUES.format(f"{step // 60} minutes" if step < 7200 else f"{step // 3600} hours")
 
 
+def prometheus_gone(service: str, namespace: str) -> str:
+    """Return the sentence for a Prometheus whose Service was deleted."""
+    return f"There is no Prometheus {service} in the namespace {namespace} any more."
+
+
 def _why(error: GatewayError, endpoint: Endpoint) -> str:
     if isinstance(error, Forbidden):
         return NO_RIGHT
     if isinstance(error, NotFound):
-        return f"There is no Prometheus {endpoint.service} in the namespace {endpoint.namespace} any more."
+        return prometheus_gone(endpoint.service, endpoint.namespace)
     return TOO_SLOW if isinstance(error, Stopped) else f"Prometheus does not answer. {error.detail}"
 
 

@@ -14,7 +14,6 @@ import pytest
 from django.conf import settings
 
 SOURCES = ("platform", "catalog", "metering", "rollouts", "services", "support", "scripts", "helm-charts")
-FRAMEWORK_CLASSES = {"Meta", "Command"}  # Django finds these by name
 
 
 def test_the_source_root_is_no_package_and_python_s_own_module_is_found():
@@ -56,10 +55,15 @@ def python_nodes() -> list[tuple[Path, ast.AST]]:
     return [(path, node) for path in own for node in ast.walk(ast.parse((settings.ROOT / path).read_text()))]
 
 
+def is_found_by_django(path: Path, name: str) -> bool:
+    """Return whether Django prescribes the name of this class."""
+    return name == "Meta" or (name == "Command" and path.parent.match("management/commands"))
+
+
 def test_no_two_classes_have_one_name(python_nodes):
     files = defaultdict(list)
     for path, node in python_nodes:
-        if isinstance(node, ast.ClassDef) and node.name not in FRAMEWORK_CLASSES:
+        if isinstance(node, ast.ClassDef) and not is_found_by_django(path, node.name):
             files[node.name].append(str(path))
     assert {name: paths for name, paths in files.items() if len(paths) > 1} == {}
 

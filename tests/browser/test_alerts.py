@@ -62,8 +62,8 @@ def test_a_failure_is_told_shown_acknowledged_and_resolved(
     cluster = api.practice(org, "rehearsal")
     seat = sit()
     page = seat.open(f"/o/{org}/alerts")
-    expect(page.get_by_text("Nobody would be told of a failure yet.")).to_be_visible(timeout=PATIENT)
-    page.get_by_role("link", name="Add a channel").click()
+    all_well = page.get_by_role("main").locator(".empty")
+    all_well.get_by_role("link", name="Add a channel").click(timeout=PATIENT)
     dialog = page.get_by_role("dialog")
     dialog.get_by_label("Kind", exact=True).select_option("webhook")
     dialog.get_by_label("Name").fill("On call")
@@ -76,19 +76,25 @@ def test_a_failure_is_told_shown_acknowledged_and_resolved(
     assert len(receiver.messages) == 1
 
     page.get_by_role("navigation", name="Alerts").get_by_role("link", name="Alerts").click()
-    expect(page.get_by_text("A failure is sent to On call.")).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_role("button", name="Test On call")).to_have_count(0, timeout=PATIENT)
+    expect(all_well).to_contain_text("On call", timeout=PATIENT)
     api.behave(cluster, fail="crash_loop")
     api.install(org, "valkey", "sessions", cluster)
     critical = page.get_by_role("region", name="Critical")
-    expect(critical).to_contain_text("sessions has failed", timeout=LONG)
-    expect(critical).to_contain_text("Sent to On call at", timeout=PATIENT)
-    wait_for(lambda: "sessions has failed" in json.dumps(receiver.messages), "the webhook hears of it")
-    critical.get_by_role("button", name="Acknowledge sessions has failed").click()
+    expect(critical).to_contain_text("sessions", timeout=LONG)
+    alerts = api.call("GET", f"organizations/{org}/alerts/")["results"]
+    [title] = [alert["title"] for alert in alerts if alert["severity"] == "critical"]
+    expect(critical).to_contain_text(title)
+    expect(all_well).to_have_count(0)
+    delivered = critical.locator(".notices:has(> time)", has_text="On call")  # only what was sent has a time
+    expect(delivered.first).to_be_visible(timeout=PATIENT)
+    wait_for(lambda: title in json.dumps(receiver.messages), "the webhook hears of it")
+    critical.get_by_role("button", name=f"Acknowledge {title}").click()
     expect(critical).to_contain_text("Acknowledged by", timeout=PATIENT)
 
     api.behave(cluster, fail=None)
-    expect(page.get_by_role("region", name="Resolved")).to_contain_text("sessions has failed", timeout=LONG)
+    expect(page.get_by_role("region", name="Resolved")).to_contain_text(title, timeout=LONG)
     expect(critical).to_have_count(0)
-    expect(page.get_by_text("Everything is running")).to_be_visible()
+    expect(all_well).to_contain_text("On call")
     wait_for(lambda: "resolved" in json.dumps(receiver.messages[-1]), "the webhook hears of its end")
     assert seat.troubles == []

@@ -37,12 +37,13 @@ def test_a_cluster_is_renamed_and_found_under_its_new_name(sit: Callable[..., Se
     field, rename = dialog.get_by_label("Name", exact=True), dialog.get_by_role("button", name="Rename")
     expect(field).to_be_focused()
     expect(rename).to_be_disabled()
+    hint = dialog.locator(".help").text_content() or ""
     for refused in ("-not a name-", "taken"):
         field.fill(refused)
         with page.expect_response(lambda answer: answer.status >= 400):
             rename.click()
         expect(field).to_have_attribute("aria-invalid", "true", timeout=PATIENT)
-        expect(dialog.locator(".help")).not_to_have_text("Only the name here changes; nothing in the cluster does.")
+        expect(dialog.locator(".help")).not_to_have_text(hint)
     field.fill("rehearsal")
     rename.click()
     expect(dialog).to_have_count(0, timeout=PATIENT)
@@ -67,7 +68,7 @@ def test_a_cluster_with_services_is_removed_only_once_its_name_is_typed(
     page = seat.open(f"/o/{org}/clusters/{cluster}")
     choose(page, "Remove")
     dialog = page.get_by_role("dialog")
-    expect(dialog).to_contain_text("1 service lives here.", timeout=PATIENT)
+    expect(dialog.locator("p.gap-top > b")).to_contain_text("1 service", timeout=PATIENT)
     remove = dialog.get_by_role("button", name="Remove and forget its services")
     expect(remove).to_be_disabled()
     dialog.get_by_label("Type leaving to confirm").fill("leaving")

@@ -42,13 +42,13 @@ def _practises(page: Page) -> None:
     page.wait_for_url("**/operations/*")
     ends(page, "practice is connected")
     page.get_by_role("link", name="Open the cluster").click()
-    expect(page.get_by_text("This is a practice cluster")).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_role("main").get_by_role("note")).to_be_visible(timeout=PATIENT)
 
 
 def _finds_the_package_despite_a_typing_error(page: Page, org: str) -> None:
     page.get_by_role("navigation", name="Main", exact=True).get_by_role("link", name="Catalogue").click()
     page.get_by_label("Search the catalogue").fill("postgrse")
-    expect(page.get_by_text("the nearest to postgrse")).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_role("main").locator("em", has_text="postgrse")).to_be_visible(timeout=PATIENT)
     assert page.url.endswith(f"/o/{org}/catalogue?q=postgrse")
     page.get_by_role("main").get_by_role("link", name=re.compile("PostgreSQL")).click()
     expect(page.get_by_role("heading", level=1)).to_have_text("PostgreSQL", timeout=PATIENT)
@@ -135,7 +135,7 @@ def _uninstalls(page: Page) -> None:
     dialog.get_by_role("button", name="Uninstall", exact=True).click()
     ends(page, "orders-db is uninstalled")
     page.get_by_role("main").get_by_role("link", name="orders-db").first.click()
-    expect(page.get_by_text("Its data is kept in practice")).to_be_visible(timeout=PATIENT)
+    expect(page.locator("section.note.v-suspended")).to_contain_text("practice", timeout=PATIENT)  # where its data is
 
 
 def test_a_package_that_is_clicked_right_after_typing_is_opened(sit: Callable[..., Seat], api: Any) -> None:

@@ -32,7 +32,7 @@ def test_metrics_are_plotted_read_by_keyboard_and_shown_as_a_table(sit: Callable
     page.get_by_role("navigation", name="Service").get_by_role("link", name="Metrics").click()
     memory = page.get_by_role("region", name="Memory", exact=True)
     expect(memory).to_contain_text("Least", timeout=PATIENT)
-    expect(page.get_by_text("the series are simulated")).to_be_visible()
+    expect(page.get_by_text(api.call("GET", f"services/{service}/metrics/")["detail"])).to_be_visible()
     assert memory.locator("canvas").evaluate(INK) > 2, "axes and lines have been drawn"
 
     plot = memory.get_by_role("slider")

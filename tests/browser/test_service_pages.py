@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, Response, expect
 
+from services.errors import page_of_uninstalled
 from tests.support.browser import Seat, sign_in, wait_for
 
 PATIENT = 60_000
@@ -84,7 +85,7 @@ def test_a_page_opens_in_a_tab_of_its_own_and_ends_with_the_service(
     api.finished(api.call("POST", f"services/{service['id']}/uninstall/", uninstall))
     late = sit().page
     late.goto(address)
-    expect(late.get_by_text("The service notes is uninstalled.")).to_be_visible(timeout=PATIENT)
+    expect(late.get_by_text(page_of_uninstalled("notes").detail)).to_be_visible(timeout=PATIENT)
 
 
 @pytest.mark.smoke

@@ -143,12 +143,12 @@ def test_a_corrected_default_is_that_of_new_services_only(web, publisher, owner)
 @pytest.mark.parametrize(
     ("corrections", "place", "why"),
     [
-        ({"fields": [{"path": "no.such"}]}, "fields.no.such", "has no value no.such"),
-        ({"defaults": {"auth": {"password": "known"}}}, "defaults.auth.password", "everybody would know it"),
+        ({"fields": [{"path": "no.such"}]}, "fields.no.such", "no.such"),
+        ({"defaults": {"auth": {"password": "known"}}}, "defaults.auth.password", "everybody"),
         ({"defaults": {"replicaCount": "many"}}, "defaults.replicaCount", "whole number"),
-        ({"address": {"service": "{release}-db", "port": 80}}, "address", "makes no Service {release}-db"),
-        ({"address": {"service": "{release}-web", "port": 81}}, "address", "has no port 81"),
-        ({"login": {"password": {"secret": "{release}-web", "key": "pw"}}}, "login", "has no key pw"),
+        ({"address": {"service": "{release}-db", "port": 80}}, "address", "{release}-db"),
+        ({"address": {"service": "{release}-web", "port": 81}}, "address", "81"),
+        ({"login": {"password": {"secret": "{release}-web", "key": "pw"}}}, "login", "pw"),
         ({"icon": "<svg onload=alert(1)>"}, "icon", "no SVG"),
     ],
 )

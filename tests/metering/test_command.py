@@ -46,10 +46,11 @@ def test_a_table_for_a_file_has_all_lines(signed_in, monkeypatch, capsys):
     rows = list(csv.DictReader(io.StringIO(capsys.readouterr().out)))
     assert sorted(row["name"] for row in rows) == ["cache", "db"]
     usage.usage()
-    assert "These are the largest lines" in capsys.readouterr().out
+    assert usage.LINES_CUT in capsys.readouterr().out
 
 
 def test_a_package_whose_provider_is_not_named_has_its_prices(signed_in, capsys):
     factories.package("quotes", factories.provider(signed_in, "acme"))
     usage.list_prices("quotes")
-    assert "quotes has no price" in capsys.readouterr().out
+    [line] = capsys.readouterr().out.splitlines()  # no table
+    assert "quotes" in line

@@ -21,14 +21,11 @@ def test_other_hours_are_refused(text: str) -> None:
     assert refused.value.problem == no_window(text).problem
 
 
-@pytest.mark.parametrize(
-    ("state", "reason", "words"),
-    [
-        ("running", "", "running, offered to 25 %"),
-        ("done", "", "offered to everybody"),
-        ("stopped", "failures", "stopped by failures"),
-        ("stopped", "person", "stopped"),
-    ],
-)
-def test_the_state_in_words(state: str, reason: str, words: str) -> None:
-    assert state_text({"state": state, "stop_reason": reason, "stages": [5, 25, 100], "stage": 1}) == words
+def test_each_state_has_its_own_words_and_a_running_rollout_names_its_stage() -> None:
+    states = [("running", ""), ("done", ""), ("stopped", "failures"), ("stopped", "withdrawn"), ("stopped", "person")]
+    texts = [
+        state_text({"state": state, "stop_reason": reason, "stages": [5, 25, 100], "stage": 1})
+        for state, reason in states
+    ]
+    assert len(set(texts)) == len(states)
+    assert ["25 %" in text for text in texts] == [True, False, False, False, False]

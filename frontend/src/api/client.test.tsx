@@ -1,7 +1,7 @@
 import { HttpResponse, http } from 'msw'
 import { expect, test } from 'vitest'
 import { answer, problem, server } from '../test/server'
-import { api, apiUrl, asProblem, forgetAnswers, nextPath, Problem } from './client'
+import { api, apiUrl, asProblem, forgetAnswers, nextPath, Problem, unexpectedResponse } from './client'
 
 test('empty query values are left out', () => {
   expect(apiUrl('/services/', { q: 'a b', cluster: '', limit: 5, verdict: undefined })).toBe(
@@ -76,7 +76,7 @@ test('an answer that is not a problem, and no answer, are said in words', async 
   )
   await expect(api.get('html/')).rejects.toMatchObject({
     code: 'portal.unavailable',
-    title: 'Unexpected response from Anywhere',
+    title: unexpectedResponse,
   })
   server.use(http.get('*/api/v1/gone/', () => HttpResponse.error()))
   await expect(api.get('gone/')).rejects.toMatchObject({ code: 'portal.unreachable' })

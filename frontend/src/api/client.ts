@@ -1,5 +1,8 @@
 /** The one way to the API: session cookie, CSRF token, problem details, idempotency keys. */
+
 import type { ProblemDetails } from './types'
+
+export const unexpectedResponse = 'Unexpected response from Anywhere'
 
 const base = '/api/v1/'
 
@@ -83,7 +86,7 @@ export async function toProblem(response: Response): Promise<Problem> {
   return new Problem({
     status: response.status,
     code: isServerFault ? 'portal.unavailable' : 'portal.unexpected_answer',
-    title: isServerFault ? 'Unexpected response from Anywhere' : 'The request was refused',
+    title: isServerFault ? unexpectedResponse : 'The request was refused',
     detail: `The server answered with status ${response.status}.${reassurance}`,
   })
 }

@@ -1863,7 +1863,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Say whether a provider is a verified publisher; for administrators of the portal. */
+        /** @description Set whether a provider is a verified publisher; for administrators of the portal. */
         post: operations["providers_verify"];
         delete?: never;
         options?: never;

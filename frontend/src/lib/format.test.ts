@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import {
   age,
   ago,
+  agreeing,
   amounts,
   bytes,
   cores,
@@ -102,3 +103,7 @@ test.each([
   ['53687091200', '50 GiB'],
   ['5G', '5G'],
 ])('a volume of %s is said to have %s', (size, words) => expect(sizeText(size)).toBe(words))
+
+test('only one is singular', () => {
+  expect([0, 1, 2].map((n) => agreeing(n, 'is', 'are'))).toEqual(['are', 'is', 'are'])
+})

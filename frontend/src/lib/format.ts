@@ -156,7 +156,12 @@ export function requestsText({ cpu, memory, storage }: { cpu: number; memory: nu
 
 /** "1 pod", "3 pods". */
 export function count(n: number, one: string, many = `${one}s`): string {
-  return `${n} ${n === 1 ? one : many}`
+  return `${n} ${agreeing(n, one, many)}`
+}
+
+/** The words that agree with a number: "is" for 1, "are" for any other. */
+export function agreeing(n: number, one: string, many: string): string {
+  return n === 1 ? one : many
 }
 
 /** "a", "a and b", "a, b and c"; or with another last word. */

@@ -9,7 +9,7 @@ import {
   operationWord,
   whoseSentence,
 } from './operations'
-import { operationVerbs, sharedTexts } from './texts'
+import { faultTexts, operationVerbs, sharedTexts } from './texts'
 
 const about = (kind: string, state: Operation['state']) => ({
   kind,
@@ -66,10 +66,14 @@ test('a kind is named as its button', () => {
 })
 
 test.each([
-  ['running', [step('check', 'done'), step('start', 'running'), step('prove', 'pending')], 'Step 2 of 3: do start'],
+  [
+    'running',
+    [step('check', 'done'), step('start', 'running'), step('prove', 'pending')],
+    sharedTexts.step(2, 3, 'do start'),
+  ],
   ['running', [step('check', 'pending')], 'Starting'],
   ['queued', [], 'Queued'],
-  ['verifying', [], 'Verifying the result'],
+  ['verifying', [], sharedTexts.verifying],
   ['cancelling', [], 'Cancelling'],
   ['failed', [step('check', 'failed')], 'Failed'],
 ] as const)('what is done when it is %s', (state, steps, expected) => {
@@ -92,6 +96,6 @@ test('active and final are opposites, and nothing is not active', () => {
 })
 
 test('whose fault it is says what to do', () => {
-  expect(whoseSentence('cluster')).toContain('Contact its administrator')
+  expect(whoseSentence('cluster')).toBe(faultTexts.cluster)
   expect(whoseSentence('nobody')).toBe('')
 })

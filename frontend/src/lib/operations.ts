@@ -1,7 +1,7 @@
 /** What an operation is called, by its kind and state. */
 
 import type { Operation, OperationState, Step } from '../api/types'
-import { operationVerbs, sharedTexts, type Verb } from './texts'
+import { faultTexts, operationVerbs, sharedTexts, type Verb } from './texts'
 
 /** What an operation is called by. */
 export type Named = Pick<Operation, 'kind'> & Partial<Pick<Operation, 'summary'>>
@@ -90,26 +90,23 @@ const ended: Partial<Record<OperationState, string>> = {
 /** "Step 4 of 6: start and wait", or the state in words. */
 export function doingSentence(operation: Pick<Operation, 'state' | 'steps'>): string {
   if (operation.state === 'queued') return 'Queued'
-  if (operation.state === 'verifying') return 'Verifying the result'
+  if (operation.state === 'verifying') return sharedTexts.verifying
   if (operation.state === 'cancelling') return 'Cancelling'
   if (operation.state === 'running') {
     const current = currentStep(operation.steps)
     if (!current) return 'Starting'
     if (current.step.manifest) return 'Waiting for rights in the cluster'
     const { title } = current.step
-    return `Step ${current.position} of ${operation.steps.length}: ${title.charAt(0).toLowerCase()}${title.slice(1)}`
+    return sharedTexts.step(
+      current.position,
+      operation.steps.length,
+      `${title.charAt(0).toLowerCase()}${title.slice(1)}`,
+    )
   }
   return ended[operation.state] ?? ''
 }
 
-const owners = {
-  yours: 'A value caused this. Change it, then retry.',
-  cluster: 'The cluster caused this: capacity, permissions or storage. Contact its administrator.',
-  package: 'The package caused this. If the message above does not help, contact its provider.',
-  ours: 'This is a fault in Anywhere. Your service was not changed.',
-}
-
 /** Who can fix it, as one sentence. */
 export function whoseSentence(whose: string): string {
-  return owners[whose as keyof typeof owners] ?? ''
+  return faultTexts[whose as keyof typeof faultTexts] ?? ''
 }

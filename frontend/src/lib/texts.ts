@@ -14,6 +14,18 @@ export const sharedTexts = {
   appliedButBroken: (done: string) => `${done}, but does not work`,
   appliedUnchecked: (done: string) => `${done}, but the check that it works was cancelled`,
   superseded: (noun: string, name: string) => `${noun} of ${name} was replaced by a newer request`,
+  allRunning: 'Everything is running',
+  noServices: 'No services yet',
+  verifying: 'Verifying the result',
+  step: (position: number, steps: number, title: string) => `Step ${position} of ${steps}: ${title}`,
+}
+
+/** Who can fix a failure, by whose it is. */
+export const faultTexts = {
+  yours: 'A value caused this. Change it, then retry.',
+  cluster: 'The cluster caused this: capacity, permissions or storage. Contact its administrator.',
+  package: 'The package caused this. If the message above does not help, contact its provider.',
+  ours: 'This is a fault in Anywhere. Your service was not changed.',
 }
 
 export interface Verb {

@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from anywhere.cli.forward import Forwarder, PortListener
 
 ANY = "any"
+NO_LOGIN = "No login was found in what the chart installed. If it needs one, set it in its values."
 NAMED = re.compile(r"\{(\w+)\}")
 
 
@@ -93,7 +94,7 @@ def _describe(client: Client, service: dict[str, Any], show: bool) -> None:
     if answer["credential_keys"] and not show:
         output.out.print("Credentials: run again with --show.")
     if answer.get("is_found") and not answer["credential_keys"]:
-        output.out.print("No login was found in what the chart installed. If it needs one, set it in its values.")
+        output.out.print(NO_LOGIN, soft_wrap=True)
     if answer["port_forward"]:
         command = f"anywhere connect {service['name']}"
         output.out.print(Text(f"On this machine: {command} --forward, or {command} --exec CLIENT"), soft_wrap=True)

@@ -23,6 +23,7 @@ HOST = "127.0.0.1"
 SIGN_SECONDS = 20.0  # proxies close a connection on which nothing goes
 SILENT_SECONDS = 90.0  # without the portal's own signs, of which one comes every 20, it is gone
 CHUNK = 64 * 1024
+PORTAL_SILENT = "Nothing comes from the portal any more. Connections to the service were closed."
 ENDS = {
     "idle": "A connection was closed, as nothing went over it for long.",
     "longest": "A connection was closed: none is open longer.",
@@ -149,7 +150,7 @@ class Forwarder:
             try:
                 message = await there.receive(SILENT_SECONDS)
             except TimeoutError:
-                self._print_once("Nothing comes from the portal any more. Connections to the service were closed.")
+                self._print_once(PORTAL_SILENT)
                 writer.close()  # first of all, as closing the other side may take a while
                 return
             if message.type in CLOSED:

@@ -17,6 +17,7 @@ AMOUNTS = {
     "hours": "hours", "cpu_hours": "CPU hours", "memory_gib_hours": "GiB hours of memory",
     "storage_gib_hours": "GiB hours of storage",
 }  # fmt: skip
+LINES_CUT = "These are the largest lines. The total counts all, and --csv prints them."
 
 
 def usage(
@@ -49,7 +50,7 @@ def usage(
         free = "Practice clusters are free." if is_free else "Nothing has a price."
         output.out.print(f"In {found['month']}: {total}. {_costs(found['total']) or free}")
     if found["cut"]:
-        output.out.print("These are the largest lines. The total counts all, and --csv prints them.")
+        output.out.print(LINES_CUT, soft_wrap=True)
 
 
 def _costs(line: dict[str, Any]) -> str:

@@ -25,6 +25,8 @@ from anywhere.lib.errors import AppError
 
 logger = logging.getLogger(__name__)
 REVIEW = "/apis/authentication.k8s.io/v1/selfsubjectreviews"
+TOKEN_UNKNOWN = "The cluster does not know the agent's token."
+TOKEN_OF_OTHERS = "The token belongs to another account than this cluster's agent."
 HELLO_SECONDS = 10.0  # for an agent to say who it is
 VERIFY_SECONDS = 15.0  # for its cluster to confirm that
 PROVED_SECONDS = 3600.0  # that a confirmed token lets an agent stay, as long as the token itself lasts
@@ -202,12 +204,12 @@ class Agents:
             async with ClusterStream(access) as api:
                 answer = await api.post(REVIEW, question, seconds=VERIFY_SECONDS)
         except Unauthorized:
-            raise Broken("The cluster does not know the agent's token.") from None
+            raise Broken(TOKEN_UNKNOWN) from None
         finally:
             del self._unverified[name]
         user = _user_in(answer)
         if user not in expected.users:
-            raise Broken("The token belongs to another account than this cluster's agent.")
+            raise Broken(TOKEN_OF_OTHERS)
 
     async def open(self, cluster: str) -> Stream | None:
         """Return a new stream to the API server of a cluster, None without its agent; Broken when it cannot be."""

@@ -44,7 +44,7 @@ class ReleaseDescription:
     ignored: Sequence[Ignored] | None = ()
 
 
-class Command(NamedTuple):
+class ShellCommand(NamedTuple):
     """Something to run in a shell, and why."""
 
     title: str
@@ -57,7 +57,7 @@ class Export:
 
     file_name: str
     text: str
-    commands: Sequence[Command] = ()
+    commands: Sequence[ShellCommand] = ()
     notes: Sequence[str] = ()
 
 

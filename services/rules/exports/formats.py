@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 from anywhere.lib.helm_yaml import to_yaml
 from catalog.rules.values import keys_of
-from services.rules.exports.description import Command, Export, LeftOut, ReleaseDescription, nested
+from services.rules.exports.description import Export, LeftOut, ReleaseDescription, ShellCommand, nested
 
 _JQ_KEY = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\Z")
 _VALUES_KEY = "values.yaml"
@@ -31,16 +31,17 @@ def helm(release: ReleaseDescription) -> Export:
     source, file_name = release.source, f"{release.name}-values.yaml"
     chart = shlex.quote(f"{source.url}/{source.chart}" if source.is_oci else f"{source.name}/{source.chart}")
     add = f"helm repo add {source.name} {shlex.quote(source.url)}"
-    commands = [Command("Add the repository", add)] if not source.is_oci else []
+    commands = [ShellCommand("Add the repository", add)] if not source.is_oci else []
     if source.needs_login:
         login = f"helm registry login {shlex.quote(urlsplit(source.url).netloc)}" if source.is_oci else add
-        commands = [Command("Sign in to the repository", f"{login} --username USER --password-stdin < PASSWORD_FILE")]
+        sign_in = f"{login} --username USER --password-stdin < PASSWORD_FILE"
+        commands = [ShellCommand("Sign in to the repository", sign_in)]
     reuse = " --reset-then-reuse-values" if release.left_out else ""
     upgrade = (
         f"helm upgrade {release.name} {chart} --version {shlex.quote(release.version)} --namespace {release.namespace}"
         f"{reuse} --values {file_name}"
     )
-    commands.append(Command("Apply the file to the release", upgrade))
+    commands.append(ShellCommand("Apply the file to the release", upgrade))
     notes = []
     if release.left_out:
         notes.append(
@@ -80,8 +81,8 @@ def argocd(release: ReleaseDescription) -> Export:
     if source.needs_login:
         kind = " --enable-oci" if source.is_oci else ""
         add = f"argocd repo add {shlex.quote(source.url.removeprefix('oci://'))} --type helm --name {source.name}{kind}"
-        commands.append(Command("Sign in to the repository; it asks for the password", f"{add} --username USER"))
-    commands.append(Command("Show what a sync would change", f"argocd app diff {release.name}"))
+        commands.append(ShellCommand("Sign in to the repository; it asks for the password", f"{add} --username USER"))
+    commands.append(ShellCommand("Show what a sync would change", f"argocd app diff {release.name}"))
     application = {
         "apiVersion": "argoproj.io/v1alpha1",
         "kind": "Application",
@@ -105,7 +106,7 @@ def flux(release: ReleaseDescription) -> Export:
         repository["secretRef"] = {"name": login}
         make = f"kubectl create secret generic {login} --namespace {release.namespace}"
         files = "--from-file=username=USER_FILE --from-file=password=PASSWORD_FILE"
-        commands.append(Command("Let Flux sign in to the repository", f"{make} {files}"))
+        commands.append(ShellCommand("Let Flux sign in to the repository", f"{make} {files}"))
     spec: dict[str, Any] = {
         "interval": "10m",
         "releaseName": release.name,
@@ -124,7 +125,7 @@ def flux(release: ReleaseDescription) -> Export:
         spec["valuesFrom"] = [{"kind": "Secret", "name": secret, "valuesKey": _VALUES_KEY}]
         make = f"kubectl create secret generic {secret} --namespace {release.namespace}"
         text = f"{_read_secrets(release)} \\\n  | {make} --from-file={_VALUES_KEY}=/dev/stdin"
-        commands.append(Command("Copy what is left out into the Secret that the file names", text))
+        commands.append(ShellCommand("Copy what is left out into the Secret that the file names", text))
     spec["values"] = dict(release.values)
     objects = [
         {
@@ -163,14 +164,14 @@ def terraform(release: ReleaseDescription) -> Export:
     if release.left_out:
         variable = f"{name.replace('-', '_')}_secret_values"  # a shell sets it, which takes no dashes
         variables.append(variable)
-        commands.append(Command("Set what is left out", f'export TF_VAR_{variable}="$({_read_secrets(release)})"'))
+        commands.append(ShellCommand("Set what is left out", f'export TF_VAR_{variable}="$({_read_secrets(release)})"'))
         lines += ["", f"  values = [var.{variable}, {values}]"]
     else:
         lines += ["", f"  values = [{values}]"]
     declared = [f'variable "{variable}" {{\n  type      = string\n  sensitive = true\n}}' for variable in variables]
     imported = f'import {{\n  to = helm_release.{name}\n  id = "{release.namespace}/{release.name}"\n}}'
     resource = "\n".join([f'resource "helm_release" "{name}" {{', *lines, "}"])
-    commands.append(Command("Show what would change", "terraform plan"))
+    commands.append(ShellCommand("Show what would change", "terraform plan"))
     text = _head(release) + "\n\n".join([*declared, imported, resource]) + "\n"
     return Export(f"{release.name}.tf", text, commands, [_one_hand(release, "Terraform")])
 

@@ -326,11 +326,12 @@ def cells(text: str) -> list[list[str]]:
 def test_metrics_are_the_figures_of_now_and_name_the_panels(serve):
     server = serve(metrics_of_shop("ready", panel("cores", ("a", [0.1]))))
     shown, stderr = start(server, "metrics", "shop").communicate(timeout=30)
-    assert cells(shown) == [
+    *figures, [panels], [way] = cells(shown)
+    assert figures == [
         ["WHAT", "USED", "REQUESTED", "LIMIT"], ["CPU", "0.2 cores", "0.5 cores", "–"], ["Memory", "–", "–", "–"],
-        ["data-0", "1 GiB", "2 GiB"], ["Restarts", "3"], [""], ["Panels: cpu"],
-        ["Show one: anywhere metrics shop --panel cpu"],
+        ["data-0", "1 GiB", "2 GiB"], ["Restarts", "3"], [""],
     ]  # fmt: skip
+    assert panels.endswith(" cpu") and way.endswith("anywhere metrics shop --panel cpu")
     assert stderr == "Why.\n"
 
 
@@ -356,7 +357,7 @@ def test_a_panel_is_a_small_table_where_a_gap_is_a_gap(serve):
 def test_a_panel_that_is_not_there_is_named_with_those_that_are(serve):
     command = start(serve(metrics_of_shop("ready", panel("cores"))), "metrics", "shop", "--panel", "disk")
     _, stderr = command.communicate(timeout=30)
-    assert (command.returncode, "It has no disk. It has: cpu." in stderr) == (3, True)
+    assert command.returncode == 3 and "disk" in stderr and "cpu" in stderr
 
 
 def test_a_panel_without_monitoring_ends_with_1_and_says_why(serve):

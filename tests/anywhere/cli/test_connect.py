@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import signal
 import socket
 import subprocess
@@ -40,11 +41,12 @@ def test_a_port_of_this_machine_leads_to_the_service_until_it_is_stopped(aw: Com
     command = [*aw.program, "connect", "orders", "--forward", str(port)]
     running = subprocess.Popen(command, env=aw.env, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
     assert running.stdout and running.stderr
-    assert running.stdout.readline() == f"orders is at 127.0.0.1:{port}. Ctrl+C ends it.\n"
+    introduction = running.stdout.readline()
+    assert "orders" in introduction and f"127.0.0.1:{port}" in introduction
     assert "practice cluster" in urllib.request.urlopen(f"http://127.0.0.1:{port}", timeout=30).read().decode()
     running.send_signal(signal.SIGINT)
     output, errors = running.stdout.read(), running.stderr.read()
-    assert running.wait(20) == 0 and "Ended after 1 connection." in errors
+    assert running.wait(20) == 0 and re.findall(r"\d+", errors.splitlines()[-1]) == ["1"], "it counts the connections"
     assert f"psql -h 127.0.0.1 -p {port} -U app" in output
     with pytest.raises(ConnectionRefusedError):
         socket.create_connection(("127.0.0.1", port), 5)

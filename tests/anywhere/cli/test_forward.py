@@ -52,4 +52,4 @@ async def test_a_program_here_does_not_wait_for_a_portal_that_is_gone(
     finally:
         await asyncio.to_thread(forwarder.close)
         await portal.close()
-    assert "Nothing comes from the portal" in capfd.readouterr().err
+    assert forward.PORTAL_SILENT in capfd.readouterr().err

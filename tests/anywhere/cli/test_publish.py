@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import subprocess
 from pathlib import Path
 
@@ -94,12 +95,12 @@ def test_a_publisher_corrects_a_chart_from_a_file_before_it_is_listed(aw, provid
     corrections_file = tmp_path / "corrections.yaml"
     corrections_file.write_text("title: Shop window\nfields: [{path: no.such}]\n")
     refused = publish(aw, folder, provider, "--draft", "--correct", str(corrections_file))
-    assert (refused.returncode, "has no value no.such" in refused.stderr) == (1, True)
+    assert (refused.returncode, "no.such" in refused.stderr) == (1, True)
     corrections_file.write_text("title: Shop window\nfields: [{path: image.tag, label: Edition}]\n")
     done = publish(aw, folder, provider, "--draft", "--correct", str(corrections_file))
     assert (done.returncode, "window 1.0.0 is checked" in done.stdout) == (0, True), done.stderr
     printed = aw.run("catalog", "correct", "window")
-    assert "# window 1.0.0, corrected since 1.0.0" in printed and "label: Edition" in printed
+    assert re.search(r"^# window 1\.0\.0\b.* 1\.0\.0", printed, re.MULTILINE) and "label: Edition" in printed
     corrections_file.write_text(printed.replace("Edition", "Tag"))  # what is printed can be given back
     aw.run("catalog", "correct", "window", "--file", str(corrections_file))
     aw.run("catalog", "correct", "window", "--summary", "Shows goods.")

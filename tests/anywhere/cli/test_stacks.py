@@ -18,11 +18,11 @@ def offered(aw: CommandLine, tmp_path_factory: pytest.TempPathFactory) -> None:
 
 
 def test_a_stack_that_was_waited_for_ends_with_the_command_that_lists_its_services(aw: CommandLine):
-    done = forked.run(("install", "shop-stack", "said", "--cluster", "try", "--wait"), aw.env, "", 240)
+    done = forked.run(("install", "shop-stack", "first", "--cluster", "try", "--wait"), aw.env, "", 240)
     message, _, command = done.stderr.splitlines()[-1].partition(": anywhere ")
-    assert message.startswith("said is installed")
-    assert "said-db" in aw.run(*command.split())
-    aw.run("stacks", "uninstall", "said", "--delete-data", "--confirm", "said", "--wait")
+    assert done.returncode == 0 and "first" in message.split()
+    assert "first-db" in aw.run(*command.split())
+    aw.run("stacks", "uninstall", "first", "--delete-data", "--confirm", "first", "--wait")
 
 
 def test_a_stack_is_installed_by_the_same_verb_and_looked_after_as_one(aw: CommandLine):

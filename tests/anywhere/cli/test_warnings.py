@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from anywhere.cli.connect import NO_LOGIN
 from tests.support import forked
 from tests.support.charts import DEPLOYMENT, write_chart
 from tests.support.command_line import CommandLine
@@ -19,7 +20,7 @@ def test_warnings_of_the_preflight_and_a_missing_login_are_printed(aw: CommandLi
     )
     assert done.returncode == 0, done.stderr
     assert any(line.startswith("Warning:") and "replicass" in line for line in done.stderr.splitlines())
-    assert "No login was found" in aw.run("connect", "web")
+    assert NO_LOGIN in aw.run("connect", "web")
 
 
 def test_an_operation_is_shown_with_its_warnings(aw: CommandLine, tmp_path: Path) -> None:
@@ -37,7 +38,7 @@ def test_an_install_that_was_waited_for_ends_with_how_to_connect(aw: CommandLine
         assert done.returncode == 0, done.stderr
         assert done.stdout == "", "it is kept for a manifest that is piped to kubectl"
         message, _, command = done.stderr.splitlines()[-1].partition(": anywhere ")
-        assert message.startswith("cache is installed")
+        assert "cache" in message.split() and "connect" in command.split()
         assert "6379" in aw.run(*command.split())
     failed = forked.run((*install, "--namespace", "third", "--set", "image.tag=missing"), aw.env, "", 240)
     assert failed.returncode == 1 and "anywhere connect" not in failed.stderr

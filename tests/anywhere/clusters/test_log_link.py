@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from anywhere.clusters.rules.log_link import HAS_LOGIN, NO_ADDRESS, PLACEHOLDER_IN_HOST
 from tests.support import factories
 
 GOOD = "https://grafana.example.org/explore?q=%7Bnamespace%3D%22{namespace}%22%7D&from={from_ms}&to={to_ms}"
@@ -29,13 +30,13 @@ def test_it_is_set_and_removed_and_the_name_stays(place):
 @pytest.mark.parametrize(
     ("link", "says"),
     [
-        ("javascript:alert(1)", "begins with https://"),
-        ("//logs.example.org/{pod}", "begins with https://"),
-        ("https://[::1/{pod}", "begins with https://"),
-        ("https://logs.example.org/a b", "no spaces"),
-        ("https://me:word@logs.example.org/", "Leave out the user"),
-        ("https://{service}.example.org/", "after the host name"),
-        ("https://logs.example.org/?p={pood}", "{pood} is not known"),
+        ("javascript:alert(1)", NO_ADDRESS),
+        ("//logs.example.org/{pod}", NO_ADDRESS),
+        ("https://[::1/{pod}", NO_ADDRESS),
+        ("https://logs.example.org/a b", NO_ADDRESS),
+        ("https://me:word@logs.example.org/", HAS_LOGIN),
+        ("https://{service}.example.org/", PLACEHOLDER_IN_HOST),
+        ("https://logs.example.org/?p={pood}", "{pood}"),
     ],
 )
 def test_an_address_that_cannot_work_is_refused_with_the_reason(place, link, says):

@@ -55,7 +55,9 @@ async def test_both_clients_reach_a_cluster_whose_address_is_in_another_network(
 
 
 @pytest.mark.parametrize(
-    ("token", "reason"), [("made-up", "does not know"), ("", "does not know"), (OTHERS, "another account")]
+    ("token", "reason"),
+    [("made-up", agents.TOKEN_UNKNOWN), ("", agents.TOKEN_UNKNOWN), (OTHERS, agents.TOKEN_OF_OTHERS)],
+    ids=["made up", "empty", "of another account"],
 )
 async def test_another_token_is_refused_and_the_agent_is_told(world, token, reason, caplog):
     caplog.set_level(logging.WARNING)
@@ -127,7 +129,7 @@ async def test_a_missing_agent_is_named_and_may_be_tried_again(world):
     await until(connected.exists)
     world.running.pop().cancel()
     await until(lambda: not gate.agents.tunnels)
-    with pytest.raises(AgentAway, match=r"is not connected since \d\d \w+ \d{4} \d\d:\d\d UTC"):
+    with pytest.raises(AgentAway, match=r"\d\d \w+ \d{4} \d\d:\d\d UTC"):
         await asyncio.to_thread(lambda: KubernetesClient(world.via(gate)).version())
 
 
@@ -324,7 +326,7 @@ async def test_an_agent_stays_only_while_its_token_is_good(world, monkeypatch, c
     assert gate.agents.tunnels["one"] == [held]  # it proves again and again who it is
     (world.folder / "agent-0-token").write_text("ended")
     await until(lambda: not gate.agents.tunnels)
-    assert "does not know the agent's token" in caplog.text
+    assert agents.TOKEN_UNKNOWN in caplog.text
 
 
 async def test_an_agent_of_an_earlier_portal_dials_in_again(world, monkeypatch):

@@ -79,8 +79,8 @@ def test_a_step_that_was_done_before_a_wait_stays_done(kind):
 @pytest.mark.parametrize(
     ("refusal", "title", "whose", "ways"),
     [
-        (InvalidChart("an odd number"), "The chart cannot be rendered with these values", "yours", []),
-        (Forbidden("no pods"), "The credential may not do this", "cluster", ["retry"]),
+        (InvalidChart("an odd number"), InvalidChart.title, "yours", []),
+        (Forbidden("no pods"), Forbidden.title, "cluster", ["retry"]),
     ],
 )
 def test_what_was_refused_is_reported_with_who_can_mend_it(kind, refusal, title, whose, ways):

@@ -8,6 +8,7 @@ import pytest
 from aiohttp.test_utils import TestClient, TestServer
 
 from anywhere.web import gate
+from services.errors import VisitEnded
 
 
 @pytest.mark.parametrize(
@@ -15,8 +16,8 @@ from anywhere.web import gate
     [
         ("gate.example.com", "/livez", 200, "ok"),
         ("gate.example.com", "/", 404, "404"),
-        ("orders-x7k2.apps.example.com:8002", "/livez", 401, "Open this page from the portal"),
-        ("ORDERS-X7K2.Apps.example.com", "/any/path", 401, "Open this page from the portal"),
+        ("orders-x7k2.apps.example.com:8002", "/livez", 401, VisitEnded.title),
+        ("ORDERS-X7K2.Apps.example.com", "/any/path", 401, VisitEnded.title),
         ("apps.example.com", "/livez", 200, "ok"),
         ("other-apps.example.com", "/livez", 200, "ok"),
     ],

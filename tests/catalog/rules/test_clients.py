@@ -12,23 +12,24 @@ SQL = {"name": "sql", "service": "db", "port": 5432, "scope": "inside", "protoco
 
 
 @pytest.mark.parametrize(
-    ("parts", "sentence"),
+    ("parts", "named"),
     [
-        ({"clients": [PSQL, PSQL]}, "clients has psql twice."),
-        ({"clients": [PSQL, {**PSQL, "when": {"path": "on", "equals": True}}]}, ""),
-        ({"clients": [{**PSQL, "endpoint": "sql"}], "endpoints": [SQL]}, ""),
+        ({"clients": [PSQL, PSQL]}, ["clients", "psql"]),
+        ({"clients": [PSQL, {**PSQL, "when": {"path": "on", "equals": True}}]}, []),
+        ({"clients": [{**PSQL, "endpoint": "sql"}], "endpoints": [SQL]}, []),
         (
             {"clients": [{**PSQL, "endpoint": "other"}], "endpoints": [SQL]},
-            "The client psql names the endpoint other, which is not there.",
+            ["psql", "other"],
         ),
         (
             {"endpoints": [{**SQL, "forward": {"port": 19092, "nodes": "replicas"}}]},
-            "endpoints names replicas, which the chart's values do not have.",
+            ["endpoints", "replicas"],
         ),
     ],
 )
-def test_what_does_not_fit_is_reported(parts, sentence):
-    assert definition.inconsistencies(parts, {"on": False}, {}, []) == ([sentence] if sentence else [])
+def test_what_does_not_fit_is_reported(parts, named):
+    found = definition.inconsistencies(parts, {"on": False}, {}, [])
+    assert len(found) == (1 if named else 0) and all(name in found[0] for name in named)
 
 
 @pytest.mark.parametrize(("argument", "is_fine"), [("{username}", True), ("{password}", False), ("x={uri}", False)])

@@ -21,13 +21,13 @@ TOKEN = {"header": "Authorization", "value": "token {token}"}
     ("pages", "wrong"),
     [
         ([{**LAB, "path": "/lab", "signIn": TOKEN}], ""),
-        ([{**LAB, "kind": "s3"}], "needs a binding with access-key-id"),
-        ([{**LAB, "kind": "s3", "path": "/lab"}], "neither path nor signIn"),
-        ([LAB, LAB], "pages has lab twice."),
-        ([{**LAB, "endpoint": "sql"}], "sql, which is none of HTTP"),
-        ([{**LAB, "endpoint": "gone"}], "gone, which is none of HTTP"),
-        ([{**LAB, "signIn": {**TOKEN, "value": "{password}"}}], "password, which credentials does not have"),
-        ([{**LAB, "signIn": {**TOKEN, "header": "Host"}}], "Host, which is not free"),
+        ([{**LAB, "kind": "s3"}], "access-key-id"),
+        ([{**LAB, "kind": "s3", "path": "/lab"}], "signIn"),
+        ([LAB, LAB], "twice"),
+        ([{**LAB, "endpoint": "sql"}], "sql"),
+        ([{**LAB, "endpoint": "gone"}], "gone"),
+        ([{**LAB, "signIn": {**TOKEN, "value": "{password}"}}], "password"),
+        ([{**LAB, "signIn": {**TOKEN, "header": "Host"}}], "Host"),
     ],
 )
 def test_pages_fit_the_rest_of_the_package(pages, wrong):

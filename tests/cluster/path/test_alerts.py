@@ -60,16 +60,17 @@ def test_a_crash_is_told_once_and_its_repair_once(
         eventually(lambda: len(box.mails) > 1 and len(hook.requests) > 1, "the repair is told", 180)
         time.sleep(20)  # nothing else follows
 
-        first, last = (str(mail["Subject"]) for mail in box.mails)
-        assert first == f"Critical: {name} has failed"
-        assert last.startswith("Resolved after ") and last.endswith(f": {name} has failed")
         text = box.mails[0].get_body(("plain",)).get_content()  # type: ignore[union-attr]
-        assert "What to do: " in text and f"{told.portal.address}/o/home/services/" in text, text
         events = [json.loads(request.body)["data"]["alerts"] for request in hook.requests]
         assert [[(one["event"], one["service"]) for one in alerts] for alerts in events] == [
             [("opened", name)],
             [("resolved", name)],
         ]
+        [opened], [resolved] = events
+        assert opened["severity"] == "critical" and name in opened["title"]
+        first, last = (str(mail["Subject"]) for mail in box.mails)
+        assert first != last and opened["title"] in first and resolved["title"] in last
+        assert opened["next"] and opened["next"] in text and f"{told.portal.address}/o/home/services/" in text, text
 
 
 @pytest.mark.slow

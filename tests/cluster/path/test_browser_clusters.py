@@ -12,6 +12,7 @@ import pytest
 import yaml
 from playwright.sync_api import Page, expect
 
+from anywhere.clusters.rules.access import only_namespace
 from tests.cluster.path.joining import account_of, run, signed_in_by_program
 from tests.support.browser import chromium, seat, sign_in
 from tests.support.portal import Portal
@@ -107,7 +108,7 @@ def test_a_credential_is_replaced_after_the_account_was_deleted(
         cluster = page.url
         kubectl("-n", "anywhere-system", "delete", "serviceaccount", account)
         page.get_by_role("button", name="Check now").click()
-        expect(page.get_by_role("main")).to_contain_text("home does not answer", timeout=2 * MINUTE)
+        expect(page.locator("section.note.v-unknown b")).to_contain_text("home", timeout=2 * MINUTE)
 
         choose(page, "Replace credential")
         dialog = page.get_by_role("dialog")
@@ -138,8 +139,8 @@ def test_a_namespaces_administrator_connects_it_and_installs_there_only(
         sign_in(page)
         register(page, source, "team")
         main = page.get_by_role("main")
-        expect(main).to_contain_text(f"Restricted to namespace {space}")
-        expect(main).to_contain_text(f"Services can be installed only in the namespace {space}.")
+        expect(main.locator("section.note b", has_text=space)).to_be_visible()
+        expect(main).to_contain_text(only_namespace(space))
 
         page.get_by_role("link", name="Install here").click()
         main.get_by_role("link", name=re.compile("Valkey")).first.click()

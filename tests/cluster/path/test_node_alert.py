@@ -54,8 +54,9 @@ def test_a_node_that_is_off_is_told_once(
         assert places.split() == [node] * SERVICES
         with off("node", node):
             time.sleep(OFF_SECONDS)
-            assert _told(told) == [("opened", f"Node {node} of real does not answer")]
+            assert _told(told) == [("opened", "cluster.node_away")]
             (alert,) = json.loads(told.hook.requests[0].body)["data"]["alerts"]
+            assert node in alert["title"] and alert["cluster"] == "real"
             alert = told.api.call("GET", f"alerts/{alert['alert']}/")
             assert [service["name"] for service in alert["affected"]] == [f"s{number}" for number in range(SERVICES)]
             assert (alert["affected_count"], alert["severity"]) == (SERVICES, "critical")
@@ -66,6 +67,6 @@ def test_a_node_that_is_off_is_told_once(
 
 
 def _told(told: Told) -> list[tuple[str, str]]:
-    """Return (event, title) of all that the webhook got."""
+    """Return (event, code) of all that the webhook got."""
     alerts = [one for request in told.hook.requests for one in json.loads(request.body)["data"]["alerts"]]
-    return [(one["event"], one["title"]) for one in alerts]
+    return [(one["event"], one["code"]) for one in alerts]

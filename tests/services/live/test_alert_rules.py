@@ -15,7 +15,7 @@ from services.live import alert_rules
 from services.live.alert_rules import NO_RIGHT
 from services.models import ActiveRule, RuleRound, Service
 from services.selectors import alert_rules as selectors
-from services.selectors.rule_observations import NO_ANSWER
+from services.selectors.rule_observations import NO_ANSWER, NO_DATA
 from tests.support import factories, fakes
 from tests.support.prometheus import FakePrometheus
 
@@ -129,7 +129,7 @@ def test_an_alert_without_data_says_so_and_goes_on(world):
     Service.objects.update(verdict="degraded")
     world.wait(minutes=20)
     alert = Alert.objects.get()
-    assert alert.state == "open" and "have been missing since" in alert.detail
+    assert alert.state == "open" and NO_DATA in alert.detail
     world.prometheus.present = {"cache_up"}
     world.wait(minutes=1.5)
     assert Alert.objects.get().state == "resolved"

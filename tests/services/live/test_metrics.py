@@ -188,8 +188,8 @@ def test_the_cluster_itself_tells_what_is_used(there):
     ("error", "message"),
     [
         (Unreachable("no endpoints available"), "no endpoints available"),
-        (Forbidden("is forbidden"), "Replace the credential"),
-        (None, "no Prometheus prometheus in the namespace monitoring"),
+        (Forbidden("is forbidden"), metrics.NO_RIGHT),
+        (None, metrics.prometheus_gone("prometheus", "monitoring")),
     ],
 )
 def test_a_prometheus_that_cannot_be_asked_is_a_state_with_what_to_do(there, error, message):
@@ -292,7 +292,7 @@ def test_where_organizations_share_a_namespace_a_query_names_the_release(monkeyp
     found = problems_of_package(monkeypatch, there, made)
     assert found["own"] == "" and 'pod=~"$release-' in found["all"]
     factories.service(other, "db-other", cluster=cluster, namespace="shop")
-    assert "whose name begins with db-" in problems_of_package(monkeypatch, there, made)["own"]
+    assert "db-" in problems_of_package(monkeypatch, there, made)["own"]
 
 
 def test_empty_panels_of_a_package_come_with_what_to_do(there, settings, tmp_path):

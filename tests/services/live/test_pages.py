@@ -23,8 +23,9 @@ from anywhere.accounts.models import AuditEntry, Membership, Role
 from anywhere.clusters.models import Credential
 from anywhere.kubernetes.errors import Forbidden, Unreachable
 from anywhere.kubernetes.watch import ClusterStream
+from anywhere.lib.errors import PlatformFault
 from services.actions import page_visits
-from services.errors import foreign_page
+from services.errors import foreign_page, page_broken, page_unanswered
 from services.live import page_client, pages
 from services.live import page_visits as visits
 from services.live.page_clients import PageClients
@@ -356,10 +357,10 @@ async def test_wrong_cookies_leave_nothing_behind(gate):
     ("error", "words"),
     [
         (Forbidden("no"), "Replace credential"),
-        (Unreachable("closed", code="pod.port_closed"), "Nothing answers on port 80 of web"),
-        (Unreachable("The cluster's server does not answer."), "The cluster cannot be reached"),
-        (OSError(24, "Too many open files"), "ended the connection without an answer"),
-        (RuntimeError("Session is closed"), "fault of the portal"),
+        (Unreachable("closed", code="pod.port_closed"), page_unanswered("web", 80).detail),
+        (Unreachable("The cluster's server does not answer."), Unreachable.title),
+        (OSError(24, "Too many open files"), page_broken("web").detail),
+        (RuntimeError("Session is closed"), PlatformFault.title),
     ],
 )
 async def test_what_cannot_be_opened_says_why_and_leads_back(gate, error, words):

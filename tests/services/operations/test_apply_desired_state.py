@@ -19,7 +19,7 @@ from anywhere.operations import runner
 from anywhere.operations.models import Operation, OperationEvent
 from catalog.models import Archive
 from services.actions import service_requests
-from services.errors import CannotScale, ChangeRefused, ClusterNotConnected
+from services.errors import CannotScale, ChangeRefused, ClusterNotConnected, cluster_not_connected
 from services.models import Revision, Service, Sighting
 from services.operations import failures
 from tests.services.operations.conftest import Killed, World, due, finish, work, work_until_killed
@@ -59,13 +59,16 @@ def test_an_install_applies_and_says_so(world):
     assert_deployed_once(world, service, operation)
 
 
-@pytest.mark.parametrize(
-    ("state", "says"), [("registering", "is being connected"), ("failed", "Its page says why"), ("removed", "removed")]
-)
-def test_an_install_on_a_cluster_that_is_not_connected_says_what_to_do(world, state, says):
+NOT_CONNECTED = ("registering", "failed", "removed")
+
+
+@pytest.mark.parametrize("state", NOT_CONNECTED)
+def test_an_install_on_a_cluster_that_is_not_connected_says_what_to_do(world, state):
     world.cluster.state = state
-    with pytest.raises(ClusterNotConnected, match=says):
+    with pytest.raises(ClusterNotConnected) as refused:
         world.install()
+    details = {one: cluster_not_connected(world.cluster.name, one).detail for one in NOT_CONNECTED}
+    assert [one for one, detail in details.items() if detail == refused.value.detail] == [state]
 
 
 def test_the_free_capacity_is_read_again_after_the_pods_have_changed(world):

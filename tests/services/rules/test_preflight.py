@@ -65,8 +65,8 @@ def test_a_pod_larger_than_every_node_names_what_is_lacking():
 
 
 def test_cpu_and_memory_that_no_node_has_at_once_are_told_with_numbers():
-    rooms = inventory(nodes=[node("wide", cpu=8, memory=2 * GIB), node("deep", cpu=1, memory=32 * GIB)])
-    [finding] = assess([workload(cpu="4", memory="8Gi")], facts(inventory=rooms), {})
+    lopsided = inventory(nodes=[node("wide", cpu=8, memory=2 * GIB), node("deep", cpu=1, memory=32 * GIB)])
+    [finding] = assess([workload(cpu="4", memory="8Gi")], facts(inventory=lopsided), {})
     assert "4 cores and 8 GiB" in finding.detail
     assert "1 core and 32 GiB on deep; 8 cores and 2 GiB on wide" in finding.detail
 

@@ -24,7 +24,7 @@ test('a new token is shown once', async () => {
     201,
   )
   const { user } = renderAt('/o/tern/account')
-  expect(await screen.findByText(/No tokens yet/)).toBeInTheDocument()
+  expect(await screen.findByText(accountTexts.noTokens)).toBeInTheDocument()
   await user.click(screen.getByRole('button', { name: 'New token' }))
   const dialog = await screen.findByRole('dialog')
   await user.type(within(dialog).getByLabelText('Name'), 'laptop')

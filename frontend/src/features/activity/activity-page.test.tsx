@@ -2,6 +2,7 @@ import { screen, waitFor } from '@testing-library/react'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
+import { activityTexts } from './rules/texts'
 
 const entry = {
   id: 'a1',
@@ -48,9 +49,9 @@ test('is searched and filtered by the portal, with all of it in the address', as
 test('is empty at first, and says so when only the filters leave nothing', async () => {
   answer('get', 'organizations/tern/audit/', listOf([]))
   const { user, unmount } = renderAt('/o/tern/activity?q=kafak')
-  expect(await screen.findByText('Nothing matches “kafak”')).toBeInTheDocument()
+  expect(await screen.findByText(activityTexts.noMatch('kafak'))).toBeInTheDocument()
   await user.click(screen.getByRole('button', { name: 'Clear filters' }))
-  expect(await screen.findByText('No activity yet')).toBeInTheDocument()
+  expect(await screen.findByText(activityTexts.empty)).toBeInTheDocument()
   unmount()
 })
 test('says when it may not be read', async () => {

@@ -19,6 +19,7 @@ import { joinValues, valuesOf } from '../../lib/service-filters'
 import { auditQuery } from './api/list-audit'
 import { type ActivityFilters, subjects } from './rules/filters'
 import { actionIcon, actionText, byDay, dayTitle, detailText, type Line, operationOf } from './rules/sentence'
+import { activityTexts } from './rules/texts'
 
 function Subject({ entry, org }: { entry: AuditEntry; org: string }): ReactElement {
   const { type, id, name } = entry.subject
@@ -145,13 +146,13 @@ export function ActivityPage(): ReactElement {
         <section className="card">
           {filtered ? (
             <Empty
-              title={filters.q ? `Nothing matches “${filters.q}”` : 'Nothing matches'}
+              title={activityTexts.noMatch(filters.q)}
               action={<Button onClick={() => go({})}>Clear filters</Button>}
             >
               Other filters may show more.
             </Empty>
           ) : (
-            <Empty title="No activity yet">Installs, changes and access to credentials are recorded here.</Empty>
+            <Empty title={activityTexts.empty}>Installs, changes and access to credentials are recorded here.</Empty>
           )}
         </section>
       )}

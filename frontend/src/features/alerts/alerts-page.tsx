@@ -13,6 +13,7 @@ import { alertsQuery, mutesQuery } from '../../lib/alerts'
 import { useLastError } from '../../lib/last-error'
 import { totalsQuery } from '../../lib/services'
 import { useMayChange, useRole } from '../../lib/session'
+import { sharedTexts } from '../../lib/texts'
 import { channelsQuery } from './api/channels'
 import { AlertFiltersRow } from './components/alert-filters'
 import { AlertTabs } from './components/alert-tabs'
@@ -45,7 +46,7 @@ function AllWell({ org, channels }: { org: string; channels: string[] | null }):
   return (
     <section className="card">
       <Empty
-        title="Everything is running"
+        title={sharedTexts.allRunning}
         action={
           nobody && (
             <ButtonLink variant="main" to="/o/$org/alerts/channels" params={{ org }} search={{ add: true }}>

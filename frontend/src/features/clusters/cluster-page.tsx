@@ -198,7 +198,7 @@ function Notes({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
         </section>
       )}
       {cluster.is_practice && (
-        <p className="note">
+        <p className="note" role="note">
           <span>{clusterTexts.practice}</span>
         </p>
       )}

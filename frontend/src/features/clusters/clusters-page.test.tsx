@@ -79,7 +79,7 @@ test('the list says which answer, since when, and how much is asked for', async 
 test('no cluster: one sentence and one button', async () => {
   answer('get', 'organizations/tern/clusters/', listOf([]))
   renderAt('/o/tern/clusters')
-  const empty = (await screen.findByText('No cluster yet')).closest('section')
+  const empty = (await screen.findByText(clusterTexts.empty)).closest('section')
   expect(within(empty as HTMLElement).getByRole('link', { name: 'Connect a cluster' })).toHaveAttribute(
     'href',
     '/o/tern/clusters/new',
@@ -91,7 +91,7 @@ test('a portal without practice clusters offers none, and shows one that is left
   answer('get', 'organizations/tern/clusters/', listOf([]))
   const { unmount } = renderAt('/o/tern/clusters/new')
   expect(await screen.findByRole('dialog', { name: 'Connect a cluster' })).toBeInTheDocument()
-  expect(await screen.findByText('No cluster yet')).toBeInTheDocument()
+  expect(await screen.findByText(clusterTexts.empty)).toBeInTheDocument()
   expect(document.body).not.toHaveTextContent(/practice/i)
   unmount()
   answer('get', 'clusters/c1/', { ...cluster, is_practice: true })

@@ -15,6 +15,7 @@ import { clustersQuery } from '../../lib/subjects'
 import { RegisterDialog } from './components/register-dialog'
 import { reach, reachSummary } from './rules/reach'
 import { cell, factsLine } from './rules/room'
+import { clusterTexts } from './rules/texts'
 
 function RoomCell({
   cluster,
@@ -152,7 +153,7 @@ export function ClustersPage({ registering = false }: { registering?: boolean })
         isEmpty={(page) => page.results.length === 0}
         empty={
           <section className="card">
-            <Empty title="No cluster yet" action={mayChange ? connect : undefined}>
+            <Empty title={clusterTexts.empty} action={mayChange ? connect : undefined}>
               Services run on clusters of yours. Connect one by a command where kubectl works
               {features.practice ? ', or create a practice cluster to try everything without one' : ''}.
             </Empty>

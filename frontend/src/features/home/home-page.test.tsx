@@ -1,5 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem, session } from '../../test/server'
@@ -122,7 +123,7 @@ test('after a first connection that failed it says what failed and what to do, b
   expect(await screen.findByText('Nothing answers at 10.0.0.1:6443.')).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'View details' })).toHaveAttribute('href', '/o/tern/operations/o9')
   expect(screen.getByRole('link', { name: 'Connect a cluster' })).toBeInTheDocument()
-  expect(screen.queryByText('Everything is running')).not.toBeInTheDocument()
+  expect(screen.queryByText(sharedTexts.allRunning)).not.toBeInTheDocument()
   expect(await violations()).toEqual([])
 })
 

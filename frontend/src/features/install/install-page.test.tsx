@@ -501,7 +501,7 @@ test.each(['name=db', 'name=db&namespace=shop&cluster=removed&from=s7'])(
     const { user } = renderAt(`${address}?${search}`)
     await waitFor(() => expect(screen.getByRole('radio', { name: /lab has the kept data/ })).toBeChecked())
     await waitFor(() => expect(preflights.at(-1)?.body).toMatchObject({ namespace: 'shop' }))
-    expect(await screen.findByText(/left its data/)).toBeInTheDocument()
+    expect(await screen.findByText(installTexts.dataLeft)).toBeInTheDocument()
     await user.click(await installButton())
     await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c3', namespace: 'shop' }))
   },

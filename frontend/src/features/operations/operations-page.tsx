@@ -14,6 +14,7 @@ import { useLastError } from '../../lib/last-error'
 import { doingSentence, isFinal, operationWord } from '../../lib/operations'
 import { summaryDetail } from '../../lib/summary'
 import { operationsQuery } from './api/list-operations'
+import { operationTexts } from './rules/texts'
 
 const filters = [
   { state: undefined, label: 'All' },
@@ -94,7 +95,7 @@ export function OperationsPage(): ReactElement {
         (search.state || search.kind ? (
           <section className="card">
             <Empty
-              title="No operation matches"
+              title={operationTexts.noMatch}
               action={
                 <Button onClick={() => void navigate({ to: '/o/$org/operations', params: { org }, search: {} })}>
                   Clear filters
@@ -107,7 +108,7 @@ export function OperationsPage(): ReactElement {
         ) : (
           <section className="card">
             <Empty
-              title="No operations yet"
+              title={operationTexts.empty}
               action={
                 <ButtonLink variant="main" to="/o/$org/catalogue" params={{ org }}>
                   Open the catalogue

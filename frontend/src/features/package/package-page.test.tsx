@@ -163,7 +163,7 @@ test('a stack shows its services, what each asks for with each plan, and how the
   expect(rows[1]).toHaveTextContent(packageTexts.optional)
   expect(within(rows[1] as HTMLElement).getByText('Kafka')).toBeInTheDocument()
   expect(rows[1]).toHaveTextContent('0.5 cores, 1 GiB')
-  expect(screen.getByText('Stack of 2 services')).toBeInTheDocument()
+  expect(screen.getByText(packageTexts.stackOf(2))).toBeInTheDocument()
   expect(screen.queryByRole('heading', { name: 'What it needs' })).not.toBeInTheDocument()
   await waitFor(() => expect(asked[0]?.body).toMatchObject({ package: 'data-stack', name: 'data-stack' }))
   expect(await violations()).toEqual([])

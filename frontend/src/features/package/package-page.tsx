@@ -12,13 +12,14 @@ import { PageHead } from '../../components/page'
 import { Skeleton, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
 import { Moment } from '../../components/time'
-import { amounts, count } from '../../lib/format'
+import { amounts } from '../../lib/format'
 import { useLooksAfter } from '../../lib/looks-after'
 import { packageQuery, referenceOf } from '../../lib/packages'
 import { useMayChange, useOrg } from '../../lib/session'
 import { FitCard } from './components/fit-card'
 import { Members } from './components/members'
 import { needsOf } from './rules/needs'
+import { packageTexts } from './rules/texts'
 
 function PackageSkeleton(): ReactElement {
   return (
@@ -198,7 +199,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           <span>·</span>
           <span>
             {item.kind === 'stack'
-              ? `Stack of ${count(item.members.length, 'service')}`
+              ? packageTexts.stackOf(item.members.length)
               : `${item.title} ${current?.app_version}`}
           </span>
           {item.license && (

@@ -22,6 +22,7 @@ import { CardCorrections } from './components/card-corrections'
 import { ConnectCorrections } from './components/connect-corrections'
 import { Findings } from './components/findings'
 import { FormCorrections } from './components/form-corrections'
+import { providerTexts } from './rules/texts'
 import { useCorrections } from './use-corrections'
 
 const states: Record<Corrected['state'], string> = {
@@ -150,7 +151,7 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
       {isOwner && (
         <div className="paybar">
           <div className="grow">
-            <b>{state.isChanged ? 'Not saved yet' : 'Everything is saved'}</b>
+            <b>{state.isChanged ? providerTexts.notSaved : providerTexts.saved}</b>
             {blocked && (
               <div className="small dim why-not break" id="why-not">
                 {blocked}

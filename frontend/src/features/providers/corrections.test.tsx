@@ -4,6 +4,7 @@ import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, type Call, problem, session } from '../../test/server'
 import { moved, shownFields, withAsked, withTexts } from './rules/corrections'
+import { providerTexts } from './rules/texts'
 
 const field = (title: string, order: number, group = 'Basics') => ({
   title,
@@ -135,12 +136,12 @@ test('what is not saved is not lost by a click, and can be undone', async () => 
   answer('post', `${place}corrections/`, echo)
   const { user, path } = renderAt('/p/acme/packages/shop/versions/2.0.0')
   await user.type(await screen.findByLabelText('Name'), 's')
-  expect(screen.getByText('Not saved yet')).toBeInTheDocument()
+  expect(screen.getByText(providerTexts.notSaved)).toBeInTheDocument()
   await user.click(screen.getAllByRole('link', { name: 'Packages' })[0] as HTMLElement)
   await user.click(await screen.findByRole('button', { name: 'Cancel' }))
   expect(path()).toBe('/p/acme/packages/shop/versions/2.0.0')
   await user.click(screen.getByRole('button', { name: 'Undo' }))
-  expect(screen.getByText('Everything is saved')).toBeInTheDocument()
+  expect(screen.getByText(providerTexts.saved)).toBeInTheDocument()
 })
 
 test('what the chart has no place for is said at its field, and keeps from saving', async () => {

@@ -44,7 +44,7 @@ test('shows installs by version, health and why operations failed', async () => 
 test('a provider without packages is told what appears here', async () => {
   answer('get', 'providers/anywhere/packages/', listOf([]))
   renderAt('/p/anywhere/packages')
-  expect(await screen.findByText('Nothing published yet')).toBeInTheDocument()
+  expect(await screen.findByText(providerTexts.nothingPublished)).toBeInTheDocument()
 })
 
 test('an owner asks for a package to be listed for everybody', async () => {

@@ -218,7 +218,7 @@ export function PackagesPage(): ReactElement {
         isEmpty={(list) => list.length === 0}
         empty={
           <section className="card">
-            <Empty title="Nothing published yet">
+            <Empty title={providerTexts.nothingPublished}>
               A package you publish appears here with its installs, their health and their errors.
             </Empty>
           </section>

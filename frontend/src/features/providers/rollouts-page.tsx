@@ -11,6 +11,7 @@ import { rolloutsQuery } from './api/rollouts'
 import { ProviderTabs } from './components/provider-tabs'
 import { RolloutCard } from './components/rollout-card'
 import { StartRollout } from './components/start-rollout'
+import { providerTexts } from './rules/texts'
 
 export function RolloutsPage(): ReactElement {
   const { provider } = useParams({ from: '/app/p/$provider/rollouts' })
@@ -37,7 +38,7 @@ export function RolloutsPage(): ReactElement {
         isEmpty={(list) => list.length === 0}
         empty={
           <section className="card">
-            <Empty title="No rollout yet">
+            <Empty title={providerTexts.noRollout}>
               Without one, everybody is offered a version as soon as it is listed. Publish it on hold to roll it out
               first.
             </Empty>

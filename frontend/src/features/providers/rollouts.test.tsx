@@ -4,7 +4,7 @@ import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
 import { progressText, readStages, stagesOf, stateOf } from './rules/rollouts'
-import { providerTexts } from './rules/texts'
+import { progressTexts, providerTexts } from './rules/texts'
 
 const rollout: Rollout = {
   id: 'r1',
@@ -32,8 +32,9 @@ test('stages are shares of the services, and the state is in words', () => {
     [5, 'now'],
     [20, 'todo'],
   ])
-  expect(progressText(rollout)).toBe('1 upgraded and healthy, 1 watched after the upgrade, 1 failed, 2 not upgraded')
-  expect(stateOf({ ...rollout, state: 'stopped', stop_reason: 'failures' }).text).toBe('Stopped by failures')
+  const { works, watched, failed, offered } = progressTexts
+  expect(progressText(rollout)).toBe(`1 ${works}, 1 ${watched}, 1 ${failed}, 2 ${offered}`)
+  expect(stateOf({ ...rollout, state: 'stopped', stop_reason: 'failures' }).text).toBe(providerTexts.stoppedByFailures)
   expect([readStages('5, 25,100'), readStages('5; 25'), readStages('')]).toEqual([[5, 25, 100], null, null])
 })
 
@@ -74,7 +75,7 @@ test('a version is rolled out; a refusal is shown', async () => {
     ]),
   )
   const { user } = renderAt('/p/acme/rollouts')
-  expect(await screen.findByText('No rollout yet')).toBeInTheDocument()
+  expect(await screen.findByText(providerTexts.noRollout)).toBeInTheDocument()
   await user.click(screen.getByRole('button', { name: 'Roll out a version' }))
   const dialog = await screen.findByRole('dialog')
   const stages = await within(dialog).findByLabelText('Stages, in percent')

@@ -4,7 +4,8 @@ import type { Repository, RepositoryReport } from '../../api/types'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem, session } from '../../test/server'
-import { draftOf, emptyForm, formOf, nameOf } from './rules/repository'
+import { draftOf, emptyForm, formOf, nameOf, reportLines } from './rules/repository'
+import { repositoryTexts } from './rules/texts'
 
 const report: RepositoryReport = {
   packages: 12,
@@ -64,7 +65,7 @@ test('a well-known repository is added with one click', async () => {
   portal([])
   const calls = answer('post', 'organizations/tern/repositories/', operation, 202)
   const { user } = renderAt('/o/tern/repositories')
-  expect(await screen.findByText('No repositories yet')).toBeInTheDocument()
+  expect(await screen.findByText(repositoryTexts.empty)).toBeInTheDocument()
   const button = await screen.findByRole('button', { name: 'Add Grafana' })
   expect(await violations()).toEqual([])
   answer('get', 'organizations/tern/repositories/', listOf([{ ...charts, name: 'grafana', url: suggestion.url }]))
@@ -79,7 +80,9 @@ test('a refresh shows what it found, and what is not offered has its reason', as
   answer('post', 'repositories/r1/refresh/', operation, 202)
   const { user } = renderAt('/o/tern/repositories')
   await user.click(await screen.findByRole('button', { name: 'Refresh charts' }))
-  expect(await screen.findByText(/Found: 12 packages in 80 versions, 2 new, 1 not offered/)).toBeInTheDocument()
+  const message = reportLines({ ...report, added: 2 }).join(', ')
+  expect(message.match(/\d+/g)).toEqual(['12', '80', '2', '1'])
+  expect(await screen.findByText(repositoryTexts.found(message), { exact: false })).toBeInTheDocument()
   await user.click(screen.getByText('1 not offered'))
   expect(screen.getByText('Its version is not a semantic version.')).toBeInTheDocument()
   expect(await violations()).toEqual([])

@@ -12,6 +12,7 @@ import { repositoriesQuery } from './api/repositories'
 import { RepositoryDialog } from './components/repository-dialog'
 import { RepositoryTable } from './components/repository-table'
 import { SuggestionsCard } from './components/suggestions-card'
+import { repositoryTexts } from './rules/texts'
 
 export function RepositoriesPage(): ReactElement {
   const org = useOrg()
@@ -45,7 +46,7 @@ export function RepositoriesPage(): ReactElement {
         isEmpty={(rows) => rows.length === 0}
         empty={
           <section className="card">
-            <Empty title="No repositories yet" action={isOwner && addButton}>
+            <Empty title={repositoryTexts.empty} action={isOwner && addButton}>
               A repository brings its charts into your catalogue. Each is fetched and checked when it is opened.
             </Empty>
           </section>

@@ -40,8 +40,8 @@ test('the menu opens the file, the commands, and what is left out', async () => 
 })
 
 test('a refusal is told in the dialog, and another tool can be tried', async () => {
-  answer('get', 'services/s1/export/', problem('service.uninstalled', 'This service is uninstalled', 'Why.'), 409)
+  answer('get', 'services/s1/export/', problem('service.uninstalled', 'Refused by the mock', 'Why.'), 409)
   renderAt('/o/tern/services/s1?do=export')
-  expect(await within(await dialog()).findByText('This service is uninstalled')).toBeInTheDocument()
+  expect(await within(await dialog()).findByText('Refused by the mock')).toBeInTheDocument()
   expect(within(await dialog()).getByRole('button', { name: 'Flux' })).toBeEnabled()
 })

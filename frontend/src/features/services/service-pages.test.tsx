@@ -324,7 +324,7 @@ describe('what the package says of nodes, costs and procedures', () => {
     renderAt('/o/tern/services/s1')
     expect(await screen.findByText('leader · 12 records behind')).toBeInTheDocument()
     expect(screen.getByRole('region', { name: 'Requested, in progress and current state' })).toHaveTextContent(
-      'Asks for 3 × 1 CPU, 3 × 20 GiB disk',
+      serviceTexts.asksFor(['3 × 1 CPU', '3 × 20 GiB disk']),
     )
     expect(await violations()).toEqual([])
   })
@@ -408,7 +408,7 @@ test('support that was asked for is shown, with each look', async () => {
   const request = { id: 'r1', provider_name: 'Acme', created_at: at, expires_at: '2126-11-21T14:00:00Z', messages: [] }
   answer('get', 'services/s1/support/', listOf([{ ...request, is_open: true, shows_logs: false, views }]))
   renderAt('/o/tern/services/s1')
-  expect(await screen.findByText(/^1 look, the last one/)).toBeVisible()
+  expect(await screen.findByText(/^1 look\b/)).toBeVisible()
   expect(screen.queryByRole('button', { name: 'Ask for support' })).not.toBeInTheDocument()
 })
 

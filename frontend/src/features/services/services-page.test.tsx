@@ -125,7 +125,7 @@ describe('the list', () => {
   test('without any service it leads to the catalogue', async () => {
     answer('get', list, listOf([]))
     renderAt('/o/tern/services')
-    expect(await screen.findByText('No services yet')).toBeInTheDocument()
+    expect(await screen.findByText(sharedTexts.noServices)).toBeInTheDocument()
   })
   test('a search without a result can be cleared', async () => {
     answer('get', list, listOf([]))

@@ -15,6 +15,7 @@ import { useLastError } from '../../lib/last-error'
 import { isFiltered, type ServiceFilters } from '../../lib/service-filters'
 import { servicesQuery } from '../../lib/services'
 import { useMayChange } from '../../lib/session'
+import { sharedTexts } from '../../lib/texts'
 import { BulkDialog } from './components/bulk-dialog'
 import { ListFilters } from './components/list-filters'
 import { ServiceTable } from './components/service-table'
@@ -65,7 +66,7 @@ export function ServicesPage(): ReactElement {
               Other filters may show more.
             </Empty>
           ) : (
-            <Empty title="No services yet" action={mayChange ? install : undefined}>
+            <Empty title={sharedTexts.noServices} action={mayChange ? install : undefined}>
               A service is a database, a stream or a cache that runs on one of your clusters. Choose one in the
               catalogue.
             </Empty>

@@ -108,7 +108,7 @@ test('during its install it leads to the operation, and services that are not th
   renderAt('/o/tern/stacks/k1')
   expect(await screen.findByText('Installing data')).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'View operation' })).toHaveAttribute('href', '/o/tern/operations/o1')
-  expect(screen.getAllByText('Not installed yet')).toHaveLength(2)
+  expect(screen.getAllByText(stackTexts.planned)).toHaveLength(2)
   expect(screen.queryByRole('link', { name: 'data-kafka' })).not.toBeInTheDocument()
 })
 

@@ -303,7 +303,7 @@ describe('what the bundled packages use', () => {
     expect(validateValues(own, { username: 'postgres' })).toEqual({ username: [formTexts.reserved] })
   })
   test('a wrong form is said with what is expected', () => {
-    expect(validateValues(own, { username: 'A' })).toEqual({ username: ['This takes lowercase letters.'] })
+    expect(validateValues(own, { username: 'A' })).toEqual({ username: [formTexts.pattern(['lowercase letters'], [])] })
   })
   test.each([
     [
@@ -368,14 +368,11 @@ describe('what the bundled packages use', () => {
   })
   test('what is wrong inside a list is found at the list, with its place', () => {
     const errors = {
-      'models.0.weight': ['The largest possible value is 100.'],
-      models: ['At most 2 are possible.'],
+      'models.0.weight': [formTexts.maximum(100)],
+      models: [formTexts.maxItems(2)],
       modelsDir: ['No.'],
     }
-    expect(errorsAt(errors, 'models')).toEqual([
-      'Entry 1, weight: The largest possible value is 100.',
-      'At most 2 are possible.',
-    ])
+    expect(errorsAt(errors, 'models')).toEqual([`Entry 1, weight: ${formTexts.maximum(100)}`, formTexts.maxItems(2)])
     expect(errorsAt(errors, 'other')).toEqual([])
   })
   test('free settings are checked by name and kind', () => {

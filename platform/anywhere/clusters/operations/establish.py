@@ -77,12 +77,16 @@ def establish(run: Run, cluster: Cluster) -> None:
     }
 
 
+def same_cluster_as(names: list[str]) -> str:
+    """Return the line for a cluster that the organization has connected under these names too."""
+    hint = "Each connection has its own account and services; a name can be used once in a namespace."
+    return f"This is the same cluster as {', '.join(names)}. {hint}"
+
+
 def _log_other_registrations(run: Run, cluster: Cluster) -> None:
     shared = selectors.shared(cluster)
     if shared["registrations"]:
-        names = ", ".join(one.name for one in shared["registrations"])
-        hint = "Each connection has its own account and services; a name can be used once in a namespace."
-        run.log(f"This is the same cluster as {names}. {hint}", step="inventory")
+        run.log(same_cluster_as([one.name for one in shared["registrations"]]), step="inventory")
     if shared["by_others"]:
         run.log(SHARED_WITH_OTHERS, step="inventory")
 

@@ -7,6 +7,9 @@ from urllib.parse import urlsplit
 
 PLACEHOLDERS = ("namespace", "service", "pod", "container", "from", "to", "from_ms", "to_ms")
 _PLACEHOLDER = re.compile(r"\{([A-Za-z_]*)\}")
+NO_ADDRESS = "Use an address that begins with https:// or http:// and has no spaces."
+HAS_LOGIN = "Leave out the user and password: everybody who sees the link would read them."
+PLACEHOLDER_IN_HOST = "Placeholders can stand after the host name alone."
 
 
 def problem_of(template: str) -> str:
@@ -17,11 +20,11 @@ def problem_of(template: str) -> str:
     except ValueError:
         is_address = False
     if not is_address or re.search(r"[\s\x00-\x1f\x7f]", template):
-        return "Use an address that begins with https:// or http:// and has no spaces."
+        return NO_ADDRESS
     if "@" in parts.netloc:
-        return "Leave out the user and password: everybody who sees the link would read them."
+        return HAS_LOGIN
     if "{" in parts.netloc:
-        return "Placeholders can stand after the host name alone."
+        return PLACEHOLDER_IN_HOST
     unknown = [name for name in _PLACEHOLDER.findall(template) if name not in PLACEHOLDERS]
     if unknown:
         known = ", ".join(f"{{{name}}}" for name in PLACEHOLDERS)

@@ -11,7 +11,7 @@ from anywhere.clusters import actions, selectors
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.errors import AlreadyRegistered, ClusterNameTaken, ClusterNotReady
 from anywhere.clusters.models import Cluster, Credential
-from anywhere.clusters.operations.establish import SHARED_WITH_OTHERS
+from anywhere.clusters.operations.establish import SHARED_WITH_OTHERS, same_cluster_as
 from anywhere.clusters.rules import access
 from anywhere.clusters.rules.access import account_name
 from anywhere.kubernetes.errors import Forbidden, TlsFailed, Unauthorized, Unreachable
@@ -284,7 +284,7 @@ def test_a_cluster_registered_again_by_another_address_is_recognised_and_has_an_
     FAKES.clusters["https://10.20.30.41:6443"] = fake
     source = text(None, {"server": "https://10.20.30.41:6443"})
     operation = carry_out(register(acme, alice, name="again", kubeconfig=source))
-    story = OperationEvent.objects.filter(operation=operation, message__contains="This is the same cluster as prod.")
+    story = OperationEvent.objects.filter(operation=operation, message=same_cluster_as(["prod"]))
     assert (operation.state, story.count(), len(accounts(fake))) == ("succeeded", 1, 2)
     again = Cluster.objects.get(name="again")
     assert selectors.shared(again)["registrations"] == [registered]

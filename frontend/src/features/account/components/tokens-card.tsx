@@ -111,11 +111,7 @@ export function TokensCard(): ReactElement {
           </div>
         }
         isEmpty={(list) => list.length === 0}
-        empty={
-          <div className="pad dim">
-            No tokens yet. A token gives the command line or a pipeline the same access as you.
-          </div>
-        }
+        empty={<div className="pad dim">{accountTexts.noTokens}</div>}
       >
         {(list) => (
           <table className="flat">

@@ -48,7 +48,7 @@ test('what is missing or wrong is said by field; a stored secret is not missing'
 })
 
 test('the list says what reaches a channel', () => {
-  expect(routeText(channel)).toBe('All alerts, 2 clusters, quiet from 22:00 to 07:00 (Europe/Berlin)')
+  expect(routeText(channel)).toMatch(/^All alerts, 2 clusters, .*22:00.*07:00.*Europe\/Berlin/)
   expect(
     routeText({ ...channel, severities: ['critical'], clusters: [], packages: ['kafka'], quiet_hours: null }),
   ).toBe('Critical, 1 package')

@@ -78,8 +78,7 @@ export function choicesOf(contexts: KubeconfigInspection['contexts'], selected: 
 
 /** Why this text is not worth sending: empty is null, too large says so. */
 export function refuseText(text: string): string | null {
-  if (new Blob([text]).size > largest)
-    return 'This is larger than 1 MiB. A kubeconfig is a few kilobytes: choose the right file.'
+  if (new Blob([text]).size > largest) return clusterTexts.kubeconfigTooLarge
   return null
 }
 

@@ -50,7 +50,8 @@ export function credentialLine(credential: Cluster['credential'], now: number): 
   if (credential.renewed_at) parts.push(`renewed ${moment(credential.renewed_at, now)}`)
   if (credential.expires_at) {
     const left = (Date.parse(credential.expires_at) - now) / 1000
-    const valid = credential.kind === 'service-account' ? clusterTexts.mayBeOff(age(left)) : `good for ${age(left)}`
+    const valid =
+      credential.kind === 'service-account' ? clusterTexts.mayBeOff(age(left)) : clusterTexts.goodFor(age(left))
     parts.push(left > 0 ? valid : 'expired')
   }
   return parts.join(', ') || 'does not expire'

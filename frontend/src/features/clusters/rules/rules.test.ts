@@ -113,7 +113,7 @@ describe('reach', () => {
   test('the credential says how long it is good', () => {
     expect(
       credentialLine({ kind: 'token', renewed_at: '2026-11-21T02:10:00', expires_at: '2026-11-22T02:20:00' }, now),
-    ).toBe('renewed 02:10, good for 12 h')
+    ).toBe(`renewed 02:10, ${clusterTexts.goodFor('12 h')}`)
     expect(
       credentialLine(
         { kind: 'service-account', renewed_at: '2026-11-21T02:10:00', expires_at: '2026-11-22T02:20:00' },
@@ -189,7 +189,7 @@ describe('kubeconfig', () => {
   })
   test('more than 1 MiB is not even sent', () => {
     expect(refuseText('a'.repeat(1024 * 1024))).toBeNull()
-    expect(refuseText('a'.repeat(1024 * 1024 + 1))).toContain('larger than 1 MiB')
+    expect(refuseText('a'.repeat(1024 * 1024 + 1))).toBe(clusterTexts.kubeconfigTooLarge)
   })
   test('rights are grouped by what they are for', () => {
     expect(

@@ -1,5 +1,5 @@
 /** The sentences of the cluster pages. */
-import { count } from '../../../lib/format'
+import { agreeing, count } from '../../../lib/format'
 
 export const clusterTexts = {
   practice: 'This is a practice cluster: simulated, nothing really runs, and nothing is charged.',
@@ -8,11 +8,11 @@ export const clusterTexts = {
   silent: (name: string) => `${name} does not answer`,
   noPodFits: 'No further pod fits now.',
   largestPod: (cpu: string, memory: string) => `The largest single pod that fits now: ${cpu} and ${memory}.`,
-  allAnswer: (all: number) => `${count(all, 'cluster')}, ${all === 1 ? 'it answers' : 'all of them answer'}.`,
+  allAnswer: (all: number) => `${count(all, 'cluster')}, ${agreeing(all, 'it answers', 'all of them answer')}.`,
   noneAnswers: (all: number) =>
-    `${count(all, 'cluster')}, ${all === 1 ? 'it does not answer' : 'none of them answers'}.`,
+    `${count(all, 'cluster')}, ${agreeing(all, 'it does not answer', 'none of them answers')}.`,
   someAnswer: (some: number, all: number) =>
-    `${count(all, 'cluster')}, ${some} of them ${some === 1 ? 'answers' : 'answer'}.`,
+    `${count(all, 'cluster')}, ${some} of them ${agreeing(some, 'answers', 'answer')}.`,
   whileSilent: 'Services keep running on a cluster that does not answer, but they cannot be monitored or changed.',
   mayBeOff: (time: string) => `the portal may be off for ${time}`,
   kubeconfigRead: (host: string, user: string | undefined, credential: string) =>
@@ -23,4 +23,7 @@ export const clusterTexts = {
   withoutIngress: 'Web services are reached by port-forward',
   measured: 'Use of CPU and memory is measured',
   withoutGpu: 'GPU services do not fit here',
+  empty: 'No cluster yet',
+  kubeconfigTooLarge: 'This is larger than 1 MiB. A kubeconfig is a few kilobytes: choose the right file.',
+  goodFor: (time: string) => `good for ${time}`,
 }

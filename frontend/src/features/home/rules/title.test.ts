@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { sharedTexts } from '../../../lib/texts'
 import { attentionVerdict } from './attention'
 import { homeTexts } from './texts'
 import { homeTitle } from './title'
@@ -6,9 +7,9 @@ import { homeTitle } from './title'
 const none = { healthy: 0, progressing: 0, degraded: 0, failed: 0, suspended: 0, unknown: 0 }
 
 test.each([
-  [[], none, homeTexts.noServices, homeTexts.installFirst],
+  [[], none, sharedTexts.noServices, homeTexts.installFirst],
   [[], { ...none, healthy: 1, suspended: 1 }, homeTexts.nothingToDo, homeTexts.someHealthy(1, 2)],
-  [[], { ...none, healthy: 3 }, homeTexts.allRunning, homeTexts.allHealthy(3)],
+  [[], { ...none, healthy: 3 }, sharedTexts.allRunning, homeTexts.allHealthy(3)],
   [
     [1],
     { ...none, healthy: 1, failed: 1 },

@@ -1,6 +1,7 @@
 /** What the head of Home says. */
 
 import type { Overview } from '../../../api/types'
+import { sharedTexts } from '../../../lib/texts'
 import { homeTexts } from './texts'
 
 /** The number of things that need a person is the title. */
@@ -8,12 +9,12 @@ export function homeTitle(overview: Pick<Overview, 'needs_attention' | 'counts'>
   const needs = overview.needs_attention.length
   const all = Object.values(overview.counts).reduce((sum, n) => sum + n, 0)
   const isAllHealthy = overview.counts.healthy === all
-  const fineTitle = isAllHealthy ? homeTexts.allRunning : homeTexts.nothingToDo
+  const fineTitle = isAllHealthy ? sharedTexts.allRunning : homeTexts.nothingToDo
   const title = needs === 0 ? fineTitle : homeTexts.toDo(needs)
   if (all === 0)
     return needs === 0
-      ? { title: homeTexts.noServices, lead: homeTexts.installFirst }
-      : { title, lead: `${homeTexts.noServices}.` }
+      ? { title: sharedTexts.noServices, lead: homeTexts.installFirst }
+      : { title, lead: `${sharedTexts.noServices}.` }
   if (isAllHealthy) return { title, lead: homeTexts.allHealthy(all) }
   const lead = homeTexts.someHealthy(overview.counts.healthy, all)
   return { title, lead: needs ? `${lead} ${homeTexts.urgentFirst}` : lead }

@@ -2,6 +2,7 @@
 import { type ReactElement, useLayoutEffect, useRef } from 'react'
 import type { ClusterOptions, NameCheck, Package } from '../../../api/types'
 import { Icon } from '../../../components/icon'
+import { installTexts } from '../rules/texts'
 
 export interface NameBlockProps {
   item: Package
@@ -57,8 +58,7 @@ export function NameBlock(props: NameBlockProps): ReactElement {
       </p>
       {check?.kept?.cluster === props.cluster && check.kept.namespace === namespace && (
         <p className="note small v-degraded" role="status">
-          An earlier service of this name left its data. This install uses that data and its passwords, so choose the
-          plan it had. To start empty, choose another name.
+          {installTexts.dataLeft}
         </p>
       )}
       <div className="fields">

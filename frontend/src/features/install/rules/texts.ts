@@ -10,4 +10,7 @@ export const installTexts = {
   valueRefused: (refusal: string) => `A value has errors: ${refusal}`,
   checking: 'Checking your clusters against your choices…',
   slow: 'This takes longer than usual.',
+  dataLeft:
+    'An earlier service of this name left its data. This install uses that data and its passwords, ' +
+    'so choose the plan it had. To start empty, choose another name.',
 }

@@ -1,4 +1,5 @@
 import type { Operation, Step } from '../../../api/types'
+import { operationTexts } from './texts'
 import { timeline, timeSentence, workloadStep } from './timeline'
 
 const step = (over: Partial<Step>): Step => ({
@@ -80,13 +81,21 @@ describe('timeline', () => {
 
 describe('the time of an operation', () => {
   test.each([
-    ['while it runs, with what is usual', operation({ usual_seconds: 180 }), '1 min 48 s so far, usually about 3 min'],
-    ['while it runs, with nothing known', operation({}), '1 min 48 s so far'],
+    [
+      'while it runs, with what is usual',
+      operation({ usual_seconds: 180 }),
+      operationTexts.soFar('1 min 48 s', '3 min'),
+    ],
+    ['while it runs, with nothing known', operation({}), operationTexts.soFar('1 min 48 s')],
     ['when it is over', operation({ state: 'succeeded', finished_at: '2026-11-21T14:00:59Z' }), 'took 47 s'],
     ['when it waits', operation({ state: 'queued', started_at: null }), 'Queued'],
-    ['when it never began', operation({ state: 'superseded', started_at: null }), 'Did not start'],
+    ['when it never began', operation({ state: 'superseded', started_at: null }), operationTexts.neverStarted],
   ])('%s', (_, given, expected) => {
     expect(timeSentence(given, now)).toBe(expected)
+  })
+
+  test('names what is usual when that is known', () => {
+    expect(timeSentence(operation({ usual_seconds: 180 }), now)).toMatch(/1 min 48 s.*3 min/)
   })
 })
 

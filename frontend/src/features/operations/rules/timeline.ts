@@ -2,6 +2,7 @@
 import type { Operation, Step, VerdictName } from '../../../api/types'
 import { duration, inLocalTime, secondsBetween } from '../../../lib/format'
 import { currentStep, isFinal } from '../../../lib/operations'
+import { operationTexts } from './texts'
 
 export type StepTone = 'done' | 'now' | 'bad' | 'todo' | 'off'
 export interface TimelineRow {
@@ -53,12 +54,12 @@ export function timeline(operation: Pick<Operation, 'steps' | 'state'>, now: num
 
 /** "1 min 48 s so far, usually about 3 min" or how long it took. */
 export function timeSentence(operation: Operation, now: number): string {
-  if (!operation.started_at) return operation.state === 'queued' ? 'Queued' : 'Did not start'
+  if (!operation.started_at) return operation.state === 'queued' ? 'Queued' : operationTexts.neverStarted
   const seconds = secondsBetween(operation.started_at, operation.finished_at, now)
   const taken = seconds < 1 && operation.finished_at ? 'under 1 s' : duration(seconds)
   if (isFinal(operation.state)) return `took ${taken}`
-  const usual = operation.usual_seconds ? `, usually about ${duration(Math.round(operation.usual_seconds))}` : ''
-  return `${taken} so far${usual}`
+  const usual = operation.usual_seconds ? duration(Math.round(operation.usual_seconds)) : undefined
+  return operationTexts.soFar(taken, usual)
 }
 
 /** The step the workloads belong to: "settle" by name, else the one under way, failed or last done. */

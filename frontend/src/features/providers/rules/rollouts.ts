@@ -1,11 +1,12 @@
 /** A rollout in words and stages. */
 import type { Rollout, VerdictName } from '../../../api/types'
 import { count, duration } from '../../../lib/format'
+import { progressTexts, providerTexts } from './texts'
 
 export const isActive = (rollout: Rollout): boolean => rollout.state === 'running' || rollout.state === 'paused'
 
 const stopped: Record<Rollout['stop_reason'], string> = {
-  failures: 'Stopped by failures',
+  failures: providerTexts.stoppedByFailures,
   person: 'Stopped',
   withdrawn: 'Ended: the version is not listed any more',
   '': 'Stopped',
@@ -34,15 +35,7 @@ export function stagesOf(rollout: Rollout): Stage[] {
   }))
 }
 
-const labels: [keyof Rollout['services'], string][] = [
-  ['works', 'upgraded and healthy'],
-  ['upgrading', 'being upgraded'],
-  ['watched', 'watched after the upgrade'],
-  ['failed', 'failed'],
-  ['refused', 'not possible'],
-  ['offered', 'not upgraded'],
-  ['left', 'on another version, or not seen'],
-]
+const labels = Object.entries(progressTexts) as [keyof typeof progressTexts, string][]
 
 /** "3 upgraded and healthy, 1 failed", without what is none. */
 export function progressText({ services }: Rollout): string {

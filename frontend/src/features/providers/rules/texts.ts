@@ -10,4 +10,20 @@ export const providerTexts = {
   wrongStages: 'Give percentages that grow to 100, such as 5, 25, 100.',
   adoption: (newest: string, some: number, all: number) => `${newest}, the newest, runs in ${some} of ${all}`,
   earlierAdoption: (weeks: number, some: number, all: number) => `${weeks} weeks ago in ${some} of ${all}`,
+  nothingPublished: 'Nothing published yet',
+  noRollout: 'No rollout yet',
+  notSaved: 'Not saved yet',
+  saved: 'Everything is saved',
+  stoppedByFailures: 'Stopped by failures',
+}
+
+/** What the services of a rollout are called by their state, in the order in which they are told. */
+export const progressTexts = {
+  works: 'upgraded and healthy',
+  upgrading: 'being upgraded',
+  watched: 'watched after the upgrade',
+  failed: 'failed',
+  refused: 'not possible',
+  offered: 'not upgraded',
+  left: 'on another version, or not seen',
 }

@@ -12,6 +12,7 @@ import { count } from '../../../lib/format'
 import { useMayChange, useRole } from '../../../lib/session'
 import { useRepositories } from '../api/repositories'
 import { reportLines } from '../rules/repository'
+import { repositoryTexts } from '../rules/texts'
 import { Refusals } from './refusals'
 
 function State({ row }: { row: Repository }): ReactElement {
@@ -97,7 +98,7 @@ function Row({
           <State row={row} />
           <Refusals report={row.report} />
           <div role="status" className="small">
-            {refresh.isPending ? 'Asking the repository' : message && `Found: ${message}.`}
+            {refresh.isPending ? 'Asking the repository' : message && repositoryTexts.found(message)}
           </div>
         </div>
       </td>

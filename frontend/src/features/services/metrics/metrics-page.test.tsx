@@ -64,7 +64,7 @@ const panel = (name: string) => screen.findByRole('region', { name })
 test('a panel says now, least and most, and a problem stays in its panel', async () => {
   answer('get', 'services/s1/metrics/', metrics)
   renderAt(address)
-  expect(await panel('CPU')).toHaveTextContent('Now 0.3 cores. Least 0.1 cores, most 0.3 cores')
+  expect(await panel('CPU')).toHaveTextContent(`0.3 cores. ${metricTexts.range('0.1 cores', '0.3 cores')}`)
   expect(await panel('Commits')).toHaveTextContent('The query took too long.')
   expect(screen.getByRole('link', { name: 'Scaled to 3' })).toHaveAttribute('href', '/o/tern/operations/o1')
   expect(await violations()).toEqual([])

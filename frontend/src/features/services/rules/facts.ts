@@ -22,7 +22,7 @@ export function desiredText(service: Pick<Service, 'desired' | 'scaling' | 'pack
     const n = service.desired.replicas[part.component] ?? part.replicas
     return `${n} ${n === 1 ? one(part.title.toLowerCase()) : part.title.toLowerCase()}`
   })
-  const update = service.update ? `. Package ${service.update.version} is available` : ''
+  const update = service.update ? `. ${serviceTexts.updateAvailable(service.update.version)}` : ''
   const version = service.server_version
     ? `${service.server_version}, package ${service.desired.version}`
     : service.desired.version

@@ -1,6 +1,7 @@
 /** What a node says of itself, in a few words; and what a service asks its cluster for. */
 import type { Cost, ServiceNode } from '../../../api/types'
 import { bytes } from '../../../lib/format'
+import { serviceTexts } from './texts'
 
 const plural: Record<string, [string, string]> = {
   seconds: ['second', 'seconds'],
@@ -34,5 +35,5 @@ export function costSentence(costs: Cost[] | undefined): string {
       .map((cost) => `${cost.times > 1 ? `${cost.times} × ` : ''}${cost.each}`)
     return `${parts.join(' + ')} ${units[unit]}`
   })
-  return `Asks for ${sums.join(', ')}`
+  return serviceTexts.asksFor(sums)
 }

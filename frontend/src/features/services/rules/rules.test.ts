@@ -35,7 +35,7 @@ describe('asked for', () => {
     }
     expect(desiredText(service)).toEqual({
       big: 'Standard, 3 brokers',
-      small: 'Kafka 4.3.1, package 2.4.0. Package 2.4.1 is available',
+      small: `Kafka 4.3.1, package 2.4.0. ${serviceTexts.updateAvailable('2.4.1')}`,
     })
     expect(desiredText({ ...service, server_version: '', update: null }).small).toBe('Kafka 2.4.0')
     expect(

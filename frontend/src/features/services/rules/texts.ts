@@ -1,14 +1,14 @@
 /** The sentences of the service pages. */
-import { listed } from '../../../lib/format'
+import { agreeing, listed } from '../../../lib/format'
 
 export const serviceTexts = {
   whoMayScale: 'Owners and members can scale.',
   noAddress: 'Nothing that its chart installed has an address.',
   whoSeesCredentials: 'Owners and members of this organization can see them.',
   forwardsPort: 'It brings the service to a port of your machine while it runs.',
-  othersBound: (names: string[]) => `${listed(names)} ${names.length === 1 ? 'is' : 'are'} bound to it`,
+  othersBound: (names: string[]) => `${listed(names)} ${agreeing(names.length, 'is', 'are')} bound to it`,
   unbindFirst: (others: number) => {
-    const them = others === 1 ? 'it' : 'them'
+    const them = agreeing(others, 'it', 'them')
     return (
       `and will not work without it. Uninstall ${them} first, ` +
       `or go on and bind ${them} to another service afterwards.`
@@ -31,5 +31,7 @@ export const serviceTexts = {
   started: (started: number, refused: number) =>
     refused === 0
       ? `All ${started} started.`
-      : `${started} started, ${refused} ${refused === 1 ? 'was' : 'were'} refused.`,
+      : `${started} started, ${refused} ${agreeing(refused, 'was', 'were')} refused.`,
+  asksFor: (sums: string[]) => `Asks for ${sums.join(', ')}`,
+  updateAvailable: (version: string) => `Package ${version} is available`,
 }

@@ -148,7 +148,7 @@ test('a free span is refused when it ends before it begins', async () => {
   fireEvent.change(await screen.findByLabelText('From'), { target: { value: '2026-01-02T10:00' } })
   fireEvent.change(screen.getByLabelText('To'), { target: { value: '2026-01-02T09:00' } })
   await user.click(screen.getByRole('button', { name: 'Show' }))
-  expect(screen.getByRole('alert')).toHaveTextContent('before the end')
+  expect(screen.getByRole('alert')).toHaveTextContent(timelineTexts.wrongOrder)
   fireEvent.change(screen.getByLabelText('To'), { target: { value: '2026-01-02T11:00' } })
   await user.click(screen.getByRole('button', { name: 'Show' }))
   await waitFor(() =>
@@ -187,7 +187,7 @@ test('a young service is shown from its install until now', async () => {
   const calls = answerWith(timeline)
   answer('get', 'services/s1/', { ...service, created_at: created })
   const { user } = renderAt(address)
-  expect(await screen.findByText(/^Hatched beside Logs/)).toBeInTheDocument()
+  expect(await screen.findByText(timelineTexts.notCounted, { exact: false })).toBeInTheDocument()
   const from = Date.parse(calls[0]?.url.searchParams.get('from') ?? '')
   expect(Date.parse(created) - from).toBeGreaterThan(0)
   expect(Date.parse(created) - from).toBeLessThan(minute)

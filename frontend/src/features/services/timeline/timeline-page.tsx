@@ -30,7 +30,7 @@ function Limits({ timeline, logs }: { timeline: Timeline; logs: string }): React
       </p>
       <p className="row">
         <i className="hatched" aria-hidden="true" />
-        Hatched beside Logs: no lines of this time could be counted.
+        {timelineTexts.notCounted}
       </p>
       <p>Times in {Intl.DateTimeFormat().resolvedOptions().timeZone}.</p>
     </div>

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import type { Operation, StackMember } from '../../../api/types'
 import { sharedTexts } from '../../../lib/texts'
 import { absence, boundTo, desiredText, seen } from './stack'
+import { stackTexts } from './texts'
 
 const member = (
   name: string,
@@ -76,7 +77,7 @@ test('while it is being installed, a service whose turn has not come is nothing 
 })
 
 test('a service that is not there says whether it comes or has gone', () => {
-  expect(absence(member('a', 'unknown', 'planned'))).toBe('Not installed yet')
+  expect(absence(member('a', 'unknown', 'planned'))).toBe(stackTexts.planned)
   expect(absence(member('a', 'unknown', 'uninstalled'))).toBe('Uninstalled')
 })
 

@@ -4,6 +4,7 @@ import type { Stack, StackMember, VerdictName } from '../../../api/types'
 import { count } from '../../../lib/format'
 import { isActive } from '../../../lib/operations'
 import { sharedTexts } from '../../../lib/texts'
+import { stackTexts } from './texts'
 
 const here = (stack: Pick<Stack, 'members'>): StackMember[] => stack.members.filter((each) => each.state === 'present')
 
@@ -34,7 +35,7 @@ export function seen(stack: Pick<Stack, 'state' | 'members' | 'health' | 'operat
 
 /** What stands in the place of the health of a service that is not there. */
 export function absence(member: Pick<StackMember, 'state'>): string {
-  return member.state === 'planned' ? 'Not installed yet' : 'Uninstalled'
+  return member.state === 'planned' ? stackTexts.planned : 'Uninstalled'
 }
 
 /** The names of services as the members that use them know them. */

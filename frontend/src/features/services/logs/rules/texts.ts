@@ -1,14 +1,14 @@
 /** Names and texts of a log for people. */
 
 import type { LogContainer } from '../../../../api/types'
-import { clock, moment } from '../../../../lib/format'
+import { agreeing, clock, moment } from '../../../../lib/format'
 
 export const logTexts = {
   nothingStarted: 'Nothing has started yet',
   notStarted: 'The container has not started yet',
   noLines: 'No lines yet',
   skipped: (skipped: number) =>
-    `${skipped.toLocaleString('en-GB')} ${skipped === 1 ? 'line' : 'lines'} left out here: ` +
+    `${skipped.toLocaleString('en-GB')} ${agreeing(skipped, 'line', 'lines')} left out here: ` +
     'the log was written faster than it can be sent.',
   rotated: (gaps: string[]) => `Lines of ${gaps.join(', ')} may be missing here: the node rotated the log.`,
 }

@@ -110,7 +110,7 @@ test('one sentence says the newest value, the least and the most', () => {
   expect(summary && sentence(summary, two, times, 661_000)).toEqual({
     newest: 'Now 0.3 cores',
     isNow: true,
-    range: 'Least 0.1 cores, most 0.6 cores',
+    range: metricTexts.range('0.1 cores', '0.6 cores'),
   })
   expect(summary && sentence(summary, two, times, 9_000_000)).toMatchObject({ isNow: false })
   expect(summaryOf(panel('cores', series('a', [null, null])))).toBeNull()

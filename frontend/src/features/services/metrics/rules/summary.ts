@@ -2,6 +2,7 @@
 import type { MetricMark, MetricPanel } from '../../../../api/types'
 import { moment } from '../../../../lib/format'
 import type { Line } from './lines'
+import { metricTexts } from './texts'
 import { formatValue } from './units'
 
 export interface Summary {
@@ -67,7 +68,7 @@ export function sentence(
   return {
     newest: `${when} ${formatValue(value, unit)}${label ? ` (${label})` : ''}`,
     isNow,
-    range: `Least ${formatValue(least, unit)}, most ${formatValue(most, unit)}`,
+    range: metricTexts.range(formatValue(least, unit), formatValue(most, unit)),
   }
 }
 

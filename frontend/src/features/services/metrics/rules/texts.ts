@@ -9,4 +9,5 @@ export const metricTexts = {
   volumeFull: (name: string, percent: number) => `${name} is ${percent} % full`,
   volumesFull: (names: string[], fullest: string, percent: number) =>
     `${listed(names)} are nearly full, ${fullest} by ${percent} %`,
+  range: (least: string, most: string) => `Least ${least}, most ${most}`,
 }

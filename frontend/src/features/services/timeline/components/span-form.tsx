@@ -2,6 +2,7 @@
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { Button } from '../../../../components/button'
 import { toLocalField } from '../../../../lib/mutes'
+import { timelineTexts } from '../rules/texts'
 import { timeText } from '../rules/view'
 
 const longest = 90 * 86_400_000
@@ -22,7 +23,7 @@ export function SpanForm({
       Number.isNaN(begin) || Number.isNaN(end)
         ? 'Choose both times.'
         : begin >= Math.min(end, Date.now())
-          ? 'The begin has to be before the end, and before now.'
+          ? timelineTexts.wrongOrder
           : end - begin > longest
             ? 'At most 90 days can be shown at once.'
             : ''

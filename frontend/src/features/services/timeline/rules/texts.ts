@@ -8,4 +8,6 @@ export const timelineTexts = {
   kept: (operations: string, events: string) =>
     `Operations are kept ${operations}; health, alerts, cluster events and restarts ${events}, ` +
     'longer than the hour that clusters keep their events.',
+  notCounted: 'Hatched beside Logs: no lines of this time could be counted.',
+  wrongOrder: 'The begin has to be before the end, and before now.',
 }

@@ -1,0 +1,6 @@
+/** The sentences of the page of repositories. */
+
+export const repositoryTexts = {
+  empty: 'No repositories yet',
+  found: (message: string) => `Found: ${message}.`,
+}
