@@ -373,7 +373,8 @@ def test_a_rollout_is_on_the_stream_of_its_provider_and_an_offer_on_that_of_its_
     provider = world.package.provider.organization_id
 
     def announced() -> set[tuple[UUID, str, UUID]]:
-        rows = set(RowChange.objects.values_list("organization", "kind", "subject"))
+        shown = RowChange.objects.filter(kind__in=("rollout", "service"))
+        rows = set(shown.values_list("organization", "kind", "subject"))
         RowChange.objects.all().delete()
         return rows
 

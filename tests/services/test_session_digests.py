@@ -6,12 +6,14 @@ from datetime import timedelta
 
 import pytest
 from django.conf import settings as django_settings
+from django.contrib.sessions.backends.db import SessionStore as DatabaseSession
 from django.contrib.sessions.models import Session
 from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
 from django.utils import timezone
 from rest_framework.test import APIClient
 
+from anywhere.accounts.sessions import SessionStore
 from anywhere.accounts.tokens import digest
 from services.actions import page_visits
 from services.models import PageVisit, ServicePage
@@ -49,21 +51,25 @@ def test_what_is_stored_is_no_cookie(page):
 
 
 @pytest.mark.django_db(transaction=True)
-def test_people_stay_signed_in_when_the_portal_is_upgraded(page, settings):
+def test_people_stay_signed_in_when_the_portal_is_upgraded(page):
+    user = page.service.organization.memberships.get().user
+    sign_in()
+    signed_in = SessionStore().decode(Session.objects.get().session_data)
     executor = MigrationExecutor(connection)
-    newest, engine = executor.loader.graph.leaf_nodes(), settings.SESSION_ENGINE
+    newest = executor.loader.graph.leaf_nodes()
     try:
         executor.migrate([("accounts", "0003_consoles")])
-        settings.SESSION_ENGINE = "django.contrib.sessions.backends.db"
-        cookie = sign_in()
+        session = DatabaseSession()
+        session.update(signed_in)
+        session.create()
+        cookie = session.session_key
         assert Session.objects.get().session_key == cookie
         PageVisit.objects.create(
-            page=page, user=page.service.organization.memberships.get().user, session_key=cookie,
+            page=page, user=user, session_key=cookie,
             digest=digest("of-the-page"), is_entered=True, expires_at=timezone.now() + timedelta(hours=1),
         )  # fmt: skip
     finally:
         MigrationExecutor(connection).migrate(newest)
-    settings.SESSION_ENGINE = engine
     assert cookie not in (Session.objects.get().session_key, PageVisit.objects.get().session_key)
     assert is_signed_in(cookie)
     assert page_visits.visited_page(page.label, "of-the-page") == page
