@@ -44,6 +44,7 @@ def test_psql_reads_data_and_nothing_is_left_running(
 
     for number, cut in enumerate(("closed", "killed")):
         person = ConsolePerson(portal, portal.token(), service["id"], console="shell", cols="132", rows="40")
+        person.type("while [ \"$(stty size)\" = '0 0' ]; do :; done; ")  # the node sets the size after the start
         person.type(f"stty size; nohup sleep 4{number}99 >/dev/null & sleep 4{number}99\r")
         person.read("40 132")
         aw.wait_for(lambda: left() == 2, what="both run")

@@ -52,13 +52,15 @@ def write_watcher(folder: Path, **selectors: str) -> str:
         {"title": title, "kind": "line", "unit": "bytes", "queries": [{"label": "{{pod}}", "expression": query % one}]}
         for title, one in selectors.items()
     ]
-    about = yaml.safe_load(PACKAGE) | {"monitoring": {"dashboard": "dashboard.yaml"}}
+    parts = {part: f"monitoring/{part}.yaml" for part in ("alerts", "dashboard")}
+    alert = {"name": "Down", "for": "1m", "severity": "info", "summary": "It is down.", "help": "Start it."}
     files = {
         "Chart.yaml": "apiVersion: v2\nname: watcher\nversion: 1.0.0\n",
         "values.yaml": "size: 1\n",
-        "package.yaml": yaml.safe_dump(about),
+        "package.yaml": yaml.safe_dump(yaml.safe_load(PACKAGE) | {"monitoring": parts}),
         "plans/small.yaml": "{}",
-        "dashboard.yaml": yaml.safe_dump({"panels": panels}),
+        parts["alerts"]: yaml.safe_dump({"alerts": [{**alert, "expression": 'up{namespace="$namespace"} == 0'}]}),
+        parts["dashboard"]: yaml.safe_dump({"panels": panels}),
         "templates/main.yaml": deployment({"image": "registry.k8s.io/pause:3.10.1"}),
     }
     for file, text in files.items():
@@ -79,10 +81,11 @@ def test_an_organization_does_not_get_the_series_of_another(
     endpoint = {"namespace": "monitoring", "service": "prometheus", "port": 9090}
     api.call("POST", f"clusters/{cluster}/monitoring/", {"endpoint": endpoint})
 
-    named = aw.json("publish", write_watcher(tmp_path, Named=f'namespace="{name}"'), "--provider", name, code=1)
-    assert named["error"]["code"] == "package.dashboard"
-
     own, whole = 'namespace="$namespace", pod=~"$release-.*"', 'namespace="$namespace"'
+    named = write_watcher(tmp_path, Own=own, Named=f'namespace="{name}", pod!="$release"')
+    refusal = aw.json("publish", named, "--provider", name, code=1)["error"]
+    assert refusal["code"] == "package.dashboard" and "Named" in refusal["detail"]
+
     aw.json("publish", write_watcher(tmp_path, Own=own, Whole=whole), "--provider", name)
     theirs.install(f"{name}/watcher", "", {}, namespace=name)
 
