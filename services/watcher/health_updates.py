@@ -10,7 +10,8 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from anywhere.kubernetes.health import FAILED, HEALTHY, PROGRESSING, UNKNOWN, Health
+from anywhere.kubernetes.health import DEGRADED, FAILED, HEALTHY, PROGRESSING, UNKNOWN, Health
+from anywhere.kubernetes.health.pods import just_restarted
 from anywhere.kubernetes.kinds import POD_KINDS
 from anywhere.kubernetes.release_health import objects_seen, service_health
 from anywhere.lib import redact
@@ -130,6 +131,9 @@ def _observe(
         found.objects, found.pods, found.claims, found.events, now,
         missing=missing, progressing_since=progressing_since,
     )  # fmt: skip
+    was_crashing = shown.verdict in (FAILED, DEGRADED) and shown.code.startswith("container.")
+    if was_crashing and health.verdict == PROGRESSING and any(just_restarted(pod, now) for pod in found.pods):
+        health = Health(shown.verdict, shown.code, shown.reason)  # until it stays up: else each restart is a new start
     has_pods = found.pods or any(obj["kind"] in POD_KINDS for obj in found.objects)
     if health == Health(HEALTHY) and not missing and not has_pods:
         health = _health_without_workloads(is_applied)

@@ -103,10 +103,7 @@ def check(service: Service, gateways: Gateways) -> Check:
         assert words in found.title, found
         while not (service.verdict == "failed" and service.health_code == code):
             service.refresh_from_db()
-            # A container that has ended once may be waiting for another service: its cause is shown before it fails.
-            may_recover = service.health_code == code and not found.certain
-            limit = ends if may_recover else known + 15
-            assert time.monotonic() < limit, f"{service.verdict} {service.health_code}: {service.reason}"
+            assert time.monotonic() < known + 15, f"{service.verdict} {service.health_code}: {service.reason}"
             time.sleep(0.2)
         assert words in service.reason
 

@@ -1,0 +1,42 @@
+"""A container without a readiness probe is ready for a moment at each restart; its service does not flap with it."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+from uuid import uuid4
+
+import pytest
+
+from services.watcher.health_updates import ShownHealth, evaluate
+from services.watcher.object_cache import Manifest, ObjectCache, Reference, WatchedService
+from tests.services.watcher.test_object_cache import put, raw
+
+NOW = datetime(2026, 1, 2, 12, tzinfo=UTC)
+
+
+@pytest.mark.parametrize(
+    ("before", "runs_for", "after"),
+    [
+        (("failed", "container.exited"), 1, "failed"),
+        (("failed", "container.exited"), 60, "healthy"),
+        (("healthy", ""), 1, "progressing"),
+    ],
+)
+def test_a_failed_service_stays_so_until_its_container_stays_up(before, runs_for, after):
+    service, shown = uuid4(), ShownHealth(*before, "", NOW)
+    cache = ObjectCache()
+    cache.set_services([WatchedService(service, "shop", "web", True)])
+    cache.set_manifest(service, Manifest(1, "1", (Reference("apps/v1", "StatefulSet", "shop", "web"),)))
+    running = {"running": {"startedAt": (NOW - timedelta(seconds=runs_for)).isoformat()}}
+    container = {"name": "main", "ready": True, "state": running, "lastState": {"terminated": {"exitCode": 7}}}
+    status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}], "containerStatuses": [container]}
+    counts = dict.fromkeys(("observedGeneration", "replicas", "readyReplicas", "updatedReplicas"), 1)
+    release = {"labels": {"name": "web", "version": "1", "status": "deployed"}}
+    for obj in (
+        raw("Release", "sh.helm.release.v1.web.v1", metadata=release),
+        raw("StatefulSet", "web", apiVersion="apps/v1", metadata={"generation": 1}, status=counts),
+        raw("Pod", "web-0", ("StatefulSet", "web"), spec={"containers": [{"name": "main"}]}, status=status),
+    ):
+        put(cache, obj)
+    evaluate(cache, service, shown, NOW, {}, frozenset())
+    assert shown.verdict == after
