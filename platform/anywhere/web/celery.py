@@ -15,4 +15,5 @@ app.config_from_object("django.conf:settings", namespace="CELERY")
 app.autodiscover_tasks()  # of every installed app
 app.conf.beat_schedule = BEAT_SCHEDULE
 
-from anywhere.web import heartbeats, task_connections, task_logs, traces  # noqa: E402, F401  (they register what runs beside tasks)
+# They register what runs beside tasks.
+from anywhere.web import heartbeats, task_connections, task_logs, traces, worker_start  # noqa: E402, F401

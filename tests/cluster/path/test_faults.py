@@ -98,6 +98,14 @@ def test_thirty_kills_at_random_moments(
             names.remove(name)
 
 
+def test_a_new_worker_removes_the_kubeconfig_of_a_dead_one_without_any_work(portal: Portal) -> None:
+    left = portal.home / "run" / "helm-1-0-dead" / "kubeconfig"
+    left.parent.mkdir(parents=True)
+    left.write_text("{}")
+    assert kill(portal, "worker")
+    eventually(lambda: not left.exists(), "it is removed", 60)
+
+
 def test_everything_killed_at_once_leaves_nothing_behind(
     portal: Portal, aw: CommandLine, kubeconfig: str, names: list[str]
 ) -> None:

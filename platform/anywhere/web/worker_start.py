@@ -1,0 +1,17 @@
+"""What a worker cleans up when it starts."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from celery.signals import worker_ready
+from django.conf import settings
+
+from anywhere.helm import private_dirs
+
+
+@worker_ready.connect
+def remove_abandoned_files(**kwargs: Any) -> None:
+    """Remove the kubeconfigs and values that a killed worker left: its successor may not run Helm for days."""
+    private_dirs.sweep(Path(settings.RUN_DIR))
