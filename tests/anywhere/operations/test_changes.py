@@ -230,7 +230,7 @@ async def test_the_urgent_channel_is_subscribed_again_after_its_connection_was_l
     assert (await reader.next())["everything"] is True
 
     async def subscribed() -> None:
-        while not pubsub.client().pubsub_numsub(changes.URGENT_CHANNEL)[0][1]:
+        while stream.hub()._reader is None or not pubsub.client().pubsub_numsub(changes.URGENT_CHANNEL)[0][1]:
             await asyncio.sleep(0.01)
 
     await asyncio.wait_for(subscribed(), 30)

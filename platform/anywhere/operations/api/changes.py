@@ -90,7 +90,8 @@ class ChangePoller:
             async with hub().listening(changes.URGENT_CHANNEL) as urgent:
                 while self._listeners:
                     with suppress(TimeoutError):
-                        await asyncio.wait_for(urgent.wait(), POLL_SECONDS)
+                        async with asyncio.timeout(POLL_SECONDS):
+                            await urgent.wait()
                     urgent.clear()
                     await hub().reconnect()
                     try:
@@ -161,7 +162,8 @@ async def _change_stream(request: HttpRequest, slug: str, organization: UUID, af
         until, checked = found.until, time.monotonic()
         while True:
             try:
-                await asyncio.wait_for(listener.woken.wait(), KEEPALIVE_SECONDS)
+                async with asyncio.timeout(KEEPALIVE_SECONDS):
+                    await listener.woken.wait()
             except TimeoutError:
                 pass
             if time.monotonic() - checked >= KEEPALIVE_SECONDS:

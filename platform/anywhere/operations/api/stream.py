@@ -80,10 +80,12 @@ class Hub:
                 self._connected_at = time.monotonic()
                 client = redis.asyncio.Redis.from_url(settings.REDIS_URL, socket_connect_timeout=1)
                 self._pubsub = client.pubsub(ignore_subscribe_messages=True)
-                await asyncio.wait_for(self._pubsub.subscribe(*self._listeners), SUBSCRIBE_SECONDS)
+                async with asyncio.timeout(SUBSCRIBE_SECONDS):
+                    await self._pubsub.subscribe(*self._listeners)
                 self._reader = asyncio.create_task(self._read(self._pubsub))
             else:
-                await asyncio.wait_for(self._pubsub.subscribe(channel), SUBSCRIBE_SECONDS)
+                async with asyncio.timeout(SUBSCRIBE_SECONDS):
+                    await self._pubsub.subscribe(channel)
         except (RedisError, OSError):
             self._pubsub = None
 
@@ -231,7 +233,8 @@ async def _event_stream(request: HttpRequest, operation_id: str, after: int) -> 
             if over or len(rows) == selectors.MAX_EVENTS:
                 continue
             try:
-                await asyncio.wait_for(woken.wait(), POLL_SECONDS)
+                async with asyncio.timeout(POLL_SECONDS):
+                    await woken.wait()
             except TimeoutError:
                 pass
             now = time.monotonic()
