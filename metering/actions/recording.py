@@ -8,17 +8,18 @@ from typing import Any, NamedTuple
 from uuid import UUID
 
 from django.conf import settings
-from django.db import connection, transaction
+from django.db import transaction
 from django.db.models import Q
 
 from anywhere.clusters.models import ClusterState
 from anywhere.lib import quantities
+from anywhere.lib.locks import try_lock_until_commit
 from metering.models import UsageSpan
 from services.models import ReleaseState, Service, ServiceState
 from services.operations.retention import delete_in_batches
 from services.selectors.kept_volumes import unused_volumes
 
-LOCK = 0x6D657465  # two recorders at once would both open spans
+LOCK = "metering.record"  # two recorders at once would both open spans
 
 
 class Taken(NamedTuple):
@@ -36,7 +37,7 @@ class Taken(NamedTuple):
 def record(now: datetime) -> int:
     """Bring the open spans in line with what services take now; return how many services changed."""
     with transaction.atomic():
-        if not _is_alone():
+        if not try_lock_until_commit(LOCK):
             return 0
         taken = _taken()
         ended = []
@@ -56,12 +57,6 @@ def delete_old_usage(now: datetime) -> int:
     if not settings.KEEP_USAGE_DAYS:
         return 0
     return sum(delete_in_batches(UsageSpan.objects.filter(end__lt=now - timedelta(days=settings.KEEP_USAGE_DAYS))))
-
-
-def _is_alone() -> bool:
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT pg_try_advisory_xact_lock(%s)", [LOCK])
-        return bool(cursor.fetchone()[0])
 
 
 def _as_taken(span: UsageSpan) -> Taken:
