@@ -164,5 +164,6 @@ async def _more(waiters: set[asyncio.Future[None]], seconds: float) -> None:
     future: asyncio.Future[None] = asyncio.get_running_loop().create_future()
     waiters.add(future)
     with contextlib.suppress(TimeoutError):
-        await asyncio.wait_for(future, max(seconds, 0.01))
+        async with asyncio.timeout(max(seconds, 0.01)):
+            await future
     waiters.discard(future)

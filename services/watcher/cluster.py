@@ -258,7 +258,8 @@ class ClusterWatch:
         rechecked = time.monotonic()
         while True:
             with suppress(TimeoutError):
-                await asyncio.wait_for(self.changed.wait(), self.intervals.recheck_interval)
+                async with asyncio.timeout(self.intervals.recheck_interval):
+                    await self.changed.wait()
                 await asyncio.sleep(self.intervals.batch_delay)
             if time.monotonic() - rechecked >= self.intervals.recheck_interval:  # also where changes never pause
                 rechecked = time.monotonic()

@@ -165,7 +165,8 @@ class Watcher:
     async def _keep_writing(self) -> None:
         while True:
             with suppress(TimeoutError):
-                await asyncio.wait_for(self._urgent.wait(), self.intervals.write)
+                async with asyncio.timeout(self.intervals.write):
+                    await self._urgent.wait()
             self._urgent.clear()
             try:
                 await self._write()

@@ -102,7 +102,8 @@ class Manager:
         swept = time.monotonic()
         while True:
             with contextlib.suppress(TimeoutError):
-                await asyncio.wait_for(self._state.wake.wait(), SWEEP_SECONDS)
+                async with asyncio.timeout(SWEEP_SECONDS):
+                    await self._state.wake.wait()
             self._state.wake.clear()
             if time.monotonic() - swept > SWEEP_SECONDS:
                 swept = time.monotonic()
