@@ -76,6 +76,7 @@ def test_secrets_are_masked_but_their_change_shows():
 def test_objects_that_come_and_go():
     assert "3 pods" in changes.created(stateful_set(), "n").effect
     assert changes.deleted(stateful_set(), "n").severity == "restart"
+    assert changes.deleted(stateful_set() | {"kind": "Job"}, "n").severity == "none"
     kept = secret("x")
     kept["metadata"]["annotations"] = {"helm.sh/resource-policy": "keep"}
     assert changes.deleted(kept, "n").effect != changes.deleted(secret("x"), "n").effect
