@@ -75,7 +75,7 @@ def test_a_cluster_with_services_is_removed_only_once_its_name_is_typed(
     remove.click()
     expect(page.get_by_role("heading", level=1)).to_have_text("leaving is removed", timeout=PATIENT)
     assert cluster not in [each["id"] for each in api.call("GET", f"organizations/{org}/clusters/")["results"]]
-    assert seat.faults() == []  # its page may ask for it once more
+    assert seat.troubles == []
 
 
 def test_in_a_hand_menus_fit_a_finger_and_the_foot_of_a_dialog_covers_no_field(

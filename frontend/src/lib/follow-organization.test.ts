@@ -1,7 +1,8 @@
-import { QueryClient, QueryObserver } from '@tanstack/react-query'
+import { MutationObserver, QueryClient, QueryObserver } from '@tanstack/react-query'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { allChanged, type Changes } from './changes'
 import { createReader } from './follow-organization'
+import { removalOf } from './removals'
 
 const changed = (services: string[]): Changes => ({ ...allChanged, everything: false, services })
 
@@ -54,7 +55,7 @@ function observeSlowly(keys: string[][], milliseconds = 100) {
       if (data) shown.push(data)
     })
   }
-  return { reader: createReader(client, 'home'), asked, shown }
+  return { client, reader: createReader(client, 'home'), asked, shown }
 }
 
 test('an answer that is under way is shown, and read again for the change that came meanwhile', async () => {
@@ -84,4 +85,22 @@ test('a request that hangs is replaced after three seconds', async () => {
   reader.take(changed(['mine']))
   await vi.advanceTimersByTimeAsync(10_000)
   expect(asked).toEqual(['mine 30', 'mine 3060'])
+})
+
+test('what is being removed is not read again until its dialog is gone', async () => {
+  const { client, reader, asked } = observeSlowly([
+    ['service', 'leaving'],
+    ['service', 'staying'],
+  ])
+  const removal = new MutationObserver(client, { ...removalOf(['service', 'leaving']), mutationFn: async () => null })
+  const closeDialog = removal.subscribe(() => undefined)
+  await removal.mutate()
+  reader.take(changed(['leaving', 'staying']))
+  await vi.advanceTimersByTimeAsync(1_000)
+  expect(asked).toEqual(['staying 30'])
+
+  closeDialog()
+  reader.take(changed(['leaving']))
+  await vi.advanceTimersByTimeAsync(1_000)
+  expect(asked).toEqual(['staying 30', 'leaving 1030'])
 })

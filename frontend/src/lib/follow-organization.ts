@@ -3,6 +3,7 @@ import { type Query, type QueryClient, useQueryClient } from '@tanstack/react-qu
 import { useEffect, useMemo } from 'react'
 import { apiUrl } from '../api/client'
 import { allChanged, type Changes, isOld, readChanges } from './changes'
+import { isBeingRemoved } from './removals'
 import { type LineState, useEventStream } from './sse'
 
 /** Changes that come within this many milliseconds are read once. */
@@ -61,8 +62,9 @@ export function createReader(queryClient: QueryClient, org: string): Reader {
       restedAt.set(hash, Math.max(restedAt.get(hash) ?? 0, Date.now()) + apart)
     }
     later()
+    const isDue = (query: Query) => due.has(query.queryHash) && !isBeingRemoved(queryClient, query.queryKey)
     const again = (things: boolean) =>
-      queryClient.invalidateQueries({ predicate: (query) => due.has(query.queryHash) && isThing(query) === things })
+      queryClient.invalidateQueries({ predicate: (query) => isDue(query) && isThing(query) === things })
     await Promise.race([again(true), new Promise((resolve) => setTimeout(resolve, headStart))])
     await again(false)
   }
