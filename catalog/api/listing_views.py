@@ -69,11 +69,20 @@ class Decline(_Decision):
 class Verification(ApiView):
     """Whether a provider has shown who it is."""
 
+    @staticmethod
+    def _provider(request: ApiRequest, slug: str) -> Provider:
+        check_administrator(request.user)
+        return found(Provider.objects.select_related("organization").filter(slug=slug))
+
+    @extend_schema(operation_id="providers_verification", responses=VerificationOut)
+    def get(self, request: ApiRequest, slug: str) -> Response:
+        """Return whether a provider is a verified publisher; for administrators of the portal."""
+        return self.show(VerificationOut, self._provider(request, slug))
+
     @extend_schema(operation_id="providers_verify", request=VerificationIn, responses=VerificationOut)
     def post(self, request: ApiRequest, slug: str) -> Response:
         """Set whether a provider is a verified publisher; for administrators of the portal."""
-        check_administrator(request.user)
-        provider = found(Provider.objects.select_related("organization").filter(slug=slug))
+        provider = self._provider(request, slug)
         return self.show(VerificationOut, listing.verify(provider, request.user, self.read(VerificationIn)["verified"]))
 
 

@@ -63,6 +63,13 @@ paths:
     post:
       operationId: account_change_password
       description: Change the password; tokens and other sessions end.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       tags:
       - accounts
       requestBody:
@@ -1983,6 +1990,35 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/InvitationPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/invitations/{id}/:
+    get:
+      operationId: invitations_show
+      description: Return the invitation with its organization and role.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Invitation'
           description: ''
         default:
           content:
@@ -6152,6 +6188,51 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/providers/{slug}/support/{id}/messages/:
+    get:
+      operationId: providers_support_messages
+      description: Return a page of what both sides wrote, newest first.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+          of the page says what was taken.
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SupportMessagePage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     post:
       operationId: providers_support_write
       description: Write to who asked for support.
@@ -6342,6 +6423,34 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/providers/{slug}/verification/:
+    get:
+      operationId: providers_verification
+      description: Return whether a provider is a verified publisher; for administrators
+        of the portal.
+      parameters:
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - catalog
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Verification'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     post:
       operationId: providers_verify
       description: Set whether a provider is a verified publisher; for administrators
@@ -11698,9 +11807,13 @@ components:
           format: uuid
         namespace:
           type: string
+        plan:
+          type: string
+          description: The plan that the predecessor had last.
       required:
       - cluster
       - namespace
+      - plan
     Kind22eEnum:
       enum:
       - ClusterIssuer
@@ -17047,6 +17160,28 @@ components:
       - at
       - is_from_provider
       - text
+    SupportMessagePage:
+      type: object
+      description: A page of SupportMessageOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/SupportMessage'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The most rows that a page of this list has.
+      required:
+      - limit
+      - next
+      - previous
+      - results
     SupportMessageRequest:
       type: object
       description: A message to the other side.

@@ -9,7 +9,7 @@ from rest_framework import serializers
 from rest_framework.response import Response
 
 from anywhere.lib.api.serializers import In
-from anywhere.lib.api.views import ApiRequest, ApiView
+from anywhere.lib.api.views import ApiRequest, GenerationView
 from catalog import access as catalog
 from services import access
 from services.actions.followed_channel import follow_channel
@@ -24,10 +24,8 @@ class FollowChannelIn(In):
     channel = serializers.CharField(max_length=40, allow_blank=True)
 
 
-class ServiceChannel(ApiView):
+class ServiceChannel(GenerationView):
     """The channel that a service follows."""
-
-    has_generation = True
 
     @extend_schema(
         operation_id="services_follow_channel", request=FollowChannelIn, parameters=[IF_MATCH], responses=ServiceOut

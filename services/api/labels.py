@@ -10,7 +10,7 @@ from rest_framework.response import Response
 
 from anywhere.lib.api.parsers import MergePatchParser, StrictJSONParser
 from anywhere.lib.api.serializers import In
-from anywhere.lib.api.views import ApiRequest, ApiView
+from anywhere.lib.api.views import ApiRequest, GenerationView
 from services import access
 from services.actions.label_requests import label_service
 from services.actions.preconditions import require_unchanged
@@ -24,10 +24,9 @@ class LabelsIn(In):
     labels = serializers.DictField(child=serializers.CharField(allow_null=True, allow_blank=True, max_length=63))
 
 
-class ServiceLabels(ApiView):
+class ServiceLabels(GenerationView):
     """The labels of a service."""
 
-    has_generation = True
     parser_classes = (StrictJSONParser, MergePatchParser)
 
     @extend_schema(

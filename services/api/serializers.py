@@ -364,6 +364,7 @@ class KeptDataOut(Out):
 
     cluster = serializers.UUIDField()
     namespace = serializers.CharField()
+    plan = serializers.CharField(help_text="The plan that the predecessor had last.")
 
 
 class NamesOut(Out):

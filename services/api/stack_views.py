@@ -12,7 +12,7 @@ from anywhere.clusters import access as clusters
 from anywhere.lib.api.faults import CONTENT_TYPE
 from anywhere.lib.api.parsers import MergePatchParser, StrictJSONParser
 from anywhere.lib.api.serializers import EmptyIn, page_of
-from anywhere.lib.api.views import ApiRequest, ApiView
+from anywhere.lib.api.views import ApiRequest, ApiView, GenerationView
 from anywhere.operations.api.serializers import OperationOut
 from catalog import access as catalog
 from services import access
@@ -69,10 +69,9 @@ class Stacks(ApiView):
         return self.accepted(OperationOut(operation).data)
 
 
-class StackDetail(ApiView):
+class StackDetail(GenerationView):
     """One stack."""
 
-    has_generation = True
     keyed_methods = ("PATCH",)
     parser_classes = (StrictJSONParser, MergePatchParser)
 
@@ -108,10 +107,8 @@ class StackPlan(ApiView):
         )
 
 
-class StackRetry(ApiView):
+class StackRetry(GenerationView):
     """Going on with a stack."""
-
-    has_generation = True
 
     @extend_schema(operation_id="stacks_retry", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
@@ -123,10 +120,8 @@ class StackRetry(ApiView):
         return self.accepted(OperationOut(operation).data)
 
 
-class StackUninstall(ApiView):
+class StackUninstall(GenerationView):
     """Uninstalling a stack."""
-
-    has_generation = True
 
     @extend_schema(operation_id="stacks_removal", responses=RemovalOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:

@@ -19,7 +19,7 @@ from anywhere.lib.api.keyset import KeysetPages
 from anywhere.lib.api.pagination import CursorPages
 from anywhere.lib.api.parsers import MergePatchParser, StrictJSONParser
 from anywhere.lib.api.serializers import EmptyIn, page_of
-from anywhere.lib.api.views import ApiRequest, ApiView
+from anywhere.lib.api.views import ApiRequest, ApiView, GenerationView
 from anywhere.operations import selectors as operation_selectors
 from anywhere.operations.api.serializers import OperationOut
 from catalog import access as catalog
@@ -200,10 +200,9 @@ class Preflight(ApiView):
         return self.accepted(OperationOut(operation).data)
 
 
-class ServiceDetail(ApiView):
+class ServiceDetail(GenerationView):
     """One service."""
 
-    has_generation = True
     keyed_methods = ("PATCH",)
     parser_classes = (StrictJSONParser, MergePatchParser)
 
@@ -265,10 +264,8 @@ def _with_version(request: ApiRequest, service: Any, body: dict[str, Any]) -> di
     return body
 
 
-class ServiceChange(ApiView):
+class ServiceChange(GenerationView):
     """A change of values, plan or version."""
-
-    has_generation = True
 
     @extend_schema(operation_id="services_change", request=shapes.ChangeIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
@@ -280,10 +277,8 @@ class ServiceChange(ApiView):
         return self.accepted(OperationOut(operation).data)
 
 
-class ServiceRollback(ApiView):
+class ServiceRollback(GenerationView):
     """Going back to a revision."""
-
-    has_generation = True
 
     @extend_schema(
         operation_id="services_rollback", request=shapes.RollbackIn, parameters=[IF_MATCH], responses=ACCEPTED
@@ -297,10 +292,8 @@ class ServiceRollback(ApiView):
         return self.accepted(OperationOut(operation).data)
 
 
-class ServiceScale(ApiView):
+class ServiceScale(GenerationView):
     """Scaling."""
-
-    has_generation = True
 
     @extend_schema(operation_id="services_scale", request=shapes.ScaleIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
@@ -312,10 +305,8 @@ class ServiceScale(ApiView):
         return self.accepted(OperationOut(operation).data)
 
 
-class ServiceRetry(ApiView):
+class ServiceRetry(GenerationView):
     """Applying the same again."""
-
-    has_generation = True
 
     @extend_schema(operation_id="services_retry", request=shapes.RetryIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
@@ -329,10 +320,8 @@ class ServiceRetry(ApiView):
         return self.accepted(OperationOut(operation).data)
 
 
-class ServiceRestart(ApiView):
+class ServiceRestart(GenerationView):
     """A rolling restart."""
-
-    has_generation = True
 
     @extend_schema(operation_id="services_restart", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
@@ -354,10 +343,8 @@ class ServiceProcedures(ApiView):
         return self.show(shapes.ProceduresOut, {"results": service_details.procedures(service)})
 
 
-class ServiceProcedure(ApiView):
+class ServiceProcedure(GenerationView):
     """A procedure of the package."""
-
-    has_generation = True
 
     @extend_schema(operation_id="services_run", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID, name: str) -> Response:
@@ -379,10 +366,8 @@ class ServiceNodes(ApiView):
         return self.show(shapes.ServiceNodesOut, {"results": nodes.read_nodes(service)})
 
 
-class ServiceUninstall(ApiView):
+class ServiceUninstall(GenerationView):
     """Uninstalling."""
-
-    has_generation = True
 
     @extend_schema(operation_id="services_removal", responses=shapes.RemovalOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:

@@ -25,6 +25,7 @@ class KeptData:
 
     cluster: Cluster
     namespace: str
+    plan: str
 
 
 def namespace_for(cluster: Cluster | None, name: str) -> str:
@@ -49,7 +50,8 @@ def suggest_names(
     suggested = rules.suggest(package.rpartition("/")[2] or "service", set(present.values_list("name", flat=True)))
     chosen = name or suggested
     meant = references.find(Package.objects.all(), [package])[package] if package else []
-    kept = _kept_data(organization, Q(service__name=chosen, service__package__in=meant), where, namespace)
+    former = Q(service__name=chosen, service__package__in=meant)
+    kept = _kept_data(organization, former, "service__plan", where, namespace)
     space = namespace or _suggested_namespace(where, chosen, kept)
     reason = rules.problem_with_name(chosen)
     if reason is None and where is not None:
@@ -57,7 +59,9 @@ def suggest_names(
     return _document(where, suggested, chosen, space, reason, kept)
 
 
-def _kept_data(organization: Organization, former: Q, where: Cluster | None, namespace: str) -> KeptData | None:
+def _kept_data(
+    organization: Organization, former: Q, plan_field: str, where: Cluster | None, namespace: str
+) -> KeptData | None:
     """Return where the volumes of such former services can be used again: on the chosen cluster, else the newest.
 
     They outlive the connection by which they were left, and are found by any other one of the same cluster.
@@ -65,14 +69,14 @@ def _kept_data(organization: Organization, former: Q, where: Cluster | None, nam
     volumes = Volume.objects.filter(former, organization=organization, service__state=ServiceState.UNINSTALLED)
     if namespace:
         volumes = volumes.filter(namespace=namespace)
-    left = volumes.order_by("-created_at").values_list("cluster", "namespace", "service__name")
+    left = volumes.order_by("-created_at").values_list("cluster", "namespace", "service__name", plan_field)
     places = []
-    for cluster_id, space, name in dict.fromkeys(left):
+    for cluster_id, space, name, plan in dict.fromkeys(left):
         same = clusters.registrations(Cluster.objects.defer("inventory").get(pk=cluster_id))
         connected = same.filter(organization=organization, state=ClusterState.REGISTERED).defer("inventory")
         for cluster in sorted(connected, key=lambda one: one.pk != cluster_id):
             if not _namespace_restriction(cluster, space) and not free_names.name_conflict(cluster, space, [name]):
-                places.append(KeptData(cluster, space))
+                places.append(KeptData(cluster, space, plan))
     return next((place for place in places if place.cluster == where), places[0] if places else None)
 
 
@@ -91,7 +95,7 @@ def _document(
             "exists": _exists(where, space),
             "reason": rules.problem_with_namespace(space) or _namespace_restriction(where, space),
         },  # fmt: skip
-        "kept": {"cluster": kept.cluster.pk, "namespace": kept.namespace} if kept else None,
+        "kept": {"cluster": kept.cluster.pk, "namespace": kept.namespace, "plan": kept.plan} if kept else None,
     }
 
 
@@ -104,7 +108,7 @@ def _suggest_stack_names(
     suggested = rules.suggest(version.package.name, set(known.values_list("name", flat=True)))
     chosen = name or suggested
     former = Q(service__stack__name=chosen, service__stack__package=version.package_id)
-    kept = _kept_data(organization, former, where, namespace)
+    kept = _kept_data(organization, former, "service__stack__plan", where, namespace)
     space = namespace or _suggested_namespace(where, chosen, kept)
     reason = stacks.problem_with_name(chosen, members)
     if reason is None and where is not None:

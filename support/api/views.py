@@ -212,7 +212,15 @@ class ProviderSupportLogs(ApiView):
 
 
 class ProviderSupportMessages(ApiView):
-    """Messages of the provider."""
+    """The messages of a request, for the provider."""
+
+    is_paged = True
+
+    @extend_schema(operation_id="providers_support_messages", responses=page_of(SupportMessageOut))
+    def get(self, request: ApiRequest, slug: str, id: UUID) -> Response:
+        """Return a page of what both sides wrote, newest first."""
+        found = access.get_for_provider(catalog.get_provider(request.user, slug, to="change"), id)
+        return self.page(found.messages.select_related("author"), SupportMessageOut)
 
     @extend_schema(operation_id="providers_support_write", request=SupportMessageIn, responses={201: SupportMessageOut})
     def post(self, request: ApiRequest, slug: str, id: UUID) -> Response:

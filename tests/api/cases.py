@@ -44,6 +44,7 @@ CASES: dict[tuple[str, str], str] = {
     ("organizations/<slug:org>/invitations/", "get"): VIEW,
     ("organizations/<slug:org>/audit/", "get"): VIEW,
     ("invitations/", "get"): SIGNED_IN,
+    ("invitations/<uuid:invitation>/", "get"): INVITED,
     ("invitations/<uuid:invitation>/accept/", "post"): INVITED,
     ("invitations/<uuid:invitation>/decline/", "post"): INVITED,
     # clusters
@@ -115,6 +116,7 @@ CASES: dict[tuple[str, str], str] = {
     ("catalog/requests/", "get"): ADMINISTRATOR,
     ("providers/", "get"): SIGNED_IN,
     ("providers/", "post"): SIGNED_IN,
+    ("providers/<slug:provider>/verification/", "get"): ADMINISTRATOR,
     ("providers/<slug:provider>/verification/", "post"): ADMINISTRATOR,
     ("providers/<slug:provider>/versions/", "get"): VIEW,
     ("providers/<slug:provider>/versions/", "post"): OWN,
@@ -124,6 +126,7 @@ CASES: dict[tuple[str, str], str] = {
     ("providers/<slug:provider>/support/", "get"): CHANGE,
     ("providers/<slug:provider>/support/<uuid:support>/", "get"): CHANGE,
     ("providers/<slug:provider>/support/<uuid:support>/logs/", "get"): CHANGE,
+    ("providers/<slug:provider>/support/<uuid:support>/messages/", "get"): CHANGE,
     ("providers/<slug:provider>/support/<uuid:support>/messages/", "post"): CHANGE,
     ("support/<uuid:support>/", "get"): VIEW,
     ("support/<uuid:support>/", "delete"): CHANGE,

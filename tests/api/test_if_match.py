@@ -12,16 +12,9 @@ from tests.api.test_tenancy import address as address_of
 from tests.support import factories
 
 NOTHING_READABLE_CHANGES = (
-    "/password/", "/inspect/", "/received/", "/test/", "/names/", "/reveal/", "/open/", "/plan/", "/preflight/",
-    "/corrections/",
+    "/inspect/", "/received/", "/test/", "/names/", "/reveal/", "/open/", "/plan/", "/preflight/", "/corrections/",
 )  # fmt: skip
 READ_FROM_A_CLUSTER = ("/adopt/", ">/practice/")
-WITHOUT_ETAG = (
-    "invitations/<uuid:invitation>/accept/",
-    "invitations/<uuid:invitation>/decline/",
-    "providers/<slug:provider>/verification/",
-    "providers/<slug:provider>/support/<uuid:support>/messages/",
-)
 BODIES = {"/channel/": {"channel": ""}, "/rollback/": {"revision": 1}, "/scale/": {"component": "node", "replicas": 2}}
 CHANGES = [
     pytest.param(path, method, id=f"{method} {path}")
@@ -82,10 +75,9 @@ def test_every_change_refuses_a_stale_etag_and_takes_the_current_one(world, path
         return status
 
     assert change('"987654.stale"') == 412
-    if path not in WITHOUT_ETAG:
-        service = "/".join(address.split("/")[:5]) + "/"
-        places = (address, parent_of(address), service)
-        assert change("*") in {change(etag) for place in places if (etag := client.get(place).get("ETag"))}
+    service = "/".join(address.split("/")[:5]) + "/"
+    places = (address, parent_of(address), service)
+    assert change("*") in {change(etag) for place in places if (etag := client.get(place).get("ETag"))}
 
 
 @pytest.mark.django_db

@@ -606,6 +606,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/invitations/{id}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the invitation with its organization and role. */
+        get: operations["invitations_show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/invitations/{id}/accept/": {
         parameters: {
             query?: never;
@@ -1776,7 +1793,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return a page of what both sides wrote, newest first. */
+        get: operations["providers_support_messages"];
         put?: never;
         /** @description Write to who asked for support. */
         post: operations["providers_support_write"];
@@ -1861,7 +1879,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return whether a provider is a verified publisher; for administrators of the portal. */
+        get: operations["providers_verification"];
         put?: never;
         /** @description Set whether a provider is a verified publisher; for administrators of the portal. */
         post: operations["providers_verify"];
@@ -3821,6 +3840,8 @@ export interface components {
             /** Format: uuid */
             cluster: string;
             namespace: string;
+            /** @description The plan that the predecessor had last. */
+            plan: string;
         };
         /** @enum {string} */
         Kind22eEnum: "ClusterIssuer" | "Issuer";
@@ -5923,6 +5944,14 @@ export interface components {
             is_from_provider: boolean;
             text: string;
         };
+        /** @description A page of SupportMessageOut. */
+        SupportMessagePage: {
+            results: components["schemas"]["SupportMessage"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The most rows that a page of this list has. */
+            limit: number;
+        };
         /** @description A message to the other side. */
         SupportMessageRequest: {
             text: string;
@@ -6384,7 +6413,10 @@ export interface operations {
     account_change_password: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                "If-Match"?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -8118,6 +8150,36 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["InvitationPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    invitations_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Invitation"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -11443,6 +11505,42 @@ export interface operations {
             };
         };
     };
+    providers_support_messages: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SupportMessagePage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     providers_support_write: {
         parameters: {
             query?: never;
@@ -11601,6 +11699,36 @@ export interface operations {
                 };
                 content: {
                     "text/csv": string;
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    providers_verification: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Verification"];
                 };
             };
             /** @description A refusal, with a stable code. */

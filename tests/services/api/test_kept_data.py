@@ -34,9 +34,9 @@ def store():
 
 
 def keep(owner, package, cluster, namespace="shop"):
-    gone = {"package": package, "cluster": cluster, "namespace": namespace, "state": "uninstalled"}
+    gone = {"package": package, "cluster": cluster, "namespace": namespace, "state": "uninstalled", "plan": "large"}
     factories.volume(owner, service=factories.service(owner, "orders", **gone))
-    return {"cluster": str(cluster.pk), "namespace": namespace}
+    return {"cluster": str(cluster.pk), "namespace": namespace, "plan": "large"}
 
 
 def test_cluster_and_namespace_of_kept_data_are_suggested(ask, acme, store):
@@ -63,7 +63,8 @@ def test_data_is_found_on_a_cluster_that_was_removed_and_connected_again(ask, ac
     assert ask(package="store", name="orders")["kept"] is None
     factories.cluster(acme, "restricted", access_mode="namespace", namespace="other")
     again = factories.cluster(acme, "again")
-    assert ask(package="store", name="orders")["kept"] == {"cluster": str(again.pk), "namespace": "shop"}
+    kept = ask(package="store", name="orders")["kept"]
+    assert kept == {"cluster": str(again.pk), "namespace": "shop", "plan": "large"}
 
 
 def test_data_of_another_organization_and_of_a_name_in_use_is_not_named(ask, acme, store):
@@ -77,7 +78,8 @@ def test_data_of_another_organization_and_of_a_name_in_use_is_not_named(ask, acm
 
 def test_the_data_of_a_stack_is_that_of_its_members(ask, acme):
     stack = factories.stack(acme, "data", package=factories.stack_package("pair"))
-    Stack.objects.update(state="uninstalled")
+    Stack.objects.update(state="uninstalled", plan="trial")
     Service.objects.update(state="uninstalled")
     factories.volume(acme, service=stack.services.first())
-    assert ask(package="pair", name="data")["kept"] == {"cluster": str(stack.cluster_id), "namespace": "data"}
+    kept = ask(package="pair", name="data")["kept"]
+    assert kept == {"cluster": str(stack.cluster_id), "namespace": "data", "plan": "trial"}

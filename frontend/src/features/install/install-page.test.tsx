@@ -485,7 +485,7 @@ function dataIsKeptOnLab() {
       exists: true,
       reason: null,
     },
-    kept: { cluster: 'c3', namespace: 'shop' },
+    kept: { cluster: 'c3', namespace: 'shop', plan: 'standard' },
   }))
   const clusters = [checked('c1', 'prod-eu', 'fits', 'Room.'), checked('c3', 'lab', 'risk', 'Little room.')]
   answer('get', 'operations/p1/', operation('p1', 'succeeded', { clusters }))
@@ -495,7 +495,7 @@ function dataIsKeptOnLab() {
 }
 
 test.each(['name=db', 'name=db&namespace=shop&cluster=removed&from=s7'])(
-  'the cluster and the namespace with the kept data are chosen: %s',
+  'cluster, namespace and plan of the kept data are chosen: %s',
   async (search) => {
     const { installs, preflights } = dataIsKeptOnLab()
     const { user } = renderAt(`${address}?${search}`)
@@ -503,7 +503,7 @@ test.each(['name=db', 'name=db&namespace=shop&cluster=removed&from=s7'])(
     await waitFor(() => expect(preflights.at(-1)?.body).toMatchObject({ namespace: 'shop' }))
     expect(await screen.findByText(installTexts.dataLeft)).toBeInTheDocument()
     await user.click(await installButton())
-    await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c3', namespace: 'shop' }))
+    await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c3', namespace: 'shop', plan: 'standard' }))
   },
 )
 

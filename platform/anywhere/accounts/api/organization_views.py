@@ -134,6 +134,15 @@ class Invitations(ApiView):
         return self.page(invitations_for(request.user), shapes.InvitationOut)
 
 
+class OneInvitation(ApiView):
+    """One invitation of the person who asks."""
+
+    @extend_schema(operation_id="invitations_show", responses=shapes.InvitationOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the invitation with its organization and role."""
+        return self.show(shapes.InvitationOut, access.found(invitations_for(request.user).filter(pk=id)))
+
+
 class AcceptInvitation(ApiView):
     """Accepting an invitation."""
 

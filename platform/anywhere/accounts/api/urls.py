@@ -20,6 +20,7 @@ urlpatterns = [
     path("organizations/<slug:org>/members/<uuid:id>/", organizations.Member.as_view()),
     path("organizations/<slug:org>/invitations/", organizations.OrganizationInvitations.as_view()),
     path("invitations/", organizations.Invitations.as_view()),
+    path("invitations/<uuid:id>/", organizations.OneInvitation.as_view()),
     path("invitations/<uuid:id>/accept/", organizations.AcceptInvitation.as_view()),
     path("invitations/<uuid:id>/decline/", organizations.DeclineInvitation.as_view()),
     path("organizations/<slug:org>/audit/", organizations.Audit.as_view()),

@@ -154,6 +154,10 @@ class Password(ApiView):
 
     keep_answers = "no"
 
+    def takes_if_match(self, method: str | None) -> bool:
+        """Return True for the change: its answer is not kept, yet it is no question."""
+        return method == "POST"
+
     @extend_schema(operation_id="account_change_password", request=shapes.PasswordIn, responses={204: None})
     def post(self, request: ApiRequest) -> Response:
         """Change the password; tokens and other sessions end."""

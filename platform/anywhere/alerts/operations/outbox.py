@@ -61,7 +61,8 @@ def write(events: AlertEvents, now: datetime) -> None:
         return
     knows = _who_knows([alert for alert, event in events if event in ONLY_TO_WHO_KNOWS or _has_grown(alert, event)])
     organizations = {alert.organization_id for alert, _ in events}
-    for channel in Channel.objects.filter(organization__in=organizations, enabled=True).defer("secrets_blob"):
+    channels = Channel.objects.filter(organization__in=organizations, enabled=True)
+    for channel in channels.select_related("quiet_for__user").defer("secrets_blob"):
         wanted = selectors.filter_of_channel(channel)
         own: list[tuple[Alert, str]] = []
         for alert, event in events:

@@ -38,9 +38,8 @@ class ApiView(APIView):
       of a parameter's `enum`.
     - `self.accepted(operation_data)` gives 202 with `Location` of the operation.
     - Every GET answer has an ETag and is 304 when `If-None-Match` fits (`has_etag = False` turns it off). Every change
-      of the same address takes it as `If-Match`, and so does an action below it, such as `…/pause/`. A view that checks
-      that header against a generation sets `has_generation = True` and `self.generation`: the ETag begins with it.
-      A POST that changes nothing sets `is_question = True`, and does not look at the header.
+      of the same address takes it as `If-Match`, and so does an action below it, such as `…/pause/`. What has a
+      generation is a `GenerationView`. A POST that changes nothing sets `is_question = True`: it ignores the header.
     - Every POST takes an Idempotency-Key, and so does each method in `keyed_methods`. `keep_answers` says how its
       answer is kept for 24 hours: "clear", "sealed" (the answer has a secret) or "no" (nothing is done by it, or
       nothing may be kept). With a key the whole request is one transaction: queue work with `transaction.on_commit`.
@@ -52,7 +51,6 @@ class ApiView(APIView):
     keep_answers: ClassVar[idempotency.Keep] = "clear"
     keyed_methods: ClassVar[tuple[str, ...]] = ("POST",)
     has_etag: ClassVar[bool] = True
-    has_generation: ClassVar[bool] = False
     is_question: ClassVar[bool] = False
     is_paged: ClassVar[bool] = False
     is_compressed: ClassVar[bool] = False
@@ -89,7 +87,7 @@ class ApiView(APIView):
         """Return whether `If-Match` of a request with this method is compared with the ETag of what it changes."""
         is_question = method == "POST" and (self.is_question or self.keep_answers == "no")
         is_change = method in conditions.METHODS and method in self.allowed_methods and not is_question
-        return is_change and self.has_etag and not self.has_generation
+        return is_change and self.has_etag
 
     def _is_conditional(self, request: HttpRequest) -> bool:
         return conditions.HEADER in request.headers and self.takes_if_match(request.method)
@@ -160,6 +158,14 @@ class ApiView(APIView):
     def get_serializer_context(self) -> dict[str, Any]:
         """Return what serializers may look at."""
         return {"request": self.request, "view": self}
+
+
+class GenerationView(ApiView):
+    """An address whose actions compare `If-Match` with a generation. A GET sets `self.generation` for its ETag."""
+
+    def takes_if_match(self, method: str | None) -> bool:
+        """Return False: the header is not compared with the ETag of an answer."""
+        return False
 
 
 def _with_etag(request: Request, response: Response, generation: int | None) -> Any:
