@@ -14,7 +14,7 @@ from anywhere.clusters.models import Cluster, Credential
 from anywhere.helm.gateway import DEPLOYED, FAILED, UNINSTALLING, Release
 from anywhere.kubernetes.errors import Forbidden, GatewayError
 from anywhere.kubernetes.gateway import Ref
-from anywhere.lib.times import format_time, parse_time, require_time
+from anywhere.lib.times import parse_time
 from anywhere.operations.errors import OperationFailed
 from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
@@ -163,17 +163,13 @@ def _had_started_uninstall(run: Run) -> bool:
 
 def _wait_for_foreign_helm(run: Run, release: Release) -> None:
     """Raise TryAgainLater until another user's pending revision has been unchanged for FOREIGN_HELM_SECONDS."""
-    now = datetime.now(UTC)
-    seen = run.checkpoint.get("stranger") or {}
+    seen = run.checkpoint.get("foreign") or {}
     if seen.get("revision") != release.revision or seen.get("updated") != release.updated:
-        seen = {
-            "revision": release.revision,
-            "updated": release.updated,
-            "since": format_time(now, numeric_offset=True),
-        }
-        run.save_checkpoint(stranger=seen)
-    since = min(require_time(seen["since"]), parse_time(release.updated) or now)
-    if (now - since).total_seconds() < FOREIGN_HELM_SECONDS:
+        now = datetime.now(UTC)  # only its age at first sight goes by the time of day
+        age = max(0.0, (now - (parse_time(release.updated) or now)).total_seconds())
+        seen = {"revision": release.revision, "updated": release.updated, "since": run.seconds_spent() - age}
+        run.save_checkpoint(foreign=seen)
+    if run.seconds_spent() - seen["since"] < FOREIGN_HELM_SECONDS:
         raise failures.foreign_helm_working(RECHECK_SECONDS)
     if run.operation.kind == "retry":
         return

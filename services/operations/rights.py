@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Sequence
 
 from anywhere.clusters.rules import grants
@@ -33,13 +32,13 @@ def wait_for(run: Run, errors: Sequence[Finding]) -> None:
     if not is_all or not manifest or manifest == run.checkpoint.get("lacking") or not _is_time_left(run):
         return
     run.extend_deadline(LIMIT_SECONDS, "rights")
-    run.save_checkpoint(lacking=manifest, wait_until=run.checkpoint.get("wait_until") or time.time() + LIMIT_SECONDS)
+    run.save_checkpoint(lacking=manifest, waiting_from=run.checkpoint.get("waiting_from", run.seconds_spent()))
     run.detail(STEP, f"Waiting for rights. {errors[0].detail} {errors[0].fix} It goes on by itself then.", manifest)
     raise CheckAgain(CHECK_SECONDS)
 
 
 def _is_time_left(run: Run) -> bool:
-    return time.time() < run.checkpoint.get("wait_until", float("inf"))
+    return run.seconds_spent() < run.checkpoint.get("waiting_from", float("inf")) + LIMIT_SECONDS
 
 
 def _are_granted(kubernetes: KubernetesGateway, manifest: str) -> bool:

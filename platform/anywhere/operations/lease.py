@@ -232,6 +232,14 @@ class Heartbeat:
     def stop(self) -> None:
         """Stop the renewals and wait for the current one, unless the database hangs."""
         _HEARTBEAT_THREAD.remove(self)
+        self._wait_for_renewal()
+
+    def extend(self, seconds: float) -> None:
+        """Move the deadline, and wait for a renewal that may still save the earlier one."""
+        self.finish_by += seconds
+        self._wait_for_renewal()
+
+    def _wait_for_renewal(self) -> None:
         if self._beating.acquire(timeout=2):
             self._beating.release()
 

@@ -123,12 +123,16 @@ class Run:
         """Return the seconds until the deadline."""
         return self._heartbeat.finish_by - time.monotonic()
 
+    def seconds_spent(self) -> float:
+        """Return the seconds that all attempts and their pauses have taken; setting a clock does not change them."""
+        return self._total_seconds() - self.seconds_left()
+
     def extend_deadline(self, seconds: float, reason: str) -> None:
         """Extend the deadline by `seconds`; repeated calls with the same reason extend it only once."""
         allowed = self.checkpoint.get("allowed") or {}
         more = seconds - allowed.get(reason, 0)
         if more > 0:
-            self._heartbeat.finish_by += more
+            self._heartbeat.extend(more)
             self.operation.memory = {**self.operation.memory, "allowed": {**allowed, reason: seconds}}
             left = timedelta(seconds=self.seconds_left())
             self._write(memory=self.operation.memory, deadline_at=Now() + left)

@@ -10,7 +10,7 @@ from datetime import timedelta
 import pytest
 import redis
 from celery import current_app
-from django.db.models import F
+from django.db.models import F, QuerySet
 from django.db.models.functions import Now
 from django.utils import timezone
 
@@ -27,6 +27,7 @@ from anywhere.operations.errors import (
     WaitFor,
 )
 from anywhere.operations.models import Operation, OperationEvent, State
+from anywhere.operations.run import Run
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -461,6 +462,31 @@ def test_a_dead_workers_operation_is_taken_up_soon_although_the_clock_was_set(ki
     lose_messages()
     wait_until(lambda: sweeper.sweep() == 1, 12)
     assert runner.run(str(operation.pk)) == "succeeded"
+
+
+def test_a_renewal_that_is_under_way_does_not_undo_a_longer_deadline(kind, settings, monkeypatch, celery_sent):
+    settings.OPERATION_HEARTBEAT_SECONDS = 0.05
+    renewing, saved = threading.Event(), threading.Event()
+    update = QuerySet.update
+
+    def slow_renewal(rows, **fields):
+        if set(fields) == {"lease_expires_at", "deadline_at"} and not renewing.is_set():
+            renewing.set()
+            saved.wait(0.3)
+            settings.OPERATION_HEARTBEAT_SECONDS = 60  # no later one corrects it
+        return update(rows, **fields)
+
+    def work(run):
+        assert renewing.wait(10)
+        run.extend_deadline(86_400, "hooks")
+        saved.set()
+
+    monkeypatch.setattr(QuerySet, "update", slow_renewal)
+    monkeypatch.setattr(Run, "finish", lambda *_: None)  # so that the renewal still finds it
+    operation = asked(kind(work))
+    runner.run(str(operation.pk))
+    operation.refresh_from_db()
+    assert operation.deadline_at - operation.started_at > timedelta(days=1)
 
 
 def test_old_questions_are_forgotten_and_nothing_else(kind):

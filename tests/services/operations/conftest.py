@@ -8,6 +8,7 @@ from datetime import timedelta
 from typing import Any
 
 import pytest
+from django.db.models import F
 from django.db.models.functions import Now
 from django.utils import timezone
 
@@ -225,6 +226,13 @@ def due(operation: Operation) -> None:
     """Let the operation's lease and pauses be over."""
     held = Operation.objects.filter(pk=operation.pk).exclude(state="queued")
     held.update(lease_expires_at=Now() - timedelta(seconds=1), next_attempt_at=None)
+
+
+def let_pass(operation: Operation, seconds: float) -> None:
+    """Have the operation be waiting for so much longer."""
+    earlier = {name: F(name) - timedelta(seconds=seconds) for name in ("started_at", "deadline_at")}
+    Operation.objects.filter(pk=operation.pk).update(**earlier)
+    due(operation)
 
 
 def finish(operation: Operation, attempts: int = 8) -> Operation:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import shutil
 import time
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 import pytest
 from django.utils import timezone
@@ -21,8 +21,8 @@ from catalog.models import Archive
 from services.actions import service_requests
 from services.errors import CannotScale, ChangeRefused, ClusterNotConnected, cluster_not_connected
 from services.models import Revision, Service, Sighting
-from services.operations import failures
-from tests.services.operations.conftest import Killed, World, due, finish, work, work_until_killed
+from services.operations import failures, recovery
+from tests.services.operations.conftest import Killed, World, due, finish, let_pass, work, work_until_killed
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -186,6 +186,23 @@ def test_a_strangers_pending_revision_is_waited_for(world, words):
     world.cell.releases["db", "db"][-1] = replace(stranger, status=h.FAILED)
     finish(operation)
     assert "mark_failed" not in world.cell.verbs()
+
+
+@pytest.mark.parametrize("hours", [1, -1])
+def test_a_strangers_revision_is_waited_for_equally_long_when_the_clock_is_set(world, monkeypatch, hours):
+    class Set(datetime):
+        @classmethod
+        def now(cls, tz=None):
+            return datetime.now(tz) + timedelta(hours=hours)
+
+    operation = world.change(world.installed(), values={"replicas": 2})
+    world.cell.begin("db", "Upgrade", updated=timezone.now().isoformat())
+    assert work(operation) == "verifying"
+    monkeypatch.setattr(recovery, "datetime", Set)
+    let_pass(operation, recovery.FOREIGN_HELM_SECONDS - 60)
+    assert work(operation) == "verifying"
+    let_pass(operation, 61)
+    assert finish(operation).error["code"] == "release.busy"
 
 
 def test_a_strangers_revision_that_never_ends_is_asked_about_and_a_retry_takes_it_over(world):

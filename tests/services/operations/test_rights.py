@@ -12,7 +12,7 @@ from anywhere.operations.models import OperationEvent
 from services.operations import binding_copies, preflight, rights
 from services.operations.preflight import CheckedRelease
 from services.rules import preflight_findings
-from tests.services.operations.conftest import due, finish, work
+from tests.services.operations.conftest import due, finish, let_pass, work
 
 pytestmark = pytest.mark.django_db(transaction=True)
 GADGETS = grants.MissingRights(
@@ -78,11 +78,15 @@ def test_waiting_for_rights_can_be_cancelled(world, lacking):
     assert finish(operation).state == "cancelled"
 
 
-def test_it_waits_no_longer_than_the_limit(world, lacking, monkeypatch):
+@pytest.mark.parametrize("hours", [2, -2])
+def test_it_waits_until_the_limit_whatever_the_time_of_day(world, lacking, monkeypatch, hours):
     _, operation = world.install()
     assert work(operation) == "waiting"
-    passed = time.time() + rights.LIMIT_SECONDS + 1
-    monkeypatch.setattr(rights.time, "time", lambda: passed)
+    now = time.time
+    monkeypatch.setattr(time, "time", lambda: now() + hours * 3600)
+    let_pass(operation, rights.LIMIT_SECONDS - 60)
+    assert work(operation) == "waiting"
+    let_pass(operation, 61)
     ended = finish(operation)
     assert (ended.state, ended.error["code"]) == ("failed", "preflight.forbidden")
     assert ended.error["next"][0]["manifest"] == MANIFEST
