@@ -13,7 +13,17 @@ _TABLE = json.loads((Path(__file__).parent / "helm_values.json").read_text())
 FILES = [pytest.param(case, id=case["name"]) for case in _TABLE["files"]]
 OPTIONS = [pytest.param(case, id=f"{case['option']} {case['text']}".encode("ascii", "replace").decode())
            for case in _TABLE["options"]]  # fmt: skip
+OPTIONS_WITH_FILES = [
+    pytest.param(case, id=f"{case['option']} {case['text']}") for case in _TABLE["options_with_files"]
+]
 GOOD_FILES = [param for param in FILES if "values" in param.values[0]]
+
+
+def write_files(case: dict[str, Any], folder: Path) -> Path:
+    """Return the folder, with the files that a case names."""
+    for name, text in case["files"].items():
+        (folder / name).write_bytes(text.encode())
+    return folder
 
 
 def as_json(value: Any) -> Any:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 import sys
 from pathlib import Path
 
@@ -9,11 +10,20 @@ from anywhere.cli import errors
 from anywhere.lib import text_files
 
 
-def read(name: str, title: str) -> str:
+def exists(name: str) -> bool:
+    """Return whether something has this name; False for a name that no file can have."""
+    try:
+        return Path(name).expanduser().exists()
+    except (OSError, RuntimeError):  # too long, or the home of an unknown user
+        return False
+
+
+def read(name: str, title: str, *, keep_utf8_mark: bool = False) -> str:
     """Return the text of a file, of standard input for "-"; CliError with the title when it cannot be read."""
     try:
         data = sys.stdin.buffer.read() if name == "-" else Path(name).expanduser().read_bytes()
-        return text_files.decode(data)
+        mark = "\ufeff" if keep_utf8_mark and data.startswith(codecs.BOM_UTF8) else ""
+        return mark + text_files.decode(data)
     except OSError as error:
         raise errors.unreadable(title, name, error.strerror or error) from None
     except text_files.NotText as error:

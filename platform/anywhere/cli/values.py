@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import csv
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Annotated, Any
@@ -42,8 +43,9 @@ class Given:
         if not any((self.files, self.sets, self.strings, self.jsons, self.set_files)):
             return None
         values: dict[str, Any] = {}
-        for name in self.files or []:
-            helm_yaml.merge_values(values, load(name))
+        for text in self.files or []:
+            for name in _file_names(text):
+                helm_yaml.merge_values(values, load(name))
         _put("--set-json", self.jsons, lambda text: helm_set.put_json(values, text))
         _put("--set", self.sets, lambda text: helm_set.put(values, text, _typed_for(form)))
         _put("--set-string", self.strings, lambda text: helm_set.put(values, text, helm_set.as_text))
@@ -62,6 +64,16 @@ def load(name: str, what: str = "values file") -> dict[str, Any]:
         raise errors.unreadable(f"The {what} is not valid YAML", name, error) from None
 
 
+def _file_names(text: str) -> list[str]:
+    """Return the files of one -f: the one of exactly this name if it exists, else those between the commas."""
+    if files.exists(text):
+        return [text]
+    try:
+        return next(csv.reader([text], strict=True))
+    except csv.Error:
+        return [text]
+
+
 def _put(option: str, texts: list[str] | None, put: Callable[[str], None]) -> None:
     for text in texts or []:
         try:
@@ -71,7 +83,7 @@ def _put(option: str, texts: list[str] | None, put: Callable[[str], None]) -> No
 
 
 def _content(keys: helm_set.Keys, name: str) -> str:
-    return files.read(name, "The file of --set-file cannot be read")
+    return files.read(name, "The file of --set-file cannot be read", keep_utf8_mark=True)
 
 
 def _typed_for(form: FormOf | None) -> helm_set.Read:

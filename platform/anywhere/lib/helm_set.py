@@ -140,7 +140,9 @@ class _Pairs:
         return made
 
     def _value(self, keys: Keys) -> Any:
-        if self.text[self.at : self.at + 1] != "{":
+        if self.at == len(self.text):  # nothing after the last = is empty text, also where a file would be named
+            return ""
+        if self.text[self.at] != "{":
             return self.read(keys, self._until(",")[0])
         self.at += 1
         found: list[Any] = []

@@ -10,7 +10,7 @@ import pytest
 from anywhere.cli import files
 from anywhere.cli.errors import USAGE, CliError
 from anywhere.cli.values import Given
-from tests.support.helm_values import FILES, OPTIONS, as_json
+from tests.support.helm_values import FILES, OPTIONS, OPTIONS_WITH_FILES, as_json, write_files
 
 FORM = {
     "secrets": ["auth.password", "users.*.password"],
@@ -79,6 +79,29 @@ def test_an_option_is_read_as_helm_reads_it(case):
     with pytest.raises(CliError) as refused:
         given.read()
     assert refused.value.exit_code == USAGE
+
+
+@pytest.mark.parametrize("case", OPTIONS_WITH_FILES)
+def test_an_option_that_names_files_is_read_as_helm_reads_it(case, tmp_path, monkeypatch):
+    monkeypatch.chdir(write_files(case, tmp_path))
+    given = Given(**{{"--set-file": "set_files", "--values": "files"}[case["option"]]: [case["text"]]})
+    if "values" in case:
+        assert as_json(given.read()) == as_json(case["values"])
+        return
+    with pytest.raises(CliError) as refused:
+        given.read()
+    assert refused.value.exit_code == USAGE
+
+
+def test_a_list_of_files_may_be_longer_than_the_name_of_a_file(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "a.yaml").write_text("a: 1")
+    assert Given(files=[",".join(["a.yaml"] * 50)]).read() == {"a": 1}
+
+
+def test_set_file_gives_the_text_of_a_utf_16_file_without_its_mark(stdin):
+    stdin("Zürich".encode("utf-16"))
+    assert Given(set_files=["a=-"]).read() == {"a": "Zürich"}
 
 
 @pytest.mark.parametrize(

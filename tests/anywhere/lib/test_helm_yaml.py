@@ -8,7 +8,7 @@ import pytest
 from django.conf import settings
 
 from anywhere.lib import helm_set, helm_yaml
-from tests.support.helm_values import FILES, GOOD_FILES, OPTIONS, Helm, as_json
+from tests.support.helm_values import FILES, GOOD_FILES, OPTIONS, OPTIONS_WITH_FILES, Helm, as_json, write_files
 
 
 @pytest.fixture(scope="module")
@@ -24,6 +24,12 @@ def test_the_table_of_files_is_what_helm_does(helm, case):
 
 @pytest.mark.parametrize("case", OPTIONS)
 def test_the_table_of_options_is_what_helm_does(helm, case):
+    assert as_json(helm.values(case["option"], case["text"])) == as_json(case.get("helm", case.get("values")))
+
+
+@pytest.mark.parametrize("case", OPTIONS_WITH_FILES)
+def test_the_table_of_options_with_files_is_what_helm_does(helm, case, tmp_path, monkeypatch):
+    monkeypatch.chdir(write_files(case, tmp_path))
     assert as_json(helm.values(case["option"], case["text"])) == as_json(case.get("helm", case.get("values")))
 
 
