@@ -66,6 +66,16 @@ PAGES = {
     "usage and prices": "/p/anywhere/usage",
     "page that is not there": "/o/{org}/nowhere",
 }
+# A select does not scroll, so a copy of it that holds only the option says how much room the option needs.
+CUT_OFF_OPTIONS = """(selects) => selects.flatMap((select) => [...select.options].filter((option) => {
+    const copy = select.cloneNode()
+    copy.append(option.cloneNode(true))
+    copy.style.cssText = 'position: absolute; width: auto; min-width: 0; max-width: none'
+    select.after(copy)
+    const needed = copy.offsetWidth
+    copy.remove()
+    return needed > select.offsetWidth
+}).map((option) => option.text))"""
 
 
 @pytest.fixture(scope="module")
@@ -130,3 +140,29 @@ def test_the_scheme_can_be_chosen_and_is_kept(sit: Callable[..., Seat], places: 
     page.reload()
     page.get_by_role("heading", level=1).wait_for()
     assert page.evaluate("document.documentElement.dataset.mantineColorScheme") == "dark"
+
+
+def test_the_readme_of_a_package_is_folded_until_it_is_asked_for(
+    sit: Callable[..., Seat], places: dict[str, str]
+) -> None:
+    page = sit().open(PAGES["package"].format(**places))
+    readme = page.locator("details > .prose")
+    readme.wait_for(state="attached")
+    assert not readme.is_visible()
+    page.locator("details:has(> .prose) > summary").click()
+    assert readme.is_visible()
+
+
+def test_the_editor_of_a_program_is_as_wide_as_the_form(sit: Callable[..., Seat], places: dict[str, str]) -> None:
+    page = sit().open(f"/o/{places['org']}/catalogue/spark-job/install")
+    editor = page.locator('[data-path="main.text"] .editor')
+    assert editor.evaluate("(editor) => editor.offsetWidth / editor.closest('.fields').offsetWidth") > 0.95
+
+
+def test_no_option_of_the_install_form_is_cut_off(sit: Callable[..., Seat], places: dict[str, str]) -> None:
+    seat = sit()
+    page = seat.open(PAGES["install"].format(**places))
+    page.locator('[data-path$="storageClass"] select').first.wait_for(state="attached")
+    seat.settle()
+    page.locator("details.more").evaluate_all("(groups) => groups.forEach((group) => { group.open = true })")
+    assert page.locator(".fields select:visible").evaluate_all(CUT_OFF_OPTIONS) == []

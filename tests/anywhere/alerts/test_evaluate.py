@@ -206,6 +206,41 @@ def test_an_operation_that_waits_for_five_minutes_is_an_alert_until_it_leaves_th
     assert list(alerts.all()) == [("admins", "portal.queue_waits", "resolved")]
 
 
+def give_credential(world, kind: str, **times) -> None:
+    """Give a new cluster the credential with which the portal reaches it."""
+    credential = Credential(cluster=factories.cluster(world.organization), purpose="portal", kind=kind, **times)
+    credential.secret = {}
+    credential.save()
+
+
+def open_alerts() -> list[tuple[str, str]]:
+    """Return (code, severity) of the open alerts."""
+    return list(Alert.objects.filter(state="open").values_list("code", "severity"))
+
+
+def test_a_certificate_is_a_warning_in_its_last_week_and_critical_on_its_last_day(world):
+    end = world.now + timedelta(days=7, minutes=5)
+    give_credential(world, "client-certificate", expires_at=end, renewed_at=world.now)
+    world.wait(minutes=3)
+    assert open_alerts() == []
+    world.wait(minutes=5)
+    assert open_alerts() == [("cluster.credential_ends", "warning")]
+    Credential.objects.update(expires_at=world.now + timedelta(days=1, minutes=5))
+    world.wait(minutes=3)
+    assert open_alerts() == [("cluster.credential_ends", "warning")]
+    world.wait(minutes=5)
+    assert open_alerts() == [("cluster.credential_ends", "critical")]
+
+
+def test_a_token_that_the_portal_renews_is_quiet_until_half_of_its_life_is_over(world):
+    end = world.now + timedelta(minutes=20)
+    give_credential(world, "token", expires_at=end, renewed_at=world.now, renew_at=world.now + timedelta(minutes=2))
+    world.wait(minutes=8)
+    assert sent_codes() == []
+    world.wait(minutes=5)
+    assert open_alerts() == [("cluster.credential_ends", "critical")]
+
+
 def test_a_credential_that_was_replaced_by_one_without_an_end(world):
     cluster = factories.cluster(world.organization, "production")
     credential = Credential(cluster=cluster, purpose="portal", kind="token", expires_at=world.now + timedelta(days=3))

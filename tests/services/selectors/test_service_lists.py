@@ -78,6 +78,12 @@ def test_pages_lead_on_and_back_in_every_order(client, acme, sort):
     assert back == pages[::-1]
 
 
+def test_behind_an_https_proxy_the_next_page_is_at_an_https_address(client, acme):
+    direct = client.get(SHORT, {"limit": 3}).json()
+    proxied = client.get(SHORT, {"limit": 3}, headers={"X-Forwarded-Proto": "https"}).json()
+    assert (urlsplit(direct["next"]).scheme, urlsplit(proxied["next"]).scheme) == ("http", "https")
+
+
 def test_a_page_goes_on_behind_its_last_row_when_that_has_changed(client, acme):
     first = client.get(SHORT, {"limit": 3}).json()
     Service.objects.filter(name="s5").update(verdict="healthy")

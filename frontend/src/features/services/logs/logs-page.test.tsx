@@ -83,6 +83,16 @@ test('lines of several pods are text, with their pod, and go on after a cut', as
   expect(await violations()).toEqual([])
 })
 
+test('the log store of the cluster is linked, for the container that is shown', async () => {
+  given(event('containers', { containers: [container('orders-0')] }) + lines('a', line('first', 1)))
+  const template = 'https://logs.example/?ns={namespace}&pod={pod}'
+  answer('get', 'clusters/c1/', { id: 'c1', name: 'prod-eu', log_link: template })
+  renderAt(address)
+  await log()
+  const addresses = () => screen.getAllByRole('link').map((link) => link.getAttribute('href'))
+  await waitFor(() => expect(addresses()).toContain(`https://logs.example/?ns=${service.namespace}&pod=orders-0`))
+})
+
 test('a search marks and counts its lines; only matches are asked of the portal', async () => {
   const asked = given(
     event('containers', { containers: [container('orders-0')] }) +
