@@ -156,6 +156,18 @@ def test_a_hook_has_the_time_that_was_set_for_it(chart: Any, aw: CommandLine, ku
     assert_one_release(kubeconfig, name)
 
 
+@pytest.mark.slow
+def test_a_hook_of_five_minutes_passes_with_the_default_limit(
+    chart: Any, aw: CommandLine, kubeconfig: str, name: str
+) -> None:
+    package = chart(HOOK.replace("HOOK_POLICY", "before-hook-creation"), SETTINGS)
+    begun = time.monotonic()
+    done = aw.json("install", package, name, "--cluster", "real", "--set", "migrate=sleep 300", "--wait", seconds=480)
+    assert done["state"] == "succeeded"
+    assert time.monotonic() - begun >= 300, "the install waited for the hook"
+    assert_one_release(kubeconfig, name)
+
+
 def test_a_release_last_applied_by_the_client_is_changed_all_the_same(
     chart: Any, aw: CommandLine, api: Api, kubectl: Kubectl, kubeconfig: str, name: str, tmp_path: Path
 ) -> None:
