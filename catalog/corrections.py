@@ -69,7 +69,7 @@ def view(version: Version, corrections: dict[str, Any] | None = None) -> dict[st
     }
 
 
-def carry_on(package: Package) -> None:
+def propagate(package: Package) -> None:
     """Bring the versions of a package up to date, oldest first; the caller has locked the package."""
     if package.kind == PackageKind.STACK:
         return

@@ -181,7 +181,7 @@ def chart_damaged() -> ChartDamaged:
 
 
 class ChartIncomplete(ConflictFault):
-    """A release cannot be looked after: Helm keeps its chart without the charts below it."""
+    """A release cannot be adopted: Helm keeps its chart without the charts below it."""
 
     code = "release.chart_incomplete"
     title = "Its chart is not in the catalogue"

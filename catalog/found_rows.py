@@ -1,6 +1,6 @@
 """Statements over the packages that a person finds: Django builds that condition once, the rest is written here.
 
-A search asks several times. Queries that Django builds anew each time take longer in Python than in the database.
+A search asks several times. Queries that Django builds again each time take longer in Python than in the database.
 """
 
 from __future__ import annotations

@@ -348,7 +348,7 @@ def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:
         if isinstance(refusal.__cause__, RefusedByChart):
             chart.findings.append(f"It needs values that have no default. {refusal.__cause__.detail[:500]}")
             return None
-        if "parse error" not in refusal.detail:  # no value mends a template that cannot be read
+        if "parse error" not in refusal.detail:  # no value fixes a template that cannot be read
             advice = "If it needs a value that has no default, put an example into ci/default-values.yaml."
             refusal.detail = f"{refusal.detail.rstrip('. ')}. {advice}"
         raise

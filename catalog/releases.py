@@ -43,7 +43,7 @@ def order_versions(package: Package) -> None:
     for number, row in enumerate(rows, start=1):
         if row.position != number:
             Version.objects.filter(pk=row.pk).update(position=number)
-    corrections.carry_on(package)
+    corrections.propagate(package)
     groups = ([row.version for row in rows if row.state in s and row.is_staged in staged] for s, staged in _SHOWN)
     latest = package.versions.get(version=versions.newest(next(filter(None, groups))))
     definition = latest.definition

@@ -40,7 +40,7 @@ class SearchResult(NamedTuple):
 
 
 def words_of(query: str) -> list[str]:
-    """Return the words of a search, small, at most eight."""
+    """Return the words of a search, in lowercase, at most eight."""
     return re.findall(r"[^\W_]+", query.lower())[:MAX_WORDS]
 
 

@@ -80,7 +80,7 @@ def spread(workers: str) -> Sequence[str]:
 
 
 def suite(chart: str, minutes: int) -> Check:
-    """The tests of a chart on a cluster: quick and slow ones, with real clients."""
+    """Return the check that tests a chart on a cluster: quick and slow tests, with real clients."""
     if chart in THROUGH_PORTAL:
         return Check(chart, [*PYTEST, THROUGH_PORTAL[chart], TIMES], CHARTS, minutes=minutes)
     start = start_of(chart)

@@ -97,8 +97,8 @@ def release_not_made_here(name: str, namespace: str) -> ReleaseNotOwned:
 
 
 def release_of_a_portal(name: str, namespace: str) -> ReleaseNotOwned:
-    """Return the error of a release that a portal looks after already."""
-    return ReleaseNotOwned(f"A portal looks after the Helm release {name} in {namespace} already.")
+    """Return the error of a release that a portal already manages."""
+    return ReleaseNotOwned(f"A portal already manages the Helm release {name} in {namespace}.")
 
 
 class ReleaseNotDeployed(ConflictFault):

@@ -43,7 +43,7 @@ def logs_not_shown() -> LogsNotShown:
 
 
 class NoProvider(ConflictFault):
-    """Nobody looks after requests for this package here."""
+    """Nobody handles requests for this package here."""
 
     code = "support.nobody"
     title = "Nobody here supports this package"

@@ -1,4 +1,4 @@
-"""The addresses by which a publisher looks after published versions, and others read what changed."""
+"""The addresses by which a publisher maintains published versions, and others read what changed."""
 
 from __future__ import annotations
 

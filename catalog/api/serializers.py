@@ -342,7 +342,7 @@ class PackageOut(PackageCardOut):
         ]
 
     def get_maintainer(self, package: Package) -> str:
-        """Return who looks after the package."""
+        """Return who maintains the package."""
         return str(self._from_definition(package, "maintainer", ""))
 
     @extend_schema_field(PackageScalingOut(many=True))

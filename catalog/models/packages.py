@@ -15,7 +15,7 @@ from anywhere.lib.models import Row
 
 
 class Provider(Row):
-    """An organization's name in the catalogue: it publishes packages and looks after every install of them."""
+    """An organization's name in the catalogue: it publishes packages and maintains every install of them."""
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="providers")
     slug = models.SlugField(max_length=40, unique=True)

@@ -61,7 +61,7 @@ def _provider(organization: Organization, name: str, url: str) -> Provider:
 
 
 def change(row: Repository, actor: User, **given: Any) -> Repository:
-    """Return the changed repository; what is left out stays. It is read anew when that may change what it has.
+    """Return the changed repository; what is left out stays. It is read again when that may change what it has.
 
     Whose charts everybody finds is decided by administrators of the portal.
     """

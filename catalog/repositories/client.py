@@ -1,4 +1,4 @@
-"""Requests to repositories of charts: every address on the way is judged anew, and secrets go to one host only."""
+"""Requests to repositories of charts: every address on the way is judged again, and secrets go to one host only."""
 
 from __future__ import annotations
 

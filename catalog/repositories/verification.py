@@ -1,4 +1,4 @@
-"""Fetched versions and the present key of their repository: only those that it verifies are installed anew."""
+"""Fetched versions and the present key of their repository: only those that it verifies are installed again."""
 
 from __future__ import annotations
 

@@ -196,7 +196,7 @@ def _secret_rows(own: Sequence[Object]) -> Iterator[tuple[int, str, Place]]:
 
 
 def _environment_rows(own: Sequence[Object]) -> Iterator[tuple[int, str, Place]]:
-    """Containers name the user in plain and take the password from a Secret."""
+    """Yield the rows of containers that name the user in plain text and take the password from a Secret."""
     for name, value in _environment(own):
         place: Place | None = None
         if isinstance(value, Mapping) and value.get("name") and value.get("key"):

@@ -52,7 +52,7 @@ class IndexEntry:
 
     @property
     def mark(self) -> bytes:
-        """Return 16 bytes that change with the text, but not with the time that some builders write anew each time."""
+        """Return 16 bytes that change with the text, but not with the time that some builders write again each time."""
         text = self.text
         if (begin := text.find(b"\n" + self._indent() + b"created: ")) >= 0:
             end = text.find(b"\n", begin + 1)

@@ -1883,8 +1883,8 @@ paths:
   /api/v1/clusters/{id}/releases/:
     get:
       operationId: clusters_releases
-      description: Return the Helm releases that no portal looks after, read from
-        the cluster just now.
+      description: Return the Helm releases that no portal manages, read from the
+        cluster just now.
       parameters:
       - in: path
         name: id
@@ -9174,7 +9174,7 @@ components:
       additionalProperties: false
     AdoptRequest:
       type: object
-      description: The release to look after.
+      description: The release to adopt.
       properties:
         name:
           type: string
@@ -11200,7 +11200,7 @@ components:
           type: string
         manifest:
           type: string
-          description: Kubernetes objects that mend it when they are applied.
+          description: Kubernetes objects that fix it when they are applied.
       required:
       - code
       - detail
@@ -13605,7 +13605,7 @@ components:
           readOnly: true
         maintainer:
           type: string
-          description: Return who looks after the package.
+          description: Return who maintains the package.
           readOnly: true
         scaling:
           type: array

@@ -111,7 +111,7 @@ upgrades:
 procedures:
   - name: repair
     title: Repair
-    summary: Compares the copies of every row, one server after the other, and makes them the same. Once a week is usual; after a server was away for more than three hours it is needed.
+    summary: Compares the copies of every row, one server after the other, and makes them the same. Once a week is usual; after a server was unavailable for more than three hours it is needed.
     steps:
       - {title: "Repair what {pod} is first for", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, repair], timeoutSeconds: 86400}
   - name: backup
@@ -218,4 +218,4 @@ snippets:
         - {name: cassandra, secret: {secretName: "{service}-binding"}}
 notes: >-
   Clients connect to each server by the address of its pod, so they run inside the cluster or where these addresses can be reached.
-  Write and read with LOCAL_QUORUM to find what was written while a server is away.
+  Write and read with LOCAL_QUORUM to find what was written while a server is unavailable.

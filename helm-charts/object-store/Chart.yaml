@@ -2,7 +2,7 @@ apiVersion: v2
 name: object-store
 description: SeaweedFS, an object store that speaks S3, as one server or as many that keep every object more than once.
 type: application
-version: 1.4.2
+version: 1.4.3
 appVersion: "4.48"
 kubeVersion: ">=1.29.0-0"
 dependencies:

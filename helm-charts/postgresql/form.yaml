@@ -33,7 +33,7 @@ properties:
       replicas:
         type: integer
         title: Copies before a commit is acknowledged
-        description: "How many replicas have it on disk. 0: none, and the loss of the primary may lose the last commits. With 1 of two replicas, one may be away."
+        description: "How many replicas have it on disk. 0: none, and the loss of the primary may lose the last commits. With 1 of two replicas, one may be unavailable."
         minimum: 0
         maximum: 9
         form: {group: Basics, level: advanced}

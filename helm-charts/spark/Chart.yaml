@@ -2,7 +2,7 @@ apiVersion: v2
 name: spark
 description: Apache Spark with a master, workers that follow the load, Spark Connect for clients and a history of what ran.
 type: application
-version: 1.2.2
+version: 1.2.3
 appVersion: "4.1.4"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -2,7 +2,7 @@ apiVersion: v2
 name: valkey
 description: Valkey, the in-memory store that speaks the protocol of Redis, as one server that keeps its data, or as a primary with replicas and sentinels.
 type: application
-version: 1.2.2
+version: 1.2.3
 appVersion: "9.1.2"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -106,7 +106,7 @@ upgrades:
     from: ">=8.1.0 <10.0.0"
     to: ">=8.1.0 <10.0.0"
     how: rolling
-    reason: Servers restart one by one, and a primary hands over before it stops. One server alone is away for some seconds.
+    reason: Servers restart one by one, and a primary hands over before it stops. One server alone is unavailable for some seconds.
 procedures:
   - name: switch-over
     title: Change the primary

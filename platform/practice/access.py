@@ -40,7 +40,7 @@ def _decode(text: str) -> bytes:
 
 
 def token_digest(token: str) -> str:
-    """What is kept of an administrator's token."""
+    """Return the digest that is stored in place of an administrator's token."""
     return hashlib.sha256(token.encode()).hexdigest()
 
 
@@ -58,7 +58,7 @@ class Authorizer:
             self._rules.clear()
 
     def user(self, token: str) -> Identity | None:
-        """Whoever holds this token, or None."""
+        """Return the identity that holds this token, or None."""
         if hmac.compare_digest(token_digest(token), self._store.facts["admin_digest"]):
             return Identity("practice-admin", (MASTERS, "system:authenticated"))
         claims = self._claims(token)
@@ -88,7 +88,7 @@ class Authorizer:
         return hmac.new(self._key, text.encode(), hashlib.sha256).digest()
 
     def issue(self, namespace: str, name: str, uid: str, seconds: int, audiences: list[str]) -> tuple[str, float]:
-        """A service account's token, and when it ends."""
+        """Issue a token for a service account; return it and when it expires."""
         now = int(time.time())
         claims = {
             "aud": audiences,
@@ -104,7 +104,7 @@ class Authorizer:
         return f"{body}.{_encode(self._sign(body))}", float(now + seconds)
 
     def rules(self, user: Identity, namespace: str) -> list[Obj]:
-        """The rules a user has in a namespace ("" for the whole cluster)."""
+        """Return the rules a user has in a namespace ("" for the whole cluster)."""
         if (user, namespace) not in self._rules:
             self._rules[user, namespace] = list(self._find_rules(user, namespace))
         return self._rules[user, namespace]
@@ -120,7 +120,7 @@ class Authorizer:
                     yield from self.role_rules(binding["roleRef"], entry.namespace)
 
     def role_rules(self, ref: Obj, namespace: str) -> list[Obj]:
-        """The rules of the role a binding names."""
+        """Return the rules of the role a binding names."""
         cluster_wide = ref.get("kind") == "ClusterRole"
         entry = self._store.get(
             ("clusterroles" if cluster_wide else "roles") + _RBAC,
@@ -130,7 +130,7 @@ class Authorizer:
         return (entry.obj().get("rules") or []) if entry else []
 
     def allows(self, user: Identity, verb: str, group: str, resource: str, namespace: str = "", name: str = "") -> bool:
-        """Whether a user may do this; `resource` may carry a subresource: `pods/log`."""
+        """Return whether a user may do this; `resource` may carry a subresource: `pods/log`."""
         if group == "authorization.k8s.io" and resource.startswith("selfsubject"):
             return True
         if (group, resource) == ("authentication.k8s.io", "selfsubjectreviews"):

@@ -28,9 +28,9 @@ class Addresses:
             self._hold(change.entry)
 
     def taken(self) -> set[str]:
-        """The addresses in use."""
+        """Return the addresses in use."""
         return {address for address, _ in self._held.values()}
 
     def ports(self) -> set[int]:
-        """The node ports in use."""
+        """Return the node ports in use."""
         return {port for _, ports in self._held.values() for port in ports}

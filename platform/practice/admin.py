@@ -12,7 +12,7 @@ from practice.world import World
 
 
 def kubeconfig(server: str, authority: str, token: str) -> Obj:
-    """A kubeconfig with one context for this server and token."""
+    """Return a kubeconfig with one context for this server and token."""
     return {
         "apiVersion": "v1",
         "kind": "Config",

@@ -39,7 +39,7 @@ Fields = dict[str, Any]
 
 
 def owned_fields(obj: Obj, custom: bool = False) -> Fields:
-    """The fields an object sets, in the notation of managedFields."""
+    """Return the fields an object sets, in the notation of managedFields."""
     fields: Fields = {}
     for key, value in obj.items():
         if key in ("apiVersion", "kind", "status"):
@@ -66,7 +66,7 @@ def _item(one: Obj, keys: tuple[str, ...]) -> str:
 
 
 def merge(live: Any, applied: Any, field: str, custom: bool) -> Any:
-    """The live value with the applied one laid over it."""
+    """Return the live value with the applied one merged into it."""
     if isinstance(applied, dict) and isinstance(live, dict) and (custom or field not in ATOMIC):
         result = dict(live)
         for key, value in applied.items():
@@ -116,7 +116,7 @@ def _find(value: list[Any], step: str) -> int | None:
 
 
 def child(value: Any, step: str) -> Any:
-    """The value one step of a field path leads to, or None."""
+    """Return the value one step of a field path leads to, or None."""
     if isinstance(value, dict):
         return value.get(step[2:])
     at = _find(value, step) if isinstance(value, list) else None
@@ -135,7 +135,7 @@ def _same(live: Any, applied: Any, step: str) -> bool:
 
 
 def conflicts(live: Any, applied: Any, own: Fields, foreign: Fields, path: str = "") -> list[str]:
-    """The paths of fields that someone else owns with another value."""
+    """Return the paths of fields that someone else owns with another value."""
     found: list[str] = []
     for step, inner in own.items():
         if step == "." or step not in foreign:
@@ -155,7 +155,7 @@ def _readable(step: str) -> str:
 
 
 def subtract(fields: Fields, gone: Fields) -> Fields:
-    """The fields without those of the second set."""
+    """Return the fields without those of the second set."""
     result: Fields = {}
     for step, inner in fields.items():
         if step not in gone:
@@ -168,7 +168,7 @@ def subtract(fields: Fields, gone: Fields) -> Fields:
 
 
 def conflict_error(resource: ServedResource, name: str, found: list[tuple[str, list[str]]]) -> ApiError:
-    """409 that names every field and its owner."""
+    """Return a 409 error that names every field and its owner."""
     count = sum(len(paths) for _, paths in found)
     lines = []
     for manager, paths in found:

@@ -44,5 +44,5 @@ class Capacity:
             self._nodes[node][name] -= value
 
     def used(self, node: str) -> Amounts:
-        """What is asked for on a node."""
+        """Return the resources that are requested on a node."""
         return self._nodes.get(node, {})

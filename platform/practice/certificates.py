@@ -100,7 +100,7 @@ def _is_good(folder: Path, hosts: list[str]) -> bool:
 
 
 def server_context(folder: Path, hosts: list[str]) -> ssl.SSLContext:
-    """The TLS context of the server; makes the authority once, and the server's certificate when it must."""
+    """Return the server's TLS context; create the authority once, and the server's certificate when needed."""
     if not (folder / "ca.crt").exists() or not (folder / "ca.key").exists():
         _make_authority(folder)
         (folder / "server.crt").unlink(missing_ok=True)

@@ -31,7 +31,7 @@ class PracticeCluster:
 
 
 def is_ready(home: Path) -> bool:
-    """Whether the practice server answers."""
+    """Return whether the practice server answers."""
     try:
         _, url, context = _endpoint(home)
         with urllib.request.urlopen(f"{url}/healthz", timeout=2, context=context) as answer:
@@ -41,13 +41,13 @@ def is_ready(home: Path) -> bool:
 
 
 def create_cluster(home: Path, **settings: Any) -> PracticeCluster:
-    """A new practice cluster; its token is told this once."""
+    """Create a practice cluster and return it; its token is returned only this once."""
     made = _call(home, "POST", "/clusters", {"settings": settings} if settings else {})
     return PracticeCluster(made["id"], made["server"], made["kubeconfig"])
 
 
 def server(home: Path, cluster_id: str) -> str:
-    """The address of a practice cluster as the running server has it (its port may have changed since it was made)."""
+    """Return the current address of a practice cluster; the port may have changed since it was created."""
     _, url, _ = _endpoint(home)
     return f"{url}/clusters/{cluster_id}"
 
@@ -62,7 +62,7 @@ def delete_cluster(home: Path, cluster_id: str) -> None:
 
 
 def settings(home: Path, cluster_id: str) -> dict[str, Any]:
-    """How a practice cluster behaves."""
+    """Return the settings of a practice cluster."""
     return _call(home, "GET", f"/clusters/{cluster_id}/_practice")
 
 
@@ -77,7 +77,7 @@ def seed(home: Path, cluster_id: str, releases: int, **values: int) -> dict[str,
 
 
 def requests(home: Path, cluster_id: str, clear: bool = False) -> dict[str, Any]:
-    """Requests and bytes of every client; with `clear` the count starts again after this."""
+    """Return the requests and bytes of every client; with `clear`, reset the counts afterwards."""
     counted = _call(home, "GET", f"/clusters/{cluster_id}/_practice/requests")
     if clear:
         _call(home, "DELETE", f"/clusters/{cluster_id}/_practice/requests")

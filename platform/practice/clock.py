@@ -28,22 +28,22 @@ _UNITS = {
 
 
 def stamp(moment: float | None = None) -> str:
-    """A moment (now when none is given) as 2026-01-31T12:00:00Z."""
+    """Return a moment (now when none is given) as 2026-01-31T12:00:00Z."""
     return format_time(time.time() if moment is None else moment, "seconds")
 
 
 def micro_stamp(moment: float | None = None) -> str:
-    """A moment with microseconds, as Leases and log lines have them."""
+    """Return a moment with microseconds, as Leases and log lines have them."""
     return format_time(time.time() if moment is None else moment, "microseconds")
 
 
 def seconds(text: str | None) -> float:
-    """The moment a timestamp names, 0 for none."""
+    """Return the moment a timestamp names, 0 for none."""
     return require_time(text).timestamp() if text else 0.0
 
 
 def quantity(text: str | int | float | None) -> Decimal:
-    """The number a quantity names; raises ValueError for what is none."""
+    """Return the number a quantity stands for; raise ValueError for an invalid one."""
     if text is None:
         return Decimal(0)
     raw = str(text).strip()
@@ -56,7 +56,7 @@ def quantity(text: str | int | float | None) -> Decimal:
 
 
 def quantity_text(number: Decimal, like: str) -> str:
-    """A number as a quantity, in the manner of a resource's name (cpu in milli, memory in binary units)."""
+    """Return a number as a quantity in the units of its resource (cpu in milli, memory in binary units)."""
     if like.endswith("cpu"):
         return (
             str(int(number)) if number == int(number) else f"{int((number * 1000).to_integral_value(ROUND_CEILING))}m"

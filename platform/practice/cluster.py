@@ -46,7 +46,7 @@ class SimulatedCluster:
         self.connections.clear()
 
     def resource(self, key: str) -> ServedResource:
-        """The resource of a table that is known to be served."""
+        """Return the resource of a table that is known to be served."""
         found = self.registry.by_key(key)
         if found is None:
             raise ApiError(404, "NotFound", "the server could not find the requested resource")

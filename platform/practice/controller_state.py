@@ -47,11 +47,11 @@ class ControllerState:
         self.mark(key)
 
     def moment(self, uid: str, what: str, otherwise: float | None = None) -> float:
-        """When something first happened to an object, to the fraction of a second; now when it is new."""
+        """Return when something first happened to an object, to the fraction of a second; now when it is new."""
         return self.moments.setdefault((uid, what), time.time() if otherwise is None else otherwise)
 
     def now(self) -> float:
-        """This moment."""
+        """Return the current time."""
         return time.time()
 
     def forget(self, uid: str, what: str) -> None:

@@ -25,7 +25,7 @@ class Counting:
             self._clients[client]["sent_bytes"] += sent
 
     def document(self) -> Obj:
-        """The counts as JSON shows them."""
+        """Return the counts as JSON shows them."""
         rows = self._clients.values()
         return {
             "requests": sum(r["requests"] for r in rows),

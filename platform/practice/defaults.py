@@ -95,7 +95,7 @@ def _pod(obj: Obj) -> None:
 
 
 def quality(spec: Obj) -> str:
-    """The quality-of-service class of a pod."""
+    """Return the quality-of-service class of a pod."""
     resources = [c.get("resources") or {} for c in spec.get("containers") or []]
     if not any(r.get("requests") or r.get("limits") for r in resources):
         return "BestEffort"

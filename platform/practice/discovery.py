@@ -60,7 +60,7 @@ def _by_version(registry: ResourceRegistry) -> list[tuple[str, str, list[ServedR
 
 
 def core_versions() -> Obj:
-    """The answer to /api."""
+    """Return the answer to /api."""
     return {
         "kind": "APIVersions",
         "versions": ["v1"],
@@ -69,7 +69,7 @@ def core_versions() -> Obj:
 
 
 def groups(registry: ResourceRegistry) -> Obj:
-    """The answer to /apis."""
+    """Return the answer to /apis."""
     found: dict[str, list[str]] = {}
     for group, version, _ in _by_version(registry):
         if group:
@@ -78,13 +78,13 @@ def groups(registry: ResourceRegistry) -> Obj:
 
 
 def group_document(name: str, versions: list[str]) -> Obj:
-    """One API group."""
+    """Return the document of one API group."""
     rows = [{"groupVersion": f"{name}/{version}", "version": version} for version in sorted(versions, reverse=True)]
     return {"name": name, "versions": rows, "preferredVersion": rows[0]}
 
 
 def group(registry: ResourceRegistry, name: str) -> Obj:
-    """The answer to /apis/<group>; raises 404."""
+    """Return the answer to /apis/<group>; raise 404."""
     versions = [version for one, version, _ in _by_version(registry) if one == name]
     if not versions:
         raise no_such_path()
@@ -92,7 +92,7 @@ def group(registry: ResourceRegistry, name: str) -> Obj:
 
 
 def resources(registry: ResourceRegistry, group_name: str, version: str) -> Obj:
-    """The answer to a group version's path; raises 404."""
+    """Return the answer to a group version's path; raise 404."""
     rows = [r for r in registry.all() if (r.group, r.version) == (group_name, version)]
     if not rows:
         raise no_such_path()
@@ -125,7 +125,7 @@ def resources(registry: ResourceRegistry, group_name: str, version: str) -> Obj:
 
 
 def aggregated(registry: ResourceRegistry, core: bool) -> Obj:
-    """The answer to /api or /apis in the aggregated form."""
+    """Return the answer to /api or /apis in the aggregated form."""
     items: dict[str, list[Obj]] = {}
     for group_name, version, rows in _by_version(registry):
         if bool(group_name) is not core:
@@ -178,7 +178,7 @@ def _aggregated(one: ServedResource) -> Obj:
 
 
 def openapi_index(registry: ResourceRegistry, prefix: str) -> Obj:
-    """The answer to /openapi/v3."""
+    """Return the answer to /openapi/v3."""
     paths = {
         rows[0].path: {"serverRelativeURL": f"{prefix}/openapi/v3/{rows[0].path}?hash={len(rows)}"}
         for _, _, rows in _by_version(registry)
@@ -193,7 +193,7 @@ _PARAMETERS = [
 
 
 def openapi(registry: ResourceRegistry, path: str) -> Obj:
-    """The OpenAPI document of one group version, as far as clients read it; raises 404."""
+    """Return the OpenAPI document of one group version, as far as clients read it; raise 404."""
     rows = [r for r in registry.all() if r.path == path]
     if not rows:
         raise no_such_path()

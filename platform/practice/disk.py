@@ -28,7 +28,7 @@ class Disk:
             Path(path).chmod(0o600)
 
     def clusters(self) -> list[tuple[str, dict[str, Any], int]]:
-        """Id, facts and reserved resource version of every cluster."""
+        """Return the ID, facts and reserved resource version of every cluster."""
         rows = self._db.execute("SELECT id, facts, reserved FROM clusters ORDER BY rowid").fetchall()
         return [(one, json.loads(facts), reserved) for one, facts, reserved in rows]
 
@@ -47,7 +47,7 @@ class Disk:
             self._db.execute("DELETE FROM clusters WHERE id=?", (cluster,))
 
     def objects(self, cluster: str) -> Iterator[tuple[str, str, str, bytes]]:
-        """Kind, namespace, name and JSON of every object of a cluster."""
+        """Yield the kind, namespace, name and JSON of every object of a cluster."""
         yield from self._db.execute("SELECT kind, namespace, name, raw FROM objects WHERE cluster=?", (cluster,))
 
     def save(self, cluster: str, kind: str, namespace: str, name: str, raw: bytes) -> None:
@@ -63,7 +63,7 @@ class Disk:
 
     @contextmanager
     def together(self) -> Iterator[None]:
-        """One transaction around many writes."""
+        """Run the writes inside the block in one transaction."""
         if self._db.in_transaction:
             yield
             return

@@ -14,7 +14,7 @@ _VERBS = {"POST": "create", "PUT": "update", "PATCH": "patch"}
 
 
 def answer(cluster: SimulatedCluster, request: Request) -> ApiAnswer:
-    """The answer to a request; raises ApiError for refusals."""
+    """Return the answer to a request; raise ApiError for refusals."""
     token = request.headers.get("Authorization", "").removeprefix("Bearer ").strip()
     user = cluster.access.user(token) if token else None
     if request.path == "version":
@@ -58,7 +58,7 @@ def _discovery_answer(cluster: SimulatedCluster, request: Request) -> ApiAnswer 
 
 
 def locate(cluster: SimulatedCluster, path: str) -> ApiTarget | None:
-    """The resource a path names, or None."""
+    """Return the resource a path names, or None."""
     parts = path.split("/")
     if parts[0] == "api" and len(parts) > 2:
         group, version, rest = "", parts[1], parts[2:]

@@ -10,7 +10,7 @@ _EXIT = re.compile(r"(?:^|[;&|]\s*|\s)exit\s+(\d+)\s*$")
 
 
 def full_name(image: str) -> str:
-    """An image's name with registry and tag, as the runtime writes it."""
+    """Return an image's name with registry and tag, as the runtime writes it."""
     first = image.split("/", 1)[0]
     if "/" not in image:
         image = f"docker.io/library/{image}"
@@ -26,18 +26,18 @@ def _parts(image: str) -> tuple[str, str]:
 
 
 def is_missing(image: str) -> bool:
-    """Whether an image is one that no registry has."""
+    """Return whether an image is one that no registry has."""
     repository, tag = _parts(image)
     return "missing" in tag or "does-not-exist" in repository
 
 
 def crashes(image: str) -> bool:
-    """Whether an image's server ends with an error soon after its start."""
+    """Return whether an image's server ends with an error soon after its start."""
     return "crash" in _parts(image)[1]
 
 
 def pull_error(image: str) -> str:
-    """The runtime's words for an image that is not there."""
+    """Return the runtime's message for a missing image."""
     name = full_name(image)
     return (
         f'Failed to pull image "{image}": rpc error: code = NotFound desc = failed to pull and unpack image '
@@ -46,7 +46,7 @@ def pull_error(image: str) -> str:
 
 
 def exit_code(container: Obj) -> int:
-    """The code a container that runs to its end ends with: the last `exit N` of its command, 1 for `false`."""
+    """Return the exit code of a container that completes: the last `exit N` of its command, 1 for `false`."""
     words = [str(w) for w in [*(container.get("command") or []), *(container.get("args") or [])]]
     if words and words[-1].strip() == "false":
         return 1
@@ -93,7 +93,7 @@ _BROKEN = (
 
 
 def log_lines(image: str, broken: bool, ended: bool) -> tuple[str, ...]:
-    """What a container of an image prints."""
+    """Return the lines that a container of an image prints."""
     if broken:
         return _BROKEN
     if ended:
@@ -138,7 +138,7 @@ _LATER_PLAIN = (
 
 
 def later_line(image: str, number: int) -> str:
-    """The line of this number that a server prints while it runs."""
+    """Return the line of this number that a server prints while it runs."""
     name = _parts(image)[0].rsplit("/", 1)[-1]
     lines = next((lines for word, lines in _LATER.items() if word in name), _LATER_PLAIN)
     return lines[number % len(lines)].format(number, number * 7 % 10)

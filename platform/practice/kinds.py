@@ -26,17 +26,17 @@ class ServedResource:
 
     @property
     def key(self) -> str:
-        """The name of the store's table: `plural.group`."""
+        """Return the name of the store's table: `plural.group`."""
         return f"{self.plural}.{self.group}" if self.group else self.plural
 
     @property
     def group_version(self) -> str:
-        """The apiVersion of its objects."""
+        """Return the apiVersion of its objects."""
         return f"{self.group}/{self.version}" if self.group else self.version
 
     @property
     def path(self) -> str:
-        """The API path of the group and version, without a leading slash."""
+        """Return the API path of the group and version, without a leading slash."""
         return f"apis/{self.group}/{self.version}" if self.group else f"api/{self.version}"
 
 
@@ -145,21 +145,21 @@ class ResourceRegistry:
             self._kinds.setdefault((one.group_version, one.kind), one)
 
     def find(self, group: str, version: str, plural: str) -> ServedResource | None:
-        """The resource served at this place, or None."""
+        """Return the resource served at this place, or None."""
         return self._table.get((group, version, plural))
 
     def of_kind(self, api_version: str, kind: str) -> ServedResource | None:
-        """The resource that serves objects of this apiVersion and kind, or None."""
+        """Return the resource that serves objects of this apiVersion and kind, or None."""
         return self._kinds.get((api_version, kind))
 
     def by_key(self, key: str) -> ServedResource | None:
-        """The resource stored in this table, or None (custom ones: the first version served)."""
+        """Return the resource stored in this table, or None (custom ones: the first version served)."""
         if key in BY_KEY:
             return BY_KEY[key]
         return next((rows[0] for rows in self._custom.values() if rows and rows[0].key == key), None)
 
     def all(self) -> list[ServedResource]:
-        """Every resource served."""
+        """Return every resource served."""
         return list(self._table.values())
 
     def define(self, crd: Obj) -> None:

@@ -71,7 +71,7 @@ def _stamp(whole: int) -> str:
 
 
 def printed(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str]) -> Printed:
-    """What the container of a query printed; raises 400 when it never ran."""
+    """Return what the container of a query printed; raise 400 when it never ran."""
     name, meta = query.get("container", ""), pod["metadata"]
     everyone = [*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or [])]
     if not name and len(pod["spec"]["containers"]) > 1:
@@ -106,7 +106,7 @@ def _nothing(container: str, pod: str, state: Obj, is_previous: bool) -> Excepti
 
 
 def _begin(log: Printed, query: Mapping[str, str], now: int) -> int:
-    """The number of the first line that is asked for, of those that are kept."""
+    """Return the number of the first line that is asked for, of those that are kept."""
     count = log.count(now)
     begin = max(0, count - max(KEPT_LINES, int(log.rate * KEPT_SECONDS)))
     if (tail := query.get("tailLines", "")).isdigit():
@@ -118,7 +118,7 @@ def _begin(log: Printed, query: Mapping[str, str], now: int) -> int:
 
 
 async def stream(cluster: SimulatedCluster, namespace: str, pod: Obj, query: Mapping[str, str]) -> AsyncIterator[bytes]:
-    """The lines that are asked for; with `follow` until the container ends."""
+    """Yield the lines that are asked for; with `follow` until the container ends."""
     log, name = printed(cluster, pod, query), pod["metadata"]["name"]
     with_times, left = query.get("timestamps") == "true", query.get("limitBytes", "")
     bytes_left = int(left) if left.isdigit() else None
@@ -144,6 +144,6 @@ async def stream(cluster: SimulatedCluster, namespace: str, pod: Obj, query: Map
 
 
 def _as_now(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str], log: Printed) -> Printed:
-    """The same run as it is now; ended, when another has begun."""
+    """Return the same run as it is now; ended, when another has begun."""
     now = printed(cluster, pod, query)
     return now if now.began == log.began else printed(cluster, pod, {**query, "previous": "true"})

@@ -30,7 +30,7 @@ class Request:
     what: str = ""
 
     def document(self) -> Any:
-        """The body as data; raises 400 or 415."""
+        """Return the body as data; raise 400 or 415."""
         kind = self.content_type
         try:
             if "protobuf" in kind or self.body.startswith(protobuf.MAGIC):
@@ -43,7 +43,7 @@ class Request:
 
     @property
     def content_type(self) -> str:
-        """The media type without parameters."""
+        """Return the media type without parameters."""
         return self.headers.get("Content-Type", "application/json").split(";")[0].strip()
 
 
@@ -72,18 +72,18 @@ class ApiTarget:
 
 
 def as_json(obj: Any, code: int = 200, content_type: str = "application/json") -> ApiAnswer:
-    """An answer that shows an object."""
+    """Return an answer that shows an object."""
     return ApiAnswer(dumps(obj), code, content_type)
 
 
 def number(query: Mapping[str, str], name: str) -> int:
-    """A number of the query, 0 when there is none."""
+    """Return a numeric query parameter, 0 when there is none."""
     text = query.get(name, "")
     return int(text) if text.isdigit() else 0
 
 
 def manner(request: Request, user: Identity) -> Write:
-    """How a write is made, from the query and headers."""
+    """Return the options of a write, from the query and headers."""
     query = request.query
     manager = query.get("fieldManager") or (
         "" if "apply" in request.content_type else request.headers.get("User-Agent", "unknown").split("/")[0][:128]
@@ -92,7 +92,7 @@ def manner(request: Request, user: Identity) -> Write:
 
 
 def object_of(request: Request) -> Obj:
-    """The body as an object; raises 400 for anything else."""
+    """Return the body as an object; raise 400 for anything else."""
     body = request.document()
     if not isinstance(body, dict):
         raise bad_request("the object provided is unrecognized (must be an object)")

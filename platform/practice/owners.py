@@ -35,7 +35,7 @@ def _without_nulls(value: Any) -> Any:
 
 
 def apply_object(resource: ServedResource, live: Obj | None, applied: Obj, manager: str, force: bool, now: str) -> Obj:
-    """The object after a server-side apply; raises 409 when another manager owns a field with another value."""
+    """Return the object after a server-side apply; raise 409 when another manager owns a field with another value."""
     if not resource.custom:
         applied = _without_nulls(applied)
     applied.get("metadata", {}).pop("managedFields", None)

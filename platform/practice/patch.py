@@ -34,7 +34,7 @@ SETS = {"finalizers"}
 
 
 def merge_keys(field: str, items: list[Any]) -> tuple[str, ...]:
-    """The fields that tell the items of a built-in list apart; empty when the list is one value."""
+    """Return the fields that tell the items of a built-in list apart; empty when the list is one value."""
     if not items or not all(isinstance(item, dict) for item in items):
         return ()
     if field in BY_NAME:
@@ -47,12 +47,12 @@ def merge_keys(field: str, items: list[Any]) -> tuple[str, ...]:
 
 
 def item_key(item: Obj, keys: tuple[str, ...]) -> tuple[Any, ...]:
-    """What tells one list item apart."""
+    """Return the key that identifies a list item."""
     return tuple(item.get(key, "TCP" if key == "protocol" else None) for key in keys)
 
 
 def merge_patch(target: Any, patch: Any) -> Any:
-    """The target after a JSON merge patch."""
+    """Return the target after a JSON merge patch."""
     if not isinstance(patch, dict):
         return patch
     result = dict(target) if isinstance(target, dict) else {}
@@ -65,7 +65,7 @@ def merge_patch(target: Any, patch: Any) -> Any:
 
 
 def strategic_merge(target: Any, patch: Any, field: str = "") -> Any:
-    """The target after a strategic merge patch."""
+    """Return the target after a strategic merge patch."""
     if isinstance(patch, dict) and isinstance(target, dict | None):
         return _strategic_map(target or {}, patch)
     if isinstance(patch, list) and isinstance(target, list | None):
@@ -119,7 +119,7 @@ def _strategic_list(target: list[Any], patch: list[Any], field: str) -> list[Any
 
 
 def json_patch(target: Obj, steps: list[Obj]) -> Obj:
-    """The target after a JSON patch."""
+    """Return the target after a JSON patch."""
     result: Any = copy.deepcopy(target)
     for step in steps:
         try:

@@ -8,39 +8,39 @@ from practice.kinds import Obj
 
 
 def is_ready(pod: Obj) -> bool:
-    """Whether the pod's Ready condition is true."""
+    """Return whether the pod's Ready condition is true."""
     return condition(pod, "Ready").get("status") == "True"
 
 
 def is_over(pod: Obj) -> bool:
-    """Whether the pod ran to its end."""
+    """Return whether the pod ran to its end."""
     return pod.get("status", {}).get("phase") in ("Succeeded", "Failed")
 
 
 def is_active(pod: Obj) -> bool:
-    """Whether a controller counts the pod as one of its own."""
+    """Return whether a controller counts the pod as one of its own."""
     return not is_over(pod) and "deletionTimestamp" not in pod["metadata"]
 
 
 def condition(obj: Obj, kind: str) -> Obj:
-    """The condition of this type, empty when there is none."""
+    """Return the condition of this type, empty when there is none."""
     return next((c for c in obj.get("status", {}).get("conditions") or [] if c.get("type") == kind), {})
 
 
 def claims(pod: Obj) -> Iterator[str]:
-    """The names of the claims a pod mounts."""
+    """Yield the names of the claims a pod mounts."""
     for volume in pod["spec"].get("volumes") or []:
         if claim := volume.get("persistentVolumeClaim"):
             yield claim["claimName"]
 
 
 def controller_of(obj: Obj) -> Obj:
-    """The owner reference of an object's controller, empty when it has none."""
+    """Return the owner reference of an object's controller, empty when it has none."""
     return next((o for o in obj["metadata"].get("ownerReferences") or [] if o.get("controller")), {})
 
 
 def owner_reference(api_version: str, kind: str, owner: Obj) -> Obj:
-    """The reference a controller puts on what it makes."""
+    """Return the owner reference that a controller puts on what it creates."""
     return {
         "apiVersion": api_version,
         "kind": kind,

@@ -14,7 +14,7 @@ Fields = dict[int, list[Any]]
 
 
 def read(body: bytes) -> Obj:
-    """The object a protobuf body holds; raises 415 for kinds nobody sends here."""
+    """Return the object a protobuf body holds; raise 415 for kinds nobody sends here."""
     if not body.startswith(MAGIC):
         raise ApiError(400, "BadRequest", "provided data does not appear to be a protobuf message, expected prefix")
     try:

@@ -15,14 +15,14 @@ Amounts = dict[str, Decimal]
 
 
 def uses(key: str, obj: Obj) -> Amounts:
-    """What one object takes out of a quota, by the quota's names; a pod that is over only counts as an object."""
+    """Return what one object uses of a quota, by the quota's names; a finished pod counts only as an object."""
     if key == "pods" and pods.is_over(obj):
         return {"count/pods": Decimal(1)}
     return rules.uses(key, obj)
 
 
 def used(store: Store, namespace: str, names: set[str], quota: Obj) -> Amounts:
-    """What the objects that a quota counts use of these names."""
+    """Return what the objects that a quota counts use of these names."""
     total: Amounts = dict.fromkeys(names, Decimal(0))
     for key in _tables(names):
         for obj in (entry.obj() for entry in store.each(key, namespace)):

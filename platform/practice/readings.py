@@ -16,7 +16,7 @@ _SHARE = Decimal("0.35")
 
 
 def command_of(pod: Obj, query: Mapping[str, str], headers: Mapping[str, str]) -> tuple[str, ...]:
-    """The command to run in a container; raises 400 when it cannot be run there, or not over this connection."""
+    """Return the command to run in a container; raise 400 when it cannot be run there, or not over this connection."""
     if headers.get("Upgrade", "").lower() != "websocket":
         raise bad_request("Upgrade request required: a practice cluster runs commands over WebSocket only")
     words = tuple(value for key, value in query.items() if key == "command")
@@ -40,7 +40,7 @@ def _usage(requests: Mapping[str, Decimal]) -> dict[str, str]:
 
 
 def metrics(cluster: SimulatedCluster, plural: str, namespace: str | None, name: str, labels: str) -> Obj | None:
-    """The metrics of nodes or pods, one when it is named; None when that one is not there."""
+    """Return the metrics of nodes or pods, one when it is named; None when that one is not there."""
     test = label_test(labels)
     rows: list[Obj] = []
     for entry in cluster.store.each(plural, namespace if plural == "pods" else ""):

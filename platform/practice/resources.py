@@ -44,12 +44,12 @@ BY_SYSTEM = Write()
 
 
 def suffix(length: int = 5) -> str:
-    """A random ending for a generated name."""
+    """Return a random ending for a generated name."""
     return "".join(secrets.choice(_LETTERS) for _ in range(length))
 
 
 def fetch(cluster: SimulatedCluster, resource: ServedResource, namespace: str, name: str) -> Entry:
-    """A stored object; raises 404."""
+    """Return a stored object; raise 404."""
     entry = cluster.store.get(resource.key, namespace, name)
     if entry is None:
         raise not_found(resource, name)
@@ -202,7 +202,7 @@ def apply_patch(
     write: Write,
     sub: str = "",
 ) -> tuple[Obj, bool]:
-    """Server-side apply; returns the object and whether it is new."""
+    """Apply a patch server-side; return the object and whether it is new."""
     if not write.manager:
         raise bad_request(
             'PatchOptions.meta.k8s.io "" is invalid: fieldManager: Required value: is required for apply patch'
@@ -265,7 +265,7 @@ def edit(
 
 
 def scale_of(resource: ServedResource, obj: Obj) -> Obj:
-    """The Scale document of a workload."""
+    """Return the Scale document of a workload."""
     meta = obj["metadata"]
     labels = ((obj.get("spec") or {}).get("selector") or {}).get("matchLabels") or {}
     kept = {k: meta[k] for k in ("name", "namespace", "uid", "resourceVersion", "creationTimestamp") if k in meta}

@@ -23,7 +23,7 @@ def _info(user: Identity) -> Obj:
 
 
 def review(cluster: SimulatedCluster, resource: ServedResource, user: Identity, body: Obj) -> Obj:
-    """The body with its status filled in."""
+    """Return the body with its status filled in."""
     spec = body.get("spec") or {}
     answer = {
         **body,
@@ -66,7 +66,7 @@ def _allowed(cluster: SimulatedCluster, user: Identity, spec: Obj) -> bool:
 
 
 def token_request(cluster: SimulatedCluster, resource: ServedResource, entry: Entry, body: Obj) -> Obj:
-    """A new token for a service account."""
+    """Issue a new token for a service account and return it."""
     spec = body.get("spec") or {}
     seconds = spec.get("expirationSeconds") or 3600
     if seconds < 600:

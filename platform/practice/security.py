@@ -57,7 +57,7 @@ _VOLUMES = {
 
 
 def violations(spec: Obj, level: str) -> str:
-    """Why a pod breaks the level (`baseline`, `restricted`), empty when it does not."""
+    """Return why a pod breaks the level (`baseline`, `restricted`), empty when it does not."""
     found = list(_baseline(spec)) if level in ("baseline", "restricted") else []
     if level == "restricted":  # its rule on capabilities takes the place of the other one
         found = [why for why in found if not why.startswith("non-default capabilities")] + list(_restricted(spec))
@@ -104,7 +104,7 @@ def _quoted(words: list[str]) -> str:
 
 
 def _profile(spec: Obj, field: str, reason: str, allowed: set[str]) -> Iterator[str]:
-    """Why the pod or its containers set a field of their security context, or its type, to what is not allowed."""
+    """Yield where the pod or its containers set a security context field, or its type, to a forbidden value."""
 
     def value(owner: Obj) -> str:
         found = (owner.get("securityContext") or {}).get(field)

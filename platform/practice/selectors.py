@@ -17,7 +17,7 @@ _EXISTS = re.compile(r"^\s*(!?)\s*([^\s!=,()]+)\s*$")
 
 
 def label_test(text: str) -> Test | None:
-    """A test of labels for a labelSelector parameter, or None when everything matches."""
+    """Return a test of labels for a labelSelector parameter, or None when everything matches."""
     parts = [part for part in re.split(r",(?![^(]*\))", text) if part.strip()]
     tests = [_requirement(part) for part in parts]
     return (lambda labels: all(test(labels) for test in tests)) if tests else None
@@ -48,12 +48,12 @@ def _expression(one: Mapping[str, Any]) -> Test:
 
 
 def expressions_match(expressions: list[Obj], labels: Mapping[str, str]) -> bool:
-    """Whether labels meet every matchExpression."""
+    """Return whether labels meet every matchExpression."""
     return all(_expression(one)(labels) for one in expressions)
 
 
 def selector_matches(selector: Obj | None, labels: Mapping[str, str]) -> bool:
-    """Whether a LabelSelector document matches labels; an absent one matches nothing, an empty one everything."""
+    """Return whether a LabelSelector matches labels; an absent one matches nothing, an empty one everything."""
     if selector is None:
         return False
     wanted = selector.get("matchLabels") or {}
@@ -63,7 +63,7 @@ def selector_matches(selector: Obj | None, labels: Mapping[str, str]) -> bool:
 
 
 def field_of(obj: Obj, path: str) -> str:
-    """The text at a dotted path, as field selectors compare it."""
+    """Return the text at a dotted path, as field selectors compare it."""
     here: Any = obj
     for part in path.split("."):
         here = here.get(part) if isinstance(here, dict) else None
@@ -71,7 +71,7 @@ def field_of(obj: Obj, path: str) -> str:
 
 
 def entry_test(labels: str, fields: str) -> Callable[[Entry], bool] | None:
-    """A test of stored objects for both selectors of a request, or None when all match."""
+    """Return a test of stored objects for both selectors of a request, or None when all match."""
     by_label = label_test(labels)
     wanted = []
     for part in filter(None, (p.strip() for p in fields.split(","))):

@@ -28,7 +28,7 @@ _WRITES = {"POST", "PUT", "PATCH", "DELETE"}
 
 
 def admin_token(folder: Path) -> str:
-    """The administrator's token, made once and kept 0600."""
+    """Return the administrator's token, created once and stored with mode 0600."""
     path = folder / "admin-token"
     if not path.exists():
         path.touch(mode=0o600)
@@ -44,7 +44,7 @@ class Server:
         self._token = token
 
     def application(self) -> web.Application:
-        """The aiohttp application."""
+        """Return the aiohttp application."""
         app = web.Application(client_max_size=LARGEST_BODY)
         app.router.add_route("*", "/{path:.*}", self.handle)
         app.on_startup.append(self._start)

@@ -29,7 +29,7 @@ class Settings:
     log_rate: float = 0.2  # lines a second of each container that serves
 
     def change(self, values: dict[str, Any]) -> Settings:
-        """These settings with some values changed; raises 400 for what is no setting."""
+        """Return these settings with some values changed; raise 400 for an unknown setting."""
         known = {field.name: field for field in fields(self)}
         clean: dict[str, Any] = {}
         for name, value in values.items():
@@ -50,5 +50,5 @@ class Settings:
         return replace(self, **clean)
 
     def document(self) -> dict[str, Any]:
-        """The settings as JSON shows them."""
+        """Return the settings as JSON shows them."""
         return asdict(self)

@@ -15,7 +15,7 @@ class ApiError(Exception):
         self.code, self.reason, self.message, self.details = code, reason, message, details or {}
 
     def body(self) -> Obj:
-        """The Status document of this refusal."""
+        """Return the Status document of this refusal."""
         return {
             "kind": "Status",
             "apiVersion": "v1",
@@ -36,22 +36,22 @@ def _details(resource: ServedResource, name: str, **more: Any) -> Obj:
 
 
 def not_found(resource: ServedResource, name: str) -> ApiError:
-    """404 for an object that is not there."""
+    """Return a 404 error for an object that is not there."""
     return ApiError(404, "NotFound", f'{resource.key} "{name}" not found', _details(resource, name))
 
 
 def no_such_path() -> ApiError:
-    """404 for a path nobody serves."""
+    """Return a 404 error for a path nobody serves."""
     return ApiError(404, "NotFound", "the server could not find the requested resource")
 
 
 def already_exists(resource: ServedResource, name: str) -> ApiError:
-    """409 for a name that is taken."""
+    """Return a 409 error for a name that is taken."""
     return ApiError(409, "AlreadyExists", f'{resource.key} "{name}" already exists', _details(resource, name))
 
 
 def conflict(resource: ServedResource, name: str, why: str = "") -> ApiError:
-    """409 for a write on an outdated version."""
+    """Return a 409 error for a write on an outdated version."""
     why = why or "the object has been modified; please apply your changes to the latest version and try again"
     return ApiError(
         409, "Conflict", f'Operation cannot be fulfilled on {resource.key} "{name}": {why}', _details(resource, name)
@@ -59,12 +59,12 @@ def conflict(resource: ServedResource, name: str, why: str = "") -> ApiError:
 
 
 def forbidden(resource: ServedResource, name: str, why: str) -> ApiError:
-    """403 with the admission's words."""
+    """Return a 403 error with the admission's message."""
     return ApiError(403, "Forbidden", f'{resource.key} "{name}" is forbidden: {why}', _details(resource, name))
 
 
 def invalid(resource: ServedResource, name: str, causes: list[tuple[str, str, str]]) -> ApiError:
-    """422 with one cause per (field, reason, message)."""
+    """Return a 422 error with one cause per (field, reason, message)."""
     texts = [f"{field}: {message}" for field, _, message in causes]
     text = texts[0] if len(texts) == 1 else "[" + ", ".join(texts) + "]"
     kind = f"{resource.kind}.{resource.group}" if resource.group else resource.kind
@@ -79,22 +79,22 @@ def invalid(resource: ServedResource, name: str, causes: list[tuple[str, str, st
 
 
 def bad_request(message: str) -> ApiError:
-    """400 for what cannot be read."""
+    """Return a 400 error for a request that cannot be parsed."""
     return ApiError(400, "BadRequest", message)
 
 
 def expired(requested: int, oldest: int) -> ApiError:
-    """410 for a resource version the cluster no longer remembers."""
+    """Return a 410 error for a resource version the cluster no longer remembers."""
     return ApiError(410, "Expired", f"too old resource version: {requested} ({oldest})")
 
 
 def unauthorized() -> ApiError:
-    """401 for an unknown credential."""
+    """Return a 401 error for an unknown credential."""
     return ApiError(401, "Unauthorized", "Unauthorized")
 
 
 def success(resource: ServedResource, name: str, uid: str) -> Obj:
-    """The answer to a deletion that is done."""
+    """Return the answer to a deletion that is done."""
     return {
         "kind": "Status",
         "apiVersion": "v1",

@@ -32,18 +32,18 @@ class Entry:
         self._partial: bytes | None = None
 
     def obj(self) -> Obj:
-        """A fresh copy of the object."""
+        """Return a fresh copy of the object."""
         return json.loads(self.raw)
 
     def bare(self) -> bytes:
-        """The object without its apiVersion and kind, as lists of built-in kinds show it."""
+        """Return the object without its apiVersion and kind, as lists of built-in kinds show it."""
         after = self.raw.find(b',"metadata":')
         head = self.raw[:after]
         known = head.startswith(b'{"apiVersion":"') and head.count(b'":') == len(_FIRST) - 1
         return b"{" + self.raw[after + 1 :] if known else self.raw
 
     def partial(self) -> bytes:
-        """The object's PartialObjectMetadata as JSON."""
+        """Return the object's PartialObjectMetadata as JSON."""
         if self._partial is None:
             meta = self.obj()["metadata"]
             self._partial = dumps({"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": meta})
@@ -78,7 +78,7 @@ class Feed:
         self.waiters.clear()
 
     def since(self, version: int) -> list[StoreChange] | None:
-        """The changes after a version, or None when they are forgotten."""
+        """Return the changes after a version, or None when they are forgotten."""
         if version < self.floor:
             return None
         found: list[StoreChange] = []
@@ -126,19 +126,19 @@ class Store:
         return self.version
 
     def feed(self, key: str) -> Feed:
-        """The history of one table."""
+        """Return the history of one table."""
         return self._feeds.setdefault(key, Feed(self.start))
 
     def get(self, key: str, namespace: str, name: str) -> Entry | None:
-        """One object, or None."""
+        """Return one object, or None."""
         return self._tables.get(key, {}).get(namespace, {}).get(name)
 
     def by_uid(self, uid: str) -> Entry | None:
-        """The object with this uid, or None."""
+        """Return the object with this uid, or None."""
         return self._uids.get(uid)
 
     def each(self, key: str, namespace: str | None = None) -> Iterator[Entry]:
-        """The objects of a table in the order of their names; of all namespaces when none is given."""
+        """Yield the objects of a table in the order of their names; of all namespaces when none is given."""
         table = self._tables.get(key, {})
         for space in sorted(table) if namespace is None else [namespace]:
             rows = table.get(space, {})
@@ -146,20 +146,20 @@ class Store:
                 yield rows[name]
 
     def count(self, key: str, namespace: str | None = None) -> int:
-        """How many objects a table holds."""
+        """Return how many objects a table holds."""
         table = self._tables.get(key, {})
         return sum(map(len, table.values())) if namespace is None else len(table.get(namespace, {}))
 
     def total(self) -> int:
-        """How many objects there are."""
+        """Return how many objects there are."""
         return len(self._uids)
 
     def owned(self, uid: str, key: str | None = None) -> list[Entry]:
-        """The objects that name this uid as an owner."""
+        """Return the objects that name this uid as an owner."""
         return [e for e in self._owned.get(uid, {}).values() if key is None or e.key == key]
 
     def keys(self) -> list[str]:
-        """The names of the tables that were ever written."""
+        """Return the names of the tables that were ever written."""
         return list(self._tables)
 
     def put(self, key: str, obj: Obj) -> Entry:

@@ -15,7 +15,7 @@ _STREAMED = {"attach", "proxy"}
 
 
 def patched(cluster: SimulatedCluster, request: Request, target: ApiTarget, how: Write) -> ApiAnswer:
-    """The answer to a patch of an object or one of its parts."""
+    """Return the answer to a patch of an object or one of its parts."""
     resource, space, name, sub = target.resource, target.namespace or "", target.name, target.sub
     if request.content_type == "application/apply-patch+yaml":
         obj, new = resources.apply_patch(cluster, resource, space, name, object_of(request), how, sub)
@@ -24,7 +24,7 @@ def patched(cluster: SimulatedCluster, request: Request, target: ApiTarget, how:
 
 
 def subresource(cluster: SimulatedCluster, request: Request, user: Identity, target: ApiTarget) -> ApiAnswer:
-    """The answer to a request for a part of an object: its status, scale, log, token or eviction."""
+    """Return the answer to a request for a part of an object: its status, scale, log, token or eviction."""
     resource, space, name, sub = target.resource, target.namespace or "", target.name, target.sub
     entry = resources.fetch(cluster, resource, space, name)
     if sub in _STREAMED:

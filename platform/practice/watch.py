@@ -38,20 +38,20 @@ class ListQuery:
     initial: bool = False
 
     def test(self) -> Callable[[Entry], bool] | None:
-        """A test of stored objects, or None when all match."""
+        """Return a test of stored objects, or None when all match."""
         return entry_test(self.labels, self.fields)
 
     def body(self, entry: Entry) -> bytes:
-        """How an object is shown in a watch."""
+        """Return an object as a watch shows it."""
         return entry.partial() if self.partial else entry.raw
 
     def item(self, entry: Entry) -> bytes:
-        """How an object is shown in a list: built-in kinds leave out what the list itself says."""
+        """Return an object as a list shows it: built-in kinds leave out what the list itself says."""
         return self.body(entry) if self.partial or self.resource.custom else entry.bare()
 
 
 def listing(cluster: SimulatedCluster, query: ListQuery) -> bytes:
-    """The list document of one page."""
+    """Return the list document of one page."""
     test, start = query.test(), _start(query.token)
     if query.version.isdigit() and int(query.version) > cluster.store.version:
         raise ApiError(
@@ -127,7 +127,7 @@ def _event(query: ListQuery, change: StoreChange, test: Callable[[Entry], bool] 
 
 
 async def stream(cluster: SimulatedCluster, query: ListQuery) -> AsyncIterator[bytes]:
-    """The lines of a watch until its time is over or its version is forgotten."""
+    """Yield the lines of a watch until it times out or its version expires."""
     test, feed = query.test(), cluster.store.feed(query.resource.key)
     ends = time.monotonic() + (query.timeout or 1800 + hash(query.resource.key) % 1800)
     if cut := cluster.settings.watch_cut_seconds:

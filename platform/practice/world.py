@@ -33,7 +33,7 @@ class World:
         return cluster
 
     def create(self, settings: Obj | None = None) -> tuple[SimulatedCluster, str]:
-        """A new cluster and its administrator's token."""
+        """Create a cluster; return it and its administrator's token."""
         token = secrets.token_urlsafe(32)
         facts: Obj = {
             "admin_digest": token_digest(token),
@@ -76,7 +76,7 @@ class World:
 
 
 def home_folder(home: Path) -> Path:
-    """The private folder of the practice clusters under the portal's home."""
+    """Return the private folder of the practice clusters under the portal's home."""
     folder = home / "practice"
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     return folder

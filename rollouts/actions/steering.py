@@ -83,7 +83,7 @@ def pause(rollout: Rollout, user: User) -> Rollout:
     row = _locked(rollout, RolloutState.RUNNING)
     row.state = RolloutState.PAUSED
     row.save(update_fields=["state"])
-    _take_offers_back(row)
+    _withdraw_offers(row)
     _record(row, user, "rollout.pause")
     return row
 
@@ -126,7 +126,7 @@ def end(rollout: Rollout, reason: StopReason, user: User | None = None) -> None:
     rollout.state, rollout.stop_reason, rollout.ended_at = RolloutState.STOPPED, reason, timezone.now()
     rollout.total = selectors.services_in_reach(rollout)
     rollout.save(update_fields=["state", "stop_reason", "ended_at", "total"])
-    _take_offers_back(rollout)
+    _withdraw_offers(rollout)
     waiting = rollout.offers.filter(
         state=OfferState.UPGRADING, is_automatic=True, operation__state=State.QUEUED, operation__attempt=0
     )
@@ -144,9 +144,9 @@ def finish(rollout: Rollout) -> None:
     rollout.total = selectors.services_in_reach(rollout)
     rollout.save(update_fields=["state", "ended_at", "total"])
     releases.set_staged(rollout.version, False)
-    _take_offers_back(rollout)
+    _withdraw_offers(rollout)
     _record(rollout, None, "rollout.finish")
 
 
-def _take_offers_back(rollout: Rollout) -> None:
+def _withdraw_offers(rollout: Rollout) -> None:
     Service.objects.filter(staged=rollout.version_id).update(staged=None)

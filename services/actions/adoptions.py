@@ -1,4 +1,4 @@
-"""Asking to look after a release that somebody's Helm installed."""
+"""Asking to adopt a release that somebody's Helm installed."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def request_adopt(cluster: Cluster, user: User, name: str, namespace: str) -> Op
         kind="adopt",
         organization=cluster.organization,
         requested_by=user,
-        summary=f"Look after {name}",
+        summary=f"Adopt {name}",
         subject=("none", cluster.pk, name),
         is_first=True,
         input={"cluster": str(cluster.pk), "name": name, "namespace": namespace, "service": str(uuid4())},

@@ -51,13 +51,13 @@ class SocketPerson:
 
     def __init__(self, receive: Receive, send: Send) -> None:
         self._receive = receive
-        self._give = SocketSender(send)
+        self._sender = SocketSender(send)
 
     async def read(self) -> Received | None:
         """Return the next message; None when the connection is closed."""
         message = await self._receive()
         if message["type"] == "websocket.disconnect":
-            self._give.is_gone = True
+            self._sender.is_gone = True
             return None
         if data := message.get("bytes"):
             return Received(bytes(data))
@@ -65,16 +65,16 @@ class SocketPerson:
 
     async def write(self, stream: int, data: bytes) -> None:
         """Send output of the command."""
-        await self._give({"type": "websocket.send", "bytes": bytes([stream]) + data})
+        await self._sender({"type": "websocket.send", "bytes": bytes([stream]) + data})
 
     async def send_event(self, event: str, **facts: Any) -> None:
         """Send an event."""
         text = json.dumps({"event": event, **facts}, default=str)
-        await self._give({"type": "websocket.send", "text": text})
+        await self._sender({"type": "websocket.send", "text": text})
 
     async def close(self) -> None:
         """Close the connection."""
-        await self._give({"type": "websocket.close", "code": 1000})
+        await self._sender({"type": "websocket.close", "code": 1000})
 
 
 def _control(text: str) -> Received:

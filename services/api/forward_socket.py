@@ -60,7 +60,7 @@ class SocketClient:
 
     def __init__(self, receive: Receive, send: Send) -> None:
         self._receive = receive
-        self._give = SocketSender(send)
+        self._sender = SocketSender(send)
         self._sending = asyncio.Lock()
         self._gives_signs = False
 
@@ -74,10 +74,10 @@ class SocketClient:
                 async with asyncio.timeout(SILENT_SECONDS if self._gives_signs else None):
                     message = await self._receive()
             except TimeoutError:
-                self._give.is_gone = True
+                self._sender.is_gone = True
                 return None
             if message["type"] == "websocket.disconnect":
-                self._give.is_gone = True
+                self._sender.is_gone = True
                 return None
             if data := message.get("bytes"):
                 return bytes(data)
@@ -102,7 +102,7 @@ class SocketClient:
 
     async def _send(self, message: Mapping[str, Any]) -> None:
         async with self._sending:
-            await self._give(message)
+            await self._sender(message)
 
 
 def _allowed(scope: Scope, id_: str) -> tuple[LogTarget, User]:

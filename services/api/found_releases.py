@@ -40,7 +40,7 @@ class FoundReleasesOut(Out):
 
 
 class AdoptIn(In):
-    """The release to look after."""
+    """The release to adopt."""
 
     name = serializers.RegexField(LABEL, max_length=53)
     namespace = serializers.RegexField(LABEL, max_length=63)
@@ -51,13 +51,13 @@ class FoundReleases(ApiView):
 
     @extend_schema(operation_id="clusters_releases", responses=FoundReleasesOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the Helm releases that no portal looks after, read from the cluster just now."""
+        """Return the Helm releases that no portal manages, read from the cluster just now."""
         cluster = clusters.get_cluster(request.user, id, to="change")
         return self.show(FoundReleasesOut, {"results": found_releases(cluster)})
 
 
 class AdoptRelease(ApiView):
-    """Looking after a release."""
+    """Adopting a release."""
 
     @extend_schema(operation_id="clusters_adopt_release", request=AdoptIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:

@@ -1,4 +1,4 @@
-"""The addresses by which a provider looks after the installs of its packages."""
+"""The addresses by which a provider manages the installs of its packages."""
 
 from __future__ import annotations
 

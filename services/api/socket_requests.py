@@ -24,7 +24,7 @@ def _answer(request: HttpRequest) -> HttpResponse:
 
 
 def request_of(scope: Scope) -> HttpRequest:
-    """Return the WebSocket's request as one of HTTP, with its session read anew."""
+    """Return the WebSocket's request as one of HTTP, with its session read again."""
     scheme = {"ws": "http", "wss": "https"}.get(scope.get("scheme", ""), "http")
     request = ASGIRequest({**scope, "type": "http", "method": "GET", "scheme": scheme}, io.BytesIO())
     SessionMiddleware(_answer).process_request(request)

@@ -22,6 +22,7 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.errors import ClusterNotReady
 from anywhere.clusters.gateways import open_cluster
 from anywhere.clusters.models import Cluster
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, GatewayError
 from anywhere.kubernetes.gateway import KubernetesGateway, Objects
 from anywhere.kubernetes.objects import mapping_at, name_of, namespace_of, text_at
@@ -118,7 +119,7 @@ class _Round:
 
     def _pods(self, namespace: str) -> Objects:
         try:
-            return self.kubernetes.list("v1/pods", namespace)
+            return self.kubernetes.list(kinds.collection("Pod"), namespace)
         except GatewayError:  # then only those limits count that Prometheus has
             return []
 

@@ -97,7 +97,7 @@ def reveal(service: Service, user: User) -> dict[str, str]:
     with open_cluster(access_of(service.cluster)) as gateways:
         ownership.check_owner(gateways.helm, service)
         try:
-            secret = gateways.kubernetes.get(Ref("v1", "Secret", name, service.namespace))
+            secret = gateways.kubernetes.get(Ref.named("Secret", name, service.namespace))
         except NotFound:
             raise errors.binding_secret_missing(name, service.namespace) from None
     write_audit(service.organization, user, "service.reveal_credentials", service, {"secret": name})

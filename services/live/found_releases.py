@@ -30,7 +30,7 @@ TOTAL_SECONDS = 20.0
 def found_releases(cluster: Cluster) -> list[dict[str, Any]]:
     """Return [{name, namespace, revision, status, changed_at, chart, version, app_version, health, reason}].
 
-    Releases that a portal looks after are left out: they carry its label, older ones have the name of a service. Those
+    Releases that a portal manages are left out: they carry its label, older ones have the name of a service. Those
     that the organization took off its list while they ran on are there again.
     """
     known = set(

@@ -144,8 +144,8 @@ class LogReader:
         self._sent_containers = found
         return found
 
-    def _give(self, lines: Sequence[Line], skipped: int = 0) -> Batch:
-        """Return lines as they are given: from then on, one goes on behind them."""
+    def _make_batch(self, lines: Sequence[Line], skipped: int = 0) -> Batch:
+        """Return the lines as a batch, and advance the cursor past them."""
         for source, its_lines in groupby(lines, attrgetter("source")):
             position = self._given.setdefault(source.run, Position())
             for line in its_lines:
@@ -167,7 +167,7 @@ class LogReader:
         batch, sent_at = Batch(), clock()
         async with aclosing(in_order(read)) as parts:
             async for lines in parts:
-                batch = self._give(lines)
+                batch = self._make_batch(lines)
                 if not self._limit:
                     yield batch
                     continue
@@ -295,12 +295,12 @@ class LogReader:
                 self._taken_at = clock()
                 lines, skipped, held.skipped = held.take(clock(), len(tasks) < 2), held.skipped, 0
                 first = lines[:BATCH_LINES]
-                batch = self._give(first, skipped) if first or skipped or self._gaps else Batch()
+                batch = self._make_batch(first, skipped) if first or skipped or self._gaps else Batch()
                 batch.containers = self._news()
                 if batch.cursor or batch.containers is not None:
                     yield batch
                 for start in range(BATCH_LINES, len(lines), BATCH_LINES):
-                    yield self._give(lines[start : start + BATCH_LINES])
+                    yield self._make_batch(lines[start : start + BATCH_LINES])
                 if not held and not await _first_of(woken, changed, KEEP_SECONDS):
                     yield Batch()
                 await asyncio.sleep(BATCH_SECONDS)

@@ -10,6 +10,7 @@ from anywhere.clusters.errors import ClusterNotReady
 from anywhere.clusters.gateways import open_cluster
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.rules.access import PROMETHEUS
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, GatewayError, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import mappings_at, name_of, namespace_of, number_at, text_at
@@ -57,7 +58,7 @@ def api_servers(cluster: Cluster) -> list[str]:
     """Return the addresses of the cluster's API servers as ranges of one, none where the cluster does not tell."""
     try:
         with open_cluster(access_of(cluster)) as gateways:
-            known = gateways.kubernetes.get(Ref("v1", "Endpoints", "kubernetes", "default"))
+            known = gateways.kubernetes.get(Ref.named("Endpoints", "kubernetes", "default"))
     except GatewayError:
         return []
     addresses = [
@@ -89,7 +90,7 @@ def _find(kubernetes: KubernetesGateway, namespace: str | None) -> Iterator[Endp
     """Yield what looks like a Prometheus, each once."""
     seen = set()
     for label in LABELS:
-        for service in kubernetes.list("v1/services", namespace, label_selector=label, maximum=50):
+        for service in kubernetes.list(kinds.collection("Service"), namespace, label_selector=label, maximum=50):
             endpoint = Endpoint(namespace_of(service), name_of(service), _port(service))
             if endpoint.port and endpoint not in seen:
                 seen.add(endpoint)

@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Objects
 from anywhere.kubernetes.objects import mapping_at, mappings_at, name_of, number_at, text_at
@@ -33,7 +34,7 @@ class Usage:
         return found
 
     def restarts(self) -> int | None:
-        """Return how often containers of these pods began anew."""
+        """Return how often containers of these pods began again."""
         if self.pods is None:
             return None
         statuses = [status for pod in self.pods for status in mappings_at(pod, "status", "containerStatuses")]
@@ -56,7 +57,7 @@ class Usage:
 
 def read_usage(kubernetes: KubernetesGateway, namespace: str, members: Members) -> Usage:
     """Return the usage of a service's pods; what the cluster refuses or does not have is None."""
-    pods = _or_none(lambda: kubernetes.list("v1/pods", namespace))
+    pods = _or_none(lambda: kubernetes.list(kinds.collection("Pod"), namespace))
     metrics = _or_none(lambda: kubernetes.list("metrics.k8s.io/v1beta1/pods", namespace))
     if pods is not None:
         pods = [pod for pod in pods if members.has_pod(name_of(pod)) and _is_active(pod)]

@@ -1,4 +1,4 @@
-"""Looking after a release that somebody's Helm installed. Nothing of the release changes: only whose it is."""
+"""Adopting a release that somebody's Helm installed. Nothing of the release changes: only whose it is."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from anywhere.helm.gateway import DEPLOYED
 from anywhere.kubernetes.gateway import Object
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
-from catalog import taken_over
+from catalog import adopted_charts
 from services import errors
 from services.actions import service_choices
 from services.actions.service_choices import Choice
@@ -35,7 +35,7 @@ from services.operations.apply_desired_state import save_revision
 from services.rules import adoption
 from services.selectors import effective_values, free_names
 
-STEPS = (("read", "Read the release"), ("chart", "Find its chart"), ("own", "Look after it"))
+STEPS = (("read", "Read the release"), ("chart", "Find its chart"), ("own", "Adopt the release"))
 NAMED = 5  # objects that a note names
 
 
@@ -57,7 +57,7 @@ def adopt(run: Run) -> None:
 
 
 def _find(gateways: Gateways, cluster: Cluster, name: str, namespace: str, service: str) -> FoundRelease:
-    """Return the release; raise ReleaseNotOwned when a portal looks after it, ReleaseNotAdoptable for a broken one."""
+    """Return the release; raise ReleaseNotOwned when a portal manages it, ReleaseNotAdoptable for a broken one."""
     rows = list_releases(gateways.kubernetes, namespace)
     found = next((one for one in rows if one.name == name), None)
     if found is None:
@@ -71,7 +71,7 @@ def _find(gateways: Gateways, cluster: Cluster, name: str, namespace: str, servi
 
 def _choice(run: Run, cluster: Cluster, chart: StoredChart, values: Mapping[str, Any]) -> Choice:
     """Return version, plan and values that give what runs now."""
-    version = taken_over.version_of(
+    version = adopted_charts.version_of(
         cluster.organization,
         run.operation.requested_by,
         chart.name,

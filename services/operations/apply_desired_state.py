@@ -187,7 +187,7 @@ def ensure_namespace(run: Run, gateways: Gateways, cluster: Cluster, namespace: 
     """Make the namespace when it is not there; wait while one of the name is being deleted."""
     if cluster.access_mode == "namespace" and cluster.namespace == namespace:
         return  # our account lives in it, and may not read it
-    found = gateways.kubernetes.find(Ref("v1", "Namespace", namespace))
+    found = gateways.kubernetes.find(Ref.named("Namespace", namespace))
     if found is None:
         try:
             gateways.kubernetes.create(new_namespace(namespace))

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from anywhere.clusters.gateways import Gateways
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden
 from anywhere.kubernetes.gateway import Ref
 from anywhere.lib import redact
@@ -46,7 +47,7 @@ def _read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, 
     facts: dict[str, str] = {}
     if secret:
         try:
-            found = gateways.kubernetes.find(Ref("v1", "Secret", secret, service.namespace))
+            found = gateways.kubernetes.find(Ref.named("Secret", secret, service.namespace))
         except Forbidden:
             found = None
         data = (found or {}).get("data") or {}
@@ -110,7 +111,7 @@ def read_own(gateways: Gateways, service: Service, kind: str, name: str) -> Mapp
 
 def _node_address(gateways: Gateways) -> str:
     try:
-        return connection.node_address(gateways.kubernetes.list("v1/nodes"))
+        return connection.node_address(gateways.kubernetes.list(kinds.collection("Node")))
     except Forbidden:
         return ""
 

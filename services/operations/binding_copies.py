@@ -12,6 +12,7 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways, open_cluster
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.rules.findings import Finding
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, NotFound
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.lib.errors import AppError
@@ -87,10 +88,10 @@ def _delete(gateways: Gateways, service: Service, names: Iterable[str]) -> None:
         return
     selector = f"{COPY_OF_LABEL},{ORGANIZATION_LABEL}={service.organization_id}"
     with suppress(Forbidden):
-        for copy in gateways.kubernetes.list("v1/secrets", service.namespace, label_selector=selector):
+        for copy in gateways.kubernetes.list(kinds.collection("Secret"), service.namespace, label_selector=selector):
             meta = copy["metadata"]
             if meta["name"] in gone:
-                gateways.kubernetes.delete(Ref("v1", "Secret", meta["name"], service.namespace), uid=meta["uid"])
+                gateways.kubernetes.delete(Ref.named("Secret", meta["name"], service.namespace), uid=meta["uid"])
 
 
 # for the service whose binding it is
@@ -126,7 +127,7 @@ def read_binding_secret(gateways: Gateways, source: Service) -> Object | None:
     try:
         if not ownership.check_owner(gateways.helm, source):
             return None
-        return gateways.kubernetes.find(Ref("v1", "Secret", bindings.secret_of(source), source.namespace))
+        return gateways.kubernetes.find(Ref.named("Secret", bindings.secret_of(source), source.namespace))
     except (ReleaseNotOwned, Forbidden):
         return None
 
@@ -137,7 +138,7 @@ def _write_copy(gateways: Gateways, source: Service, secret: Object, namespace: 
     Raise SecretNameTaken when a Secret of its name is there that the portal did not make.
     """
     name = qualified(bindings.secret_of(source), source.namespace)
-    there = gateways.kubernetes.find(Ref("v1", "Secret", name, namespace))
+    there = gateways.kubernetes.find(Ref.named("Secret", name, namespace))
     if there is not None and not is_copy_for(there, source.organization):
         raise secret_name_taken(name, namespace)
     labels = {
@@ -150,7 +151,7 @@ def _write_copy(gateways: Gateways, source: Service, secret: Object, namespace: 
         if _labels(there).items() >= labels.items() and all(there.get(key) == part for key, part in wanted.items()):
             return ""
         if there.get("type") != wanted["type"]:  # it cannot be changed
-            gateways.kubernetes.delete(Ref("v1", "Secret", name, namespace), uid=there["metadata"]["uid"])
+            gateways.kubernetes.delete(Ref.named("Secret", name, namespace), uid=there["metadata"]["uid"])
     metadata = {"name": name, "namespace": namespace, "labels": labels}
     gateways.kubernetes.apply({"apiVersion": "v1", "kind": "Secret", "metadata": metadata, **wanted}, force=True)
     return CREATED if there is None else UPDATED
@@ -177,7 +178,7 @@ def missing_secrets(cluster: Cluster, gateways: Gateways, wanted: DesiredRelease
 def _will_exist(
     cluster: Cluster, gateways: Gateways, wanted: DesiredRelease, name: str, source: Service | None
 ) -> bool:
-    there = gateways.kubernetes.find(Ref("v1", "Secret", name, wanted.namespace))
+    there = gateways.kubernetes.find(Ref.named("Secret", name, wanted.namespace))
     if there is not None and (COPY_OF_LABEL not in _labels(there) or is_copy_for(there, cluster.organization)):
         return True
     return source is not None and read_binding_secret(gateways, source) is not None
@@ -212,7 +213,7 @@ def _blocks_namespace(policy: Any, namespace: str) -> bool:
 
 def _exists(gateways: Gateways, wanted: DesiredRelease, name: str) -> bool:
     with suppress(Forbidden):
-        return gateways.kubernetes.find(Ref("v1", "Secret", name, wanted.namespace)) is not None
+        return gateways.kubernetes.find(Ref.named("Secret", name, wanted.namespace)) is not None
     return False
 
 

@@ -48,7 +48,7 @@ def restart_broken_pods(run: Run, gateways: Gateways, service: Service, seen: Li
 def delete_pod(gateways: Gateways, service: Service, pod: Raw) -> bool:
     """Return whether this very pod is being deleted; raise ReleaseNotOwned when its release has another owner now."""
     meta = pod["metadata"]
-    ref = Ref("v1", "Pod", meta["name"], meta["namespace"])
+    ref = Ref.named("Pod", meta["name"], meta["namespace"])
     has_release = ownership.check_owner(gateways.helm, service, installs=True)
     return has_release and ownership.delete_exactly(gateways.kubernetes, ref, meta["uid"])
 

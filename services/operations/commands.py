@@ -112,9 +112,9 @@ def pods_of(kubernetes: KubernetesGateway, namespace: str, workload: str) -> lis
         return []
     owners = {owner["metadata"]["uid"]}
     if owner["kind"] == "Deployment":
-        sets = kubernetes.list("apps/v1/replicasets", namespace)
+        sets = kubernetes.list(kinds.collection("ReplicaSet"), namespace)
         owners |= {s["metadata"]["uid"] for s in sets if _is_owned(s, owners)}
-    pods = [p for p in kubernetes.list("v1/pods", namespace) if _is_owned(p, owners)]
+    pods = [p for p in kubernetes.list(kinds.collection("Pod"), namespace) if _is_owned(p, owners)]
     alive = [p for p in pods if "deletionTimestamp" not in p["metadata"]]
     return sorted(alive, key=lambda p: ordinal_key(p["metadata"]["name"]))
 
@@ -186,7 +186,7 @@ def _mark_done(run: Run, task: Task, pod: str) -> None:
 
 
 def _is_pod_running(kubernetes: KubernetesGateway, namespace: str, task: Task, pod: str) -> bool:
-    found = kubernetes.find(Ref("v1", "Pod", pod, namespace)) or {}
+    found = kubernetes.find(Ref.named("Pod", pod, namespace)) or {}
     return is_running(found, container_of(found, task.container))
 
 
@@ -194,7 +194,7 @@ def _wait_until_running(run: Run, kubernetes: KubernetesGateway, namespace: str,
     """Return the container once it runs; TryAgainLater when it does not for long."""
     end = run.clock.now() + READY_SECONDS
     while True:
-        found = kubernetes.find(Ref("v1", "Pod", pod, namespace))
+        found = kubernetes.find(Ref.named("Pod", pod, namespace))
         container = container_of(found or {}, task.container)
         if found is not None and is_running(found, container):
             return container

@@ -11,6 +11,7 @@ from functools import cache
 from typing import Any
 
 from anywhere.clusters.gateways import Gateways
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Conflict, Forbidden, NotFound
 from anywhere.kubernetes.gateway import MANAGER, Object, Ref
 from anywhere.kubernetes.kinds import SCALABLE
@@ -82,7 +83,7 @@ def _autoscaled_workloads(
     leaving = {_key(obj) for obj in former if obj.get("kind") in AUTOSCALER_KINDS} - own
     scalers = [obj for obj in rendered if obj.get("kind") in AUTOSCALER_KINDS]
     try:
-        live = gateways.kubernetes.list("autoscaling/v2/horizontalpodautoscalers", namespace)
+        live = gateways.kubernetes.list(kinds.collection("HorizontalPodAutoscaler"), namespace)
     except (Forbidden, NotFound):
         live = []
     scalers += [obj for obj in live if not {_key(obj), *_owners(obj)} & leaving]

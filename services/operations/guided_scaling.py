@@ -58,7 +58,7 @@ def plan_rounds(
 
 
 def _with_claim_uids(gateways: Gateways, service: Service, one: Round) -> Round:
-    found = [gateways.kubernetes.find(Ref("v1", CLAIM, name, service.namespace)) for name in one.claims]
+    found = [gateways.kubernetes.find(Ref.named(CLAIM, name, service.namespace)) for name in one.claims]
     return replace(one, claim_uids={claim["metadata"]["name"]: claim["metadata"]["uid"] for claim in found if claim})
 
 
@@ -185,7 +185,7 @@ def run_commands_before(run: Run, gateways: Gateways, namespace: str, one: Round
         for pod in one.leaving:  # so that these are the ones that go
             with suppress(NotFound):
                 patch = {"metadata": {"annotations": {POD_DELETION_COST: "-1000"}}}
-                gateways.kubernetes.patch(Ref("v1", "Pod", pod, namespace), patch)
+                gateways.kubernetes.patch(Ref.named("Pod", pod, namespace), patch)
 
 
 def wait_for_pods_to_leave(run: Run, gateways: Gateways, namespace: str, one: Round) -> None:
@@ -193,7 +193,7 @@ def wait_for_pods_to_leave(run: Run, gateways: Gateways, namespace: str, one: Ro
     step = f"{one.name}-settle"
     end = run.clock.now() + POD_DELETION_SECONDS
     while True:
-        there = [p for name in one.leaving if (p := gateways.kubernetes.find(Ref("v1", "Pod", name, namespace)))]
+        there = [p for name in one.leaving if (p := gateways.kubernetes.find(Ref.named("Pod", name, namespace)))]
         if not there:
             run.detail(step, "")
             return
@@ -220,11 +220,11 @@ def run_commands_after(run: Run, gateways: Gateways, service: Service, one: Roun
 def _delete_claims(run: Run, gateways: Gateways, service: Service, one: Round) -> None:
     namespace, step = service.namespace, f"{one.name}-claims"
     for pod in one.leaving:
-        if gateways.kubernetes.find(Ref("v1", "Pod", pod, namespace)) is not None:
+        if gateways.kubernetes.find(Ref.named("Pod", pod, namespace)) is not None:
             run.log(f"{pod} exists again, so its volumes are kept.", level="warning", step=step)
             return
     refs = []
-    for ref in (Ref("v1", CLAIM, name, namespace) for name in one.claims):
+    for ref in (Ref.named(CLAIM, name, namespace) for name in one.claims):
         if (claim := gateways.kubernetes.find(ref)) is None:
             continue
         ownership.check_object(gateways, service, claim, run.operation.kind)

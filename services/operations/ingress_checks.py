@@ -6,12 +6,13 @@ from collections.abc import Sequence
 
 from anywhere.clusters.rules.findings import Finding
 from anywhere.clusters.rules.inventory import GATEWAY_API
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from services.rules import gateways, ingresses, preflight_findings
 from services.rules.ingresses import CERT_MANAGER
 
-INGRESSES = "networking.k8s.io/v1/ingresses"
+INGRESSES = kinds.collection("Ingress")
 ROUTES = f"{GATEWAY_API}/httproutes"
 
 
@@ -39,7 +40,7 @@ def _ingress_findings(
     certificates = {name for obj in wanted if not ingresses.issuers(obj) for name in ingresses.secrets(obj)}
     certificates -= {name for obj in own for name in ingresses.secrets(obj)} | _made_certificates(objects)
     for name in sorted(certificates):
-        if not _exists(kubernetes, Ref("v1", "Secret", name, namespace)):
+        if not _exists(kubernetes, Ref.named("Secret", name, namespace)):
             found.append(preflight_findings.certificate_missing(name, namespace))
     return found
 
@@ -96,7 +97,7 @@ def list_seen(kubernetes: KubernetesGateway, resource: str, namespace: str) -> S
 def find_namespace(kubernetes: KubernetesGateway, name: str) -> Object | str:
     """Return a namespace with its labels, or its name where it cannot be read."""
     try:
-        return kubernetes.find(Ref("v1", "Namespace", name)) or name
+        return kubernetes.find(Ref.named("Namespace", name)) or name
     except Forbidden:
         return name
 

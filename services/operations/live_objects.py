@@ -43,17 +43,19 @@ def read_live_objects(
     owners = {o["metadata"]["uid"] for o in seen.objects}
     replica_sets = []
     if any(o.get("kind") == "Deployment" for o in seen.objects):
-        replica_sets = _owned(_list(kubernetes, "apps/v1/replicasets", namespace), owners)
+        replica_sets = _owned(_list(kubernetes, kinds.collection("ReplicaSet"), namespace), owners)
         owners |= {r["metadata"]["uid"] for r in replica_sets}
-    seen.pods = _owned(_list(kubernetes, "v1/pods", namespace), owners)
+    seen.pods = _owned(_list(kubernetes, kinds.collection("Pod"), namespace), owners)
     seen.objects += [r for r in replica_sets if (r.get("spec") or {}).get("replicas")]
     names = claim_names(seen.pods)
     seen.claims = [
-        c for c in _list(kubernetes, "v1/persistentvolumeclaims", namespace) if c["metadata"]["name"] in names
+        c
+        for c in _list(kubernetes, kinds.collection("PersistentVolumeClaim"), namespace)
+        if c["metadata"]["name"] in names
     ]
     if events:
         own = {o["metadata"]["uid"] for o in (*seen.objects, *seen.pods, *seen.claims)} | owners
-        all_events = _list(kubernetes, "v1/events", namespace)
+        all_events = _list(kubernetes, kinds.collection("Event"), namespace)
         seen.events = [e for e in all_events if (e.get("involvedObject") or {}).get("uid") in own]
     return seen
 

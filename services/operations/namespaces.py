@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.rules.access import SYSTEM_NAMESPACE
 from anywhere.clusters.rules.inventory import SECURITY_LABEL
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, GatewayError, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.lib.log_context import ContextPool
@@ -61,7 +62,7 @@ def inspect(cluster: Cluster, kubernetes: KubernetesGateway, name: str, there: O
 
 def _quotas(kubernetes: KubernetesGateway, name: str) -> list[Object]:
     try:
-        return kubernetes.list("v1/resourcequotas", name)
+        return kubernetes.list(kinds.collection("ResourceQuota"), name)
     except (Forbidden, NotFound):
         return []
 
@@ -92,6 +93,6 @@ def _pod_security_level(namespace: Object | None) -> str:
 
 def _find(kubernetes: KubernetesGateway, name: str) -> Object | None:
     try:
-        return kubernetes.find(Ref("v1", "Namespace", name))
+        return kubernetes.find(Ref.named("Namespace", name))
     except Forbidden:
         return None

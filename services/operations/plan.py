@@ -168,7 +168,7 @@ def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comp
 
 
 def _rendered_again(service: Service, gateways: Gateways, after: DesiredRelease) -> dict[changes.Key, Object]:
-    """Return the objects of a second rendering: where it differs, the chart makes a value anew each time."""
+    """Return the objects of a second rendering: where it differs, the chart regenerates a value each time."""
     if not may_differ_each_time(after.chart):
         return {}
     objects = render(service.cluster, gateways, after, upgrade=True).objects

@@ -79,7 +79,7 @@ def _locked(stack: Stack) -> Iterator[None]:
 
 
 def _stop_if_requested(run: Run) -> None:
-    """When a stop was requested, cancel the running operations of members and wait for their end."""
+    """Cancel the running operations of members and wait for their end, when a stop was requested."""
     if run.is_stop_requested():
         children = Operation.objects.filter(parent=run.operation, state__in=ACTIVE)
         for child in children.filter(cancel_requested_at=None):
@@ -123,7 +123,7 @@ def _preflight(run: Run, stack: Stack) -> None:
         if not run.is_done("preflight"):
             run.skip("preflight", "done before")
         return
-    if "lacking" in run.checkpoint:  # the step has what is waited for, so it is not begun anew
+    if "lacking" in run.checkpoint:  # the step has what is waited for, so it is not begun again
         with recovery.requeued_after_outage(run, stack.cluster), run.connect(access_of(stack.cluster)) as gateways:
             rights.keep_waiting(run, gateways.kubernetes)
     with run.step("preflight"):

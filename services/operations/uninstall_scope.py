@@ -8,6 +8,7 @@ from typing import Any
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.storage import CLAIM, is_kept
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, NotFound
 from anywhere.kubernetes.gateway import Object, Ref
 from services.operations import live_objects
@@ -109,7 +110,7 @@ def _object_summary(obj: Mapping[str, Any], note: str = "") -> ReleaseObject:
 
 def _list_claims(gateways: Gateways, namespace: str, mounted: list[Object]) -> list[Object]:
     try:
-        return gateways.kubernetes.list("v1/persistentvolumeclaims", namespace)
+        return gateways.kubernetes.list(kinds.collection("PersistentVolumeClaim"), namespace)
     except Forbidden:
         return mounted
 

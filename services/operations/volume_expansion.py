@@ -77,7 +77,7 @@ def _recreate_stateful_set(gateways: Gateways, old: Object, new: Object) -> None
 
 
 def _share_restart_annotations(gateways: Gateways, old: Object, rendered: Object) -> None:
-    """Give the annotations of restarts a second owner: Helm owns all of the new set, and would remove them."""
+    """Add a second owner to the annotations of restarts: Helm owns all of the new set, and would remove them."""
     if annotations := restarts.annotations_to_keep(old, rendered):
         ref = Ref.of(old)
         metadata = {"name": ref.name, "namespace": ref.namespace}
@@ -86,7 +86,7 @@ def _share_restart_annotations(gateways: Gateways, old: Object, rendered: Object
 
 
 def _find_claim(gateways: Gateways, namespace: str, name: str) -> Mapping[str, Any] | None:
-    return gateways.kubernetes.find(Ref("v1", "PersistentVolumeClaim", name, namespace))
+    return gateways.kubernetes.find(Ref.named("PersistentVolumeClaim", name, namespace))
 
 
 def check_storage_classes(gateways: Gateways, growing: Sequence[Growth]) -> None:
@@ -97,7 +97,7 @@ def check_storage_classes(gateways: Gateways, growing: Sequence[Growth]) -> None
         claim = _find_claim(gateways, one.namespace, f"{next(iter(one.sizes))}-{one.statefulset}-0")
         name = str(((claim or {}).get("spec") or {}).get("storageClassName") or "")
         try:
-            found = gateways.kubernetes.find(Ref("storage.k8s.io/v1", "StorageClass", name)) if name else None
+            found = gateways.kubernetes.find(Ref.named("StorageClass", name)) if name else None
         except (Forbidden, NotFound):
             continue
         if found is not None and not found.get("allowVolumeExpansion"):
@@ -110,7 +110,7 @@ def _expand_claim(run: Run, gateways: Gateways, one: Growth, name: str, size: fl
         return
     patch = {"spec": {"resources": {"requests": {"storage": quantities.of_bytes(int(size))}}}}
     try:
-        gateways.kubernetes.patch(Ref("v1", "PersistentVolumeClaim", name, one.namespace), patch)
+        gateways.kubernetes.patch(Ref.named("PersistentVolumeClaim", name, one.namespace), patch)
     except (Invalid, Forbidden) as exc:
         raise failures.volume_expansion_refused(exc.detail) from exc
     run.log(f"Asked for a larger volume {name}.", step="apply")

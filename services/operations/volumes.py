@@ -24,7 +24,7 @@ from services.operations.uninstall_scope import ABSENT, RELEASE_NAME_ANNOTATION,
 from services.selectors.kept_volumes import registration_for
 
 DELETION_SECONDS = 120
-CLAIMS = "v1/persistentvolumeclaims"
+CLAIMS = kinds.collection("PersistentVolumeClaim")
 MANAGED_BY_HELM = "app.kubernetes.io/managed-by=Helm"
 FINISHED_PHASES = ("Succeeded", "Failed")
 
@@ -129,7 +129,7 @@ def _find_claim(gateways: Gateways, volume: Volume) -> Object | None:
 
     A row of an earlier portal has no uid: its claim is the one that was there when the volume was left.
     """
-    claim = gateways.kubernetes.find(Ref("v1", CLAIM, volume.name, volume.namespace))
+    claim = gateways.kubernetes.find(Ref.named(CLAIM, volume.name, volume.namespace))
     if claim is None:
         return None
     if volume.uid:
@@ -147,7 +147,7 @@ def _find_user(gateways: Gateways, volume: Volume, claim: Object | None) -> str:
         return f"release {other}"
     if former.state != ServiceState.PRESENT and gateways.helm.owner(former.name, volume.namespace) is not None:
         return f"release {former.name}"
-    for pod in gateways.kubernetes.list("v1/pods", volume.namespace):
+    for pod in gateways.kubernetes.list(kinds.collection("Pod"), volume.namespace):
         phase = (pod.get("status") or {}).get("phase")
         is_leaving = pod["metadata"].get("deletionTimestamp") or phase in FINISHED_PHASES
         if not is_leaving and volume.name in mounted_claims(pod):

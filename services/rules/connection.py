@@ -156,7 +156,7 @@ def _balancers(services: Mapping[str, Object]) -> list[dict]:
 
 
 def _hosts(obj: Object) -> list[str]:
-    """The addresses a load balancer or an ingress controller has given to an object."""
+    """Return the addresses a load balancer or an ingress controller has given to an object."""
     given = ((obj.get("status") or {}).get("loadBalancer") or {}).get("ingress") or []
     return [str(host) for one in given if (host := one.get("hostname") or one.get("ip"))]
 

@@ -1,4 +1,4 @@
-"""What a chart makes anew at each rendering: passwords, certificates, and sums over them. Pure."""
+"""What a chart regenerates at each rendering: passwords, certificates, and sums over them. Pure."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def sentence(places: Mapping[str, list[str]]) -> str:
     named = [f"{name} ({', '.join(found[:MOST_NAMED])})" for name, found in places.items()]
     more = f", and {len(named) - MOST_NAMED} more objects" if len(named) > MOST_NAMED else ""
     return (
-        "The chart makes these values anew each time it is applied, so the difference leaves them out: "
+        "The chart regenerates these values each time it is applied, so the difference leaves them out: "
         f"{'; '.join(named[:MOST_NAMED])}{more}."
     )
 

@@ -19,7 +19,7 @@ NO_RULES = "The package brings no alert rules. You are still told when the servi
 SIMULATED = "This is a practice cluster: its numbers are simulated, so no alert rule is evaluated."
 NOT_INSTALLED = "This cluster has no monitoring, so the alert rules of the package are not evaluated."
 WAITING = "The rules are evaluated for the first time within a minute."
-AWAY = "Prometheus does not answer, so nobody knows which rules hold."
+UNREACHABLE = "Prometheus does not answer, so nobody knows which rules hold."
 
 
 def rule_states(service: Service) -> dict[str, Any]:
@@ -42,7 +42,7 @@ def _state(service: Service, row: RuleRound | None, rules: list[Rule], now: date
     if endpoint_of(service.cluster) is None:
         return "not_installed", NOT_INSTALLED
     if row and (row.evaluated_at is None or now - row.evaluated_at > STALE) and row.problem:
-        return "unreachable", f"{AWAY} {row.problem}"
+        return "unreachable", f"{UNREACHABLE} {row.problem}"
     if row is None or row.evaluated_at is None:
         return "waiting", WAITING
     return ("ready", "") if rules else ("none", NO_RULES)

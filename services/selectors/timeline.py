@@ -78,7 +78,7 @@ def _health(service: Service, start: datetime, end: datetime) -> list[Entry]:
 
 
 def _uninstalled_at(service: Service) -> datetime | None:
-    """Return when nobody looked after the service any more; None while it is there."""
+    """Return when the portal stopped managing the service; None while it is there."""
     return service.operation.finished_at if service.state == ServiceState.UNINSTALLED and service.operation else None
 
 

@@ -11,7 +11,7 @@ from services.watcher.tables import set_up
 
 
 async def _watch() -> None:
-    from services.watcher.alerts import stand_in
+    from services.watcher.alerts import evaluate_as_fallback
     from services.watcher.main import Watcher
 
     task = asyncio.current_task()
@@ -21,7 +21,7 @@ async def _watch() -> None:
     with contextlib.suppress(asyncio.CancelledError):
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(Watcher().run())
-            tasks.create_task(stand_in())
+            tasks.create_task(evaluate_as_fallback())
 
 
 def main() -> None:

@@ -15,7 +15,7 @@ logger = logging.getLogger(__name__)
 INTERVAL_SECONDS = 10.0
 
 
-async def stand_in() -> None:
+async def evaluate_as_fallback() -> None:
     """Look every few seconds whether a worker evaluates alerts, and do it when none does, until cancelled."""
     thread = ThreadPoolExecutor(max_workers=1, thread_name_prefix="alerts")
     loop = asyncio.get_running_loop()

@@ -170,7 +170,7 @@ class ObjectCache:
         return None
 
     def _service_of_claim(self, key: Key) -> UUID | None:
-        """A claim made from a StatefulSet's template is called template-set-number."""
+        """Return the service of a claim made from a StatefulSet's template, which is named template-set-number."""
         _, namespace, name = key
         stem, _, number = name.rpartition("-")
         if not number.isdigit():

@@ -562,7 +562,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the Helm releases that no portal looks after, read from the cluster just now. */
+        /** @description Return the Helm releases that no portal manages, read from the cluster just now. */
         get: operations["clusters_releases"];
         put?: never;
         post?: never;
@@ -2826,7 +2826,7 @@ export interface components {
             port: number;
             protocol?: components["schemas"]["ProtocolEnum"];
         };
-        /** @description The release to look after. */
+        /** @description The release to adopt. */
         AdoptRequest: {
             name: string;
             namespace: string;
@@ -3608,7 +3608,7 @@ export interface components {
             detail: string;
             fix: string;
             field?: string;
-            /** @description Kubernetes objects that mend it when they are applied. */
+            /** @description Kubernetes objects that fix it when they are applied. */
             manifest?: string;
         };
         /** @enum {string} */
@@ -4541,7 +4541,7 @@ export interface components {
                 [key: string]: unknown;
             };
             readonly links: components["schemas"]["Link"][];
-            /** @description Return who looks after the package. */
+            /** @description Return who maintains the package. */
             readonly maintainer: string;
             readonly scaling: components["schemas"]["PackageScaling"][];
             readonly endpoints: components["schemas"]["PackageEndpoint"][];

@@ -108,7 +108,7 @@
 {{- fail (printf "\n\nThe claim data-%s-0 is gone, but other servers of the ring have theirs. Server 0 would found a second ring. Restore that claim, or install under another name.\n" $name) -}}
 {{- end -}}
 {{- if and (empty (dig "data" dict (include "common.kept" . | fromJson))) (empty .Values.auth.adminPassword) -}}
-{{- fail (printf "\n\nThere are data of this name, but the Secret %s with the password of their superuser is gone. Give it as auth.adminPassword, or delete the claims data-%s-0 … to begin anew.\n" (include "common.keptName" .) $name) -}}
+{{- fail (printf "\n\nThere are data of this name, but the Secret %s with the password of their superuser is gone. Give it as auth.adminPassword, or delete the claims data-%s-0 … to start over.\n" (include "common.keptName" .) $name) -}}
 {{- end -}}
 {{- end -}}
 {{- if lt (include "common.mebibytes" .Values.resources.memory | int) 640 -}}

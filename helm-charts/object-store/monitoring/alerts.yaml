@@ -4,7 +4,7 @@ alerts:
     for: 5m
     severity: critical
     summary: A server of the object store does not answer.
-    help: Look at the pod's state and its log. With one server, nothing can be read or written; with copies, one volume server may be away.
+    help: Look at the pod's state and its log. With one server, nothing can be read or written; with copies, one volume server may be unavailable.
   - name: ObjectStoreDiskAlmostFull
     expression: SeaweedFS_volumeServer_resource{namespace="$namespace", pod=~"$release-([0-9]+|(master|volume|filer)-[0-9]+|[a-z0-9]+-[a-z0-9]{5})", type="avail"} / ignoring(type) SeaweedFS_volumeServer_resource{namespace="$namespace", pod=~"$release-([0-9]+|(master|volume|filer)-[0-9]+|[a-z0-9]+-[a-z0-9]{5})", type="all"} < 0.1
     for: 10m

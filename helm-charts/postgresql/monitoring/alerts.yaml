@@ -22,7 +22,7 @@ alerts:
     for: 15m
     severity: warning
     summary: A replica has not followed the primary for a quarter of an hour.
-    help: Look at the log of its pod. The primary keeps the log for it, up to a quarter of the volume; after that the replica copies all anew.
+    help: Look at the log of its pod. The primary keeps the log for it, up to a quarter of the volume; after that the replica copies all data again.
   - name: PostgreSQLConnections
     expression: max(sum by (pod) (pg_stat_activity_count{namespace="$namespace", pod=~"$release-[0-9]+"}) / on (pod) max by (pod) (pg_settings_max_connections{namespace="$namespace", pod=~"$release-[0-9]+"})) > 0.85
     for: 5m
@@ -40,4 +40,4 @@ alerts:
     for: 10m
     severity: warning
     summary: A volume is more than 80 % full.
-    help: A full volume stops the server. Let the volume grow, or remove data. Log that is not stored, or kept for a replica that is away, takes room too.
+    help: A full volume stops the server. Let the volume grow, or remove data. Log that is not stored, or kept for a replica that is unavailable, takes room too.

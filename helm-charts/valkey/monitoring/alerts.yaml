@@ -16,7 +16,7 @@ alerts:
     for: 1m
     severity: critical
     summary: A shard of the cluster has no server, and its keys are refused.
-    help: Its primary is away and no replica took over. Look at the pods that are not ready; one that comes back with its volume serves its keys again.
+    help: Its primary is unavailable and no replica took over. Look at the pods that are not ready; one that comes back with its volume serves its keys again.
   - name: ValkeyReplicaWithoutPrimary
     expression: min(redis_master_link_up{namespace="$namespace", pod=~"$release-[0-9]+"}) < 1
     for: 5m

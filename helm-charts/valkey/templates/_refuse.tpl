@@ -46,6 +46,6 @@
 {{- $_ := set $seen .name true -}}
 {{- end -}}
 {{- if and (include "valkey.replicated" .) (ge (int .Values.settings.replicasToWrite) (sub $wanted 1 | int)) -}}
-{{- fail (printf "\n\nsettings.replicasToWrite is %d, and %d servers have %d replicas: no write would be taken while one of them is away. Choose %d or fewer.\n" (int .Values.settings.replicasToWrite) $wanted (sub $wanted 1) (sub $wanted 2)) -}}
+{{- fail (printf "\n\nsettings.replicasToWrite is %d, and %d servers have %d replicas: no write would be taken while one of them is unavailable. Choose %d or fewer.\n" (int .Values.settings.replicasToWrite) $wanted (sub $wanted 1) (sub $wanted 2)) -}}
 {{- end -}}
 {{- end }}

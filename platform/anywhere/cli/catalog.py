@@ -14,7 +14,7 @@ from anywhere.cli.client import package_address
 from anywhere.cli.completion import PackageName
 
 PACKAGES = "catalog/packages/"
-app = typer.Typer(no_args_is_help=True, help="Find packages, and look after your own.")
+app = typer.Typer(no_args_is_help=True, help="Find packages, and maintain your own.")
 for command in (releases.offer, releases.deprecate, releases.withdraw, releases.promote, releases.notes):
     app.command(command.__name__)(command)
 app.command("correct")(corrections.correct)

@@ -11,13 +11,13 @@ from anywhere.cli.auth import connected
 from anywhere.cli.completion import clusters
 from anywhere.cli.install import Timeout, WaitForEnd
 
-app = typer.Typer(no_args_is_help=True, help="Look after what Helm has installed on a cluster.")
+app = typer.Typer(no_args_is_help=True, help="Adopt what Helm has installed on a cluster.")
 Cluster = Annotated[str, typer.Option("--cluster", help="The cluster.", autocompletion=clusters)]
 
 
 @app.command("list")
 def list_releases(cluster: Cluster) -> None:
-    """List the Helm releases that no portal looks after."""
+    """List the Helm releases that no portal manages."""
     client = connected()
     found = client.get(f"clusters/{client.cluster(cluster)['id']}/releases/")["results"]
     if output.options.json:

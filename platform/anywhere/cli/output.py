@@ -281,7 +281,7 @@ def fetch(client: Client, missing: dict[str, Any]) -> None:
         raise errors.of_problem(422, operation["error"] or {"title": operation["state"]})
 
 
-def watch_on(client: Client, operation: dict[str, Any], timeout: float) -> dict[str, Any]:
+def watch_latest(client: Client, operation: dict[str, Any], timeout: float) -> dict[str, Any]:
     """Return the operation that decides what runs, as it ended: this one, or the newest that took its place."""
     until = time.monotonic() + timeout
     ended_as = watch(client, operation, timeout)
@@ -305,7 +305,7 @@ def follow(client: Client, operation: dict[str, Any], wait: bool, timeout: float
     """Return the exit code after printing an operation: as it was taken on, or as it ended."""
     requested = operation
     if wait:
-        operation = watch_on(client, operation, timeout)
+        operation = watch_latest(client, operation, timeout)
     if wait and operation["state"] == "succeeded" and _is_undone(requested, operation):
         if options.json:
             document(operation)

@@ -46,7 +46,7 @@ def clusters(known: Known, now: datetime) -> Iterator[Observation]:
     for id_, found in fresh:
         if found is not None and str(id_) in registered:
             yield from _nodes(registered[str(id_)], found, nodes[str(id_)])
-        elif str(id_) in registered and registered[str(id_)].namespace:  # connected anew, for one namespace only
+        elif str(id_) in registered and registered[str(id_)].namespace:  # connected again, for one namespace only
             yield from _nodes(registered[str(id_)], [], nodes[str(id_)])
     ending = {one.key: one for one in _credentials(now)}
     yield from ending.values()

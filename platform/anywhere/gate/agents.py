@@ -65,7 +65,7 @@ class Hello:
 
 @dataclass(frozen=True)
 class Visit:
-    """One connection of an agent; `is_let_in` gives its place among those that wait to others.
+    """One connection of an agent; `on_admitted` frees its slot among the pending connections.
 
     `hellos` has what it said first, and then the last of what it says to prove again who it is.
     """
@@ -73,7 +73,7 @@ class Visit:
     cluster: str
     expected: Expected
     socket: web.WebSocketResponse
-    is_let_in: Callable[[], None]
+    on_admitted: Callable[[], None]
     hellos: asyncio.Queue[bytes] = field(default_factory=partial(asyncio.Queue, 1))
 
 
@@ -141,7 +141,7 @@ class Agents:
         Else close the connection and say why.
         """
         try:
-            await self._let_in(visit, tunnel, await self._proved(visit, tunnel, HELLO_SECONDS))
+            await self._add_tunnel(visit, tunnel, await self._proved(visit, tunnel, HELLO_SECONDS))
             await self._while_proved(visit, tunnel)
         except Exception as error:  # whatever it is, nobody stays who was not let in
             is_known = isinstance(error, AppError | Broken | TimeoutError)
@@ -158,8 +158,8 @@ class Agents:
             await self._verify(visit.expected, tunnel, hello.token)
         return hello
 
-    async def _let_in(self, visit: Visit, tunnel: Tunnel, hello: Hello) -> None:
-        visit.is_let_in()
+    async def _add_tunnel(self, visit: Visit, tunnel: Tunnel, hello: Hello) -> None:
+        visit.on_admitted()
         self._sockets[tunnel] = visit.socket
         self.tunnels.setdefault(visit.cluster, []).append(tunnel)
         await tunnel.send(HELLO)
@@ -176,7 +176,7 @@ class Agents:
         while (left := ends - time.monotonic()) > 0:
             if tunnel.reason:  # asked too, as some calls take a cancellation for their own
                 return
-            with suppress(TimeoutError, GatewayError):  # the API server may be away for a while
+            with suppress(TimeoutError, GatewayError):  # the API server may be unavailable for a while
                 await self._proved(visit, tunnel, left)
                 ends = time.monotonic() + PROVED_SECONDS
         raise Broken("The agent has not proved for an hour who it is.")

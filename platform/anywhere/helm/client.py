@@ -122,7 +122,7 @@ class HelmClient:
         """Return the directory of this cluster's discovery documents, which all runs there share.
 
         Helm keeps them twice: as answers with an ETag, and as a file for each API group, which every install and
-        upgrade writes anew and does not read. A file in the place of their folder spares it that.
+        upgrade writes again and does not read. A file in the place of their folder spares it that.
         """
         path = Path(settings.RUN_DIR) / "discovery" / f"{self.access.server_digest}-answers"
         if not (path / "discovery").exists():
@@ -303,7 +303,7 @@ class HelmClient:
         return dict(sorted(known.items()))
 
     def _secret(self, name: str, namespace: str, revision: int) -> Object:
-        return self.kubernetes.get(Ref("v1", "Secret", storage.secret_name(name, revision), namespace))
+        return self.kubernetes.get(Ref.named("Secret", storage.secret_name(name, revision), namespace))
 
     def _record(self, name: str, namespace: str, revision: int | None = None) -> Object:
         check_names(name, namespace)
@@ -373,7 +373,7 @@ class HelmClient:
     def delete_record(self, name: str, namespace: str, revision: int) -> None:
         """Delete the record of a revision."""
         check_names(name, namespace)
-        self.kubernetes.delete(Ref("v1", "Secret", storage.secret_name(name, revision), namespace))
+        self.kubernetes.delete(Ref.named("Secret", storage.secret_name(name, revision), namespace))
 
     def mark_failed(self, name: str, namespace: str, revision: int, why: str) -> Release:
         """Return the revision, failed if it was pending."""

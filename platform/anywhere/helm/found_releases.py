@@ -80,7 +80,7 @@ def _records(kubernetes: KubernetesGateway, namespace: str | None) -> list[Mappi
 def read_record(kubernetes: KubernetesGateway, release: FoundRelease) -> Object:
     """Return Helm's record of a release's newest revision: chart, values and manifest."""
     name = storage.secret_name(release.name, release.revision)
-    return storage.decode(kubernetes.get(Ref("v1", "Secret", name, release.namespace)))
+    return storage.decode(kubernetes.get(Ref.named("Secret", name, release.namespace)))
 
 
 def chart_of(record: Mapping[str, Any]) -> StoredChart:
@@ -113,5 +113,5 @@ def values_of(record: Mapping[str, Any]) -> dict[str, Any]:
 
 def set_owner(kubernetes: KubernetesGateway, release: FoundRelease, owner: str) -> None:
     """Write down whose a release is, on Helm's record alone: no object of the release is touched."""
-    ref = Ref("v1", "Secret", storage.secret_name(release.name, release.revision), release.namespace)
+    ref = Ref.named("Secret", storage.secret_name(release.name, release.revision), release.namespace)
     kubernetes.patch(ref, {"metadata": {"labels": {OWNER_LABEL: owner}}})

@@ -214,7 +214,7 @@ class KubernetesClient:
             query["container"] = container
         if previous:
             query["previous"] = "true"
-        path = self._path(Ref("v1", "Pod", pod, namespace), "log")
+        path = self._path(Ref.named("Pod", pod, namespace), "log")
         text = self.request("GET", path, query=query, accept="text/plain, application/json")
         return [redact.text(line, limit=MAX_LINE) for line in str(text or "").splitlines()[-tail:]]
 
@@ -229,7 +229,7 @@ class KubernetesClient:
         on_line: Callable[[str], None] | None = None,
     ) -> Ran:
         """Return how the command ended."""
-        path = self._path(Ref("v1", "Pod", pod, namespace), "exec")
+        path = self._path(Ref.named("Pod", pod, namespace), "exec")
         return commands.run(
             self.transport, path, command, self._headers(), container=container, seconds=seconds, on_line=on_line
         )
@@ -290,7 +290,7 @@ class KubernetesClient:
     def token_request(self, namespace: str, service_account: str, seconds: int) -> AccountToken:
         """Return a new token of a service account."""
         kind = {"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest"}
-        path = self._path(Ref("v1", "ServiceAccount", service_account, namespace), "token")
+        path = self._path(Ref.named("ServiceAccount", service_account, namespace), "token")
         answer = _object(self.request("POST", path, body=kind | {"spec": {"expirationSeconds": seconds}}))
         status = answer.get("status") or {}
         if not status.get("token"):

@@ -11,7 +11,7 @@ class GatewayError(AppError):
     """A call to a cluster or to Helm did not do what was asked.
 
     `retryable`: the same call may work later. `outcome_unknown`: the call was sent and the answer is missing, so
-    whether it was done has to be read from the cluster before anything is sent again. `whose`: who can mend it.
+    whether it was done has to be read from the cluster before anything is sent again. `whose`: who can fix it.
     """
 
     code = "cluster.fault"

@@ -6,6 +6,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Protocol, Self
 
+from anywhere.kubernetes import kinds
+
 Object = dict[str, Any]
 Objects = list[Object]
 Lines = list[str]
@@ -22,6 +24,11 @@ class Ref:
     kind: str
     name: str
     namespace: str = ""
+
+    @classmethod
+    def named(cls, kind: str, name: str, namespace: str = "") -> Ref:
+        """Return the reference of an object whose kind is in the registry, which has its API version."""
+        return cls(kinds.named(kind).api_version, kind, name, namespace)
 
     @classmethod
     def of(cls, obj: Mapping[str, Any], default_namespace: str = "") -> Ref:

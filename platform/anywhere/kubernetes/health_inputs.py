@@ -71,7 +71,8 @@ def _conditions_of(status: Mapping[str, Any], *kinds: str) -> list[Kept]:
     return found
 
 
-def _trimmed(kind: str, api_version: str, obj: Mapping[str, Any], spec: Kept, status: Kept) -> Kept:
+def _trimmed(obj: Mapping[str, Any], spec: Kept, status: Kept) -> Kept:
+    api_version, kind = _intern(obj.get("apiVersion")), _intern(obj.get("kind"))
     return {"apiVersion": api_version, "kind": kind, "metadata": metadata(obj), "spec": spec, "status": status}
 
 
@@ -82,7 +83,7 @@ def deployment(obj: Mapping[str, Any]) -> Kept:
     """Return what is read of a Deployment."""
     status = obj.get("status") or {}
     kept = pick(status, *_COUNTS) | {"conditions": _conditions_of(status, "Progressing", "ReplicaFailure", "Available")}
-    return _trimmed("Deployment", "apps/v1", obj, pick(obj.get("spec"), "replicas", "paused"), kept)
+    return _trimmed(obj, pick(obj.get("spec"), "replicas", "paused"), kept)
 
 
 def stateful_set(obj: Mapping[str, Any]) -> Kept:
@@ -95,22 +96,20 @@ def stateful_set(obj: Mapping[str, Any]) -> Kept:
     if templates:
         kept["volumeClaimTemplates"] = templates
     status = pick(obj.get("status"), *_COUNTS, "currentReplicas", "currentRevision", "updateRevision")
-    return _trimmed("StatefulSet", "apps/v1", obj, kept, status)
+    return _trimmed(obj, kept, status)
 
 
 def daemon_set(obj: Mapping[str, Any]) -> Kept:
     """Return what is read of a DaemonSet."""
     keys = ("observedGeneration", "numberReady", "desiredNumberScheduled", "updatedNumberScheduled", "numberAvailable")
-    return _trimmed(
-        "DaemonSet", "apps/v1", obj, pick(obj.get("spec"), "updateStrategy"), pick(obj.get("status"), *keys)
-    )
+    return _trimmed(obj, pick(obj.get("spec"), "updateStrategy"), pick(obj.get("status"), *keys))
 
 
 def job(obj: Mapping[str, Any]) -> Kept:
     """Return what is read of a Job."""
     status = obj.get("status") or {}
     kept = pick(status, "failed", "succeeded", "active", "ready", "startTime") | {"conditions": _conditions_of(status)}
-    return _trimmed("Job", "batch/v1", obj, pick(obj.get("spec"), "suspend", "completions"), kept)
+    return _trimmed(obj, pick(obj.get("spec"), "suspend", "completions"), kept)
 
 
 def claim(obj: Mapping[str, Any]) -> Kept:
@@ -118,10 +117,10 @@ def claim(obj: Mapping[str, Any]) -> Kept:
     spec, status = obj.get("spec") or {}, obj.get("status") or {}
     requested = {"requests": pick((spec.get("resources") or {}).get("requests"), "storage")}
     kept = _trimmed(
-        "PersistentVolumeClaim", "v1", obj,
+        obj,
         pick(spec, "storageClassName") | {"resources": requested},
         pick(status, "phase", "capacity", "allocatedResourceStatuses") | {"conditions": _conditions_of(status)},
-    )  # fmt: skip
+    )
     node = ((obj.get("metadata") or {}).get("annotations") or {}).get("volume.kubernetes.io/selected-node")
     if node:
         kept["metadata"]["annotations"] = {"volume.kubernetes.io/selected-node": node}
@@ -139,7 +138,7 @@ def service(obj: Mapping[str, Any]) -> Kept:
     kept = pick(spec, "type")
     if spec.get("type") == "LoadBalancer":
         kept["ports"] = [pick(port, "name", "port") for port in spec.get("ports") or ()]
-    return _trimmed("Service", "v1", obj, kept, _addresses(obj.get("status")))
+    return _trimmed(obj, kept, _addresses(obj.get("status")))
 
 
 def ingress(obj: Mapping[str, Any]) -> Kept:
@@ -149,7 +148,7 @@ def ingress(obj: Mapping[str, Any]) -> Kept:
         "rules": [pick(rule, "host") for rule in spec.get("rules") or ()],
         "tls": [{"hosts": list(one.get("hosts") or ())} for one in spec.get("tls") or ()],
     }
-    return _trimmed("Ingress", "networking.k8s.io/v1", obj, kept, _addresses(obj.get("status")))
+    return _trimmed(obj, kept, _addresses(obj.get("status")))
 
 
 def http_route(obj: Mapping[str, Any]) -> Kept:
@@ -161,7 +160,7 @@ def http_route(obj: Mapping[str, Any]) -> Kept:
         pick(one, "parentRef") | {"conditions": _conditions_of(one, "Accepted", "ResolvedRefs")}
         for one in (obj.get("status") or {}).get("parents") or ()
     ]
-    return _trimmed("HTTPRoute", "gateway.networking.k8s.io/v1", obj, spec, {"parents": parents})
+    return _trimmed(obj, spec, {"parents": parents})
 
 
 def _container(one: Mapping[str, Any]) -> Kept:
@@ -236,7 +235,7 @@ def pod(obj: Mapping[str, Any]) -> Kept:
     for name in ("initContainerStatuses", "containerStatuses"):
         if status.get(name) and not (is_ready and name.startswith("init")):
             kept[name] = [_container_status(one, not is_ready or one in doubtful) for one in status[name]]
-    return _trimmed("Pod", "v1", obj, kept_spec, kept)
+    return _trimmed(obj, kept_spec, kept)
 
 
 def event(obj: Mapping[str, Any]) -> Kept:
@@ -258,14 +257,14 @@ def cron_job(obj: Mapping[str, Any]) -> Kept:
     kept = pick(status, "lastScheduleTime", "lastSuccessfulTime")
     if status.get("active"):
         kept["active"] = [pick(one, "name") for one in status["active"]]
-    return _trimmed("CronJob", "batch/v1", obj, pick(obj.get("spec"), "suspend"), kept)
+    return _trimmed(obj, pick(obj.get("spec"), "suspend"), kept)
 
 
 def replica_set(obj: Mapping[str, Any]) -> Kept:
     """Return what is read of a ReplicaSet or ReplicationController."""
     status = obj.get("status") or {}
     kept = pick(status, *_COUNTS) | {"conditions": _conditions_of(status, "ReplicaFailure")}
-    return _trimmed(obj["kind"], obj["apiVersion"], obj, pick(obj.get("spec"), "replicas"), kept)
+    return _trimmed(obj, pick(obj.get("spec"), "replicas"), kept)
 
 
 _OLD_CONDITIONS = "autoscaling.alpha.kubernetes.io/conditions"  # where autoscaling/v1 has them
@@ -278,7 +277,7 @@ def by_conventions(obj: Mapping[str, Any]) -> Kept:
     kept_status = pick(status, "observedGeneration")
     if status.get("conditions"):
         kept_status["conditions"] = _conditions_of(status)
-    kept = _trimmed(_intern(obj["kind"]), _intern(obj["apiVersion"]), obj, {}, kept_status)
+    kept = _trimmed(obj, {}, kept_status)
     annotations = (obj.get("metadata") or {}).get("annotations") or {}
     if _OLD_CONDITIONS in annotations:
         kept["metadata"]["annotations"] = {_OLD_CONDITIONS: annotations[_OLD_CONDITIONS]}

@@ -83,7 +83,7 @@ class Kind:
     `health`: its rule; without one, an object is well when it is there. `trim`: what is kept of an object in memory.
     `watched`: on every cluster; other kinds with a health rule only where a release has one.
     `awaited`: an operation waits until such an object works; for others it is enough that Helm applied them.
-    `auxiliary`: it only looks after other objects, so a service is well while it is starting.
+    `auxiliary`: it only supports other objects, so a service is well while it is starting.
     `pods`: which ones it asks for, None when it runs none.
     """
 
@@ -212,6 +212,7 @@ def group_of(api_version: str) -> str:
 
 
 _BY_GROUP = {(group_of(row.api_version), row.name): row for row in KINDS}
+_BY_NAME = {row.name: row for row in reversed(KINDS)}
 _PODS = {row.name: row.pods for row in KINDS if row.pods}
 
 RESOURCES = {
@@ -234,12 +235,23 @@ def find(api_version: str, name: str) -> Kind | None:
 
 def named(name: str) -> Kind:
     """Return the first row of a kind of this name."""
-    return next(row for row in KINDS if row.name == name)
+    return _BY_NAME[name]
+
+
+def groups(*names: str) -> tuple[str, ...]:
+    """Return the API groups that serve these kinds, each once, as roles name them."""
+    return tuple(dict.fromkeys(group_of(row.api_version) for name in names for row in KINDS if row.name == name))
 
 
 def plurals(*names: str) -> tuple[str, ...]:
     """Return the plurals of kinds, as roles name them."""
     return tuple(named(name).resource.plural for name in names)
+
+
+def collection(name: str) -> str:
+    """Return the resource of a kind as a gateway lists it: "v1/pods" or "apps/v1/deployments"."""
+    resource = named(name).resource
+    return f"{resource.api_version}/{resource.plural}"
 
 
 def resource_of(text: str) -> Resource:

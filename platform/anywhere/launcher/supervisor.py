@@ -81,7 +81,7 @@ class Supervisor:
         child.process = child.program.start(child.log)
 
     def wait(self, seconds: float) -> None:
-        """Sleep until something happens or the time is over, then look after everything."""
+        """Sleep until something happens or the time is over, then check every process."""
         if self._wake is not None:
             ready, _, _ = select.select([self._wake[0]], [], [], max(0.0, seconds))
             if ready:

@@ -10,7 +10,7 @@ from practice.store import Entry
 
 
 def missing_images(cluster: SimulatedCluster, pod: Obj) -> list[Obj]:
-    """The containers whose images cannot be pulled."""
+    """Return the containers whose images cannot be pulled."""
     if cluster.settings.fail == "image_pull":
         return everyone(pod)
     return [c for c in everyone(pod) if images.is_missing(c["image"])]
@@ -49,7 +49,7 @@ def fail_pull(cluster: SimulatedCluster, entry: Entry, pod: Obj, broken: list[Ob
 
 
 def mount_problem(cluster: SimulatedCluster, pod: Obj) -> str:
-    """Why a volume cannot be mounted, empty when all can."""
+    """Return why a volume cannot be mounted, empty when all can."""
     space = pod["metadata"]["namespace"]
     for volume in pod["spec"].get("volumes") or []:
         for field, key, name_field, word in (
@@ -81,7 +81,7 @@ def _values(entry: Entry) -> Obj:
 
 
 def config_problem(cluster: SimulatedCluster, pod: Obj) -> dict[str, str]:
-    """The containers whose environment names something that is not there, with the kubelet's words."""
+    """Return the containers whose environment names something missing, with the kubelet's message."""
     found: dict[str, str] = {}
     space = pod["metadata"]["namespace"]
     for one in everyone(pod):

@@ -24,7 +24,7 @@ def _base(container: Obj) -> Obj:
 
 
 def waiting(container: Obj, reason: str, message: str = "") -> Obj:
-    """The status of a container that waits."""
+    """Return the status of a container that waits."""
     state = {"reason": reason, **({"message": message} if message else {})}
     return _base(container) | {
         "image": container["image"],
@@ -41,7 +41,7 @@ def _new_id() -> str:
 
 
 def running(container: Obj, now: str) -> Obj:
-    """The status of a container that runs and is not ready yet."""
+    """Return the status of a container that runs and is not ready yet."""
     return _base(container) | {
         "containerID": _new_id(),
         "ready": False,
@@ -102,12 +102,12 @@ def crash(pod: Obj, code: int, now: str) -> None:
 
 
 def is_waiting(row: Obj) -> bool:
-    """Whether a container waits to be started again."""
+    """Return whether a container waits to be started again."""
     return (row["state"].get("waiting") or {}).get("reason") == BACK_OFF
 
 
 def is_crashing(pod: Obj) -> bool:
-    """Whether a running pod's containers ended and shall be started again by us."""
+    """Return whether the containers of a running pod have ended and are to be restarted."""
     rows = pod["status"].get("containerStatuses") or []
     return (
         bool(rows)
@@ -120,18 +120,18 @@ def is_crashing(pod: Obj) -> bool:
 
 
 def awaits_readiness(pod: Obj) -> bool:
-    """Whether all containers run."""
+    """Return whether all containers run."""
     return all("running" in row["state"] for row in pod["status"].get("containerStatuses") or [])
 
 
 def ended_at(row: Obj) -> str:
-    """When a container last ended."""
+    """Return when a container last ended."""
     ended = row["state"].get("terminated") or (row.get("lastState") or {}).get("terminated") or {}
     return ended.get("finishedAt", "")
 
 
 def back_off(restarts: int) -> float:
-    """Seconds to wait before a start, after so many of them."""
+    """Return the seconds to wait before the next start, after this many starts."""
     return float(min(10 * 2 ** min(restarts, 6), _LONGEST))
 
 
@@ -157,17 +157,17 @@ def restart(pod: Obj, now: str) -> None:
 
 
 def will_crash(cluster: SimulatedCluster, pod: Obj) -> bool:
-    """Whether a pod's containers are to end with an error after their start."""
+    """Return whether a pod's containers are to end with an error after their start."""
     return cluster.settings.fail == "crash_loop" or any(images.crashes(c["image"]) for c in pod["spec"]["containers"])
 
 
 def everyone(pod: Obj) -> list[Obj]:
-    """All containers of a pod, in the order in which they are started."""
+    """Return all containers of a pod, in the order in which they are started."""
     return [*(pod["spec"].get("initContainers") or []), *pod["spec"]["containers"]]
 
 
 def path_of(pod: Obj, one: Obj) -> str:
-    """How events name a container."""
+    """Return how events name a container."""
     kind = "initContainers" if one in (pod["spec"].get("initContainers") or []) else "containers"
     return f"spec.{kind}{{{one['name']}}}"
 

@@ -14,7 +14,7 @@ _COUNTED = {"pods", "services", "persistentvolumeclaims", "secrets", "configmaps
 
 
 def key_of(entry: Entry) -> Key:
-    """The key of a stored object."""
+    """Return the key of a stored object."""
     return entry.key, entry.namespace, entry.name
 
 
@@ -26,7 +26,7 @@ class Interests:
         self._selectors: dict[str, tuple[int, object]] = {}
 
     def of(self, change: StoreChange) -> Iterator[Key]:
-        """The keys of those who must look again."""
+        """Yield the keys of the objects that must be reconciled again."""
         entry = change.entry
         if entry.key == "pods":
             yield from self._of_pod(change)

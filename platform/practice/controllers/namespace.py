@@ -22,7 +22,7 @@ _ORDER = (
 
 
 def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Give a namespace its service account and root certificate, or empty it when it ends."""
+    """Create a namespace's service account and root certificate, or empty it when it terminates."""
     if entry.terminating:
         _empty(cluster, entry)
         return

@@ -14,7 +14,7 @@ _SLICES = "discovery.k8s.io"
 
 
 def public_address(uid: str) -> str:
-    """An address of the range for documentation that stays with an object."""
+    """Return an object's stable address from the range reserved for documentation."""
     return f"203.0.113.{hashlib.sha256(uid.encode()).digest()[0] % 250 + 2}"
 
 
@@ -159,7 +159,7 @@ def _keep(cluster: SimulatedCluster, key: str, meta: Obj, wanted: Obj) -> None:
 
 
 def reconcile_ingress(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Give an Ingress of a known class its address."""
+    """Assign an address to an Ingress of a known class."""
     ingress = entry.obj()
     name = ingress["spec"].get("ingressClassName") or (ingress["metadata"].get("annotations") or {}).get(
         "kubernetes.io/ingress.class", ""

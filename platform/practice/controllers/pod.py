@@ -38,7 +38,7 @@ def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
 
 
 def pace(cluster: SimulatedCluster) -> float:
-    """How many seconds a pod takes from bound to ready."""
+    """Return how many seconds a pod takes from bound to ready."""
     settings = cluster.settings
     return max(settings.ready_seconds, SLOW_LEAST) * SLOW if settings.fail == "slow" else settings.ready_seconds
 
@@ -92,7 +92,7 @@ def _host(cluster: SimulatedCluster, node: str) -> str:
 
 
 def pod_address(uid: str) -> str:
-    """An address that stays with a pod."""
+    """Return the stable address of a pod."""
     digest = hashlib.sha256(uid.encode()).digest()
     return f"10.244.{digest[0]}.{digest[1] % 250 + 2}"
 

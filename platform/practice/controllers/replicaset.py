@@ -28,7 +28,7 @@ def adopt(cluster: SimulatedCluster, owner: Obj, selector: Obj, reference: Obj) 
 
 
 def rank(pod: Obj) -> tuple[int, int, int]:
-    """The order in which surplus pods go: unscheduled, then not ready, then the youngest."""
+    """Return the sort key for deleting surplus pods: unscheduled, then not ready, then the youngest."""
     created = pod["metadata"].get("creationTimestamp", "")
     return (
         1 if pod["spec"].get("nodeName") else 0,

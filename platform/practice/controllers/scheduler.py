@@ -22,7 +22,7 @@ _NOT_HELPFUL = "Preemption is not helpful for scheduling"
 
 
 def node_refusal(spec: Obj, node: Obj) -> str:
-    """Why a node refuses a pod by its labels and taints, empty when it does not."""
+    """Return why a node refuses a pod by its labels and taints, empty when it does not."""
     labels = node["metadata"].get("labels") or {}
     taints = [*(node.get("spec", {}).get("taints") or [])]
     if node.get("spec", {}).get("unschedulable"):
@@ -117,7 +117,7 @@ def _lacks(cluster: SimulatedCluster, pod: Obj, node: Obj) -> tuple[list[str], b
 
 
 def place(cluster: SimulatedCluster, pod: Obj) -> tuple[str, str]:
-    """The node for a pod and nothing, or nothing and the scheduler's words why there is none."""
+    """Return (node, "") for a pod, or ("", the scheduler's message) when it fits on none."""
     nodes = {e.name: e.obj() for e in cluster.store.each("nodes")}
     neighbours = _neighbours(cluster, pod)
     reasons: Counter[str] = Counter()
@@ -137,7 +137,7 @@ def place(cluster: SimulatedCluster, pod: Obj) -> tuple[str, str]:
 
 
 def unschedulable(nodes: int, why: str, after: Counter[str]) -> str:
-    """The scheduler's sentence for a pod that fits on no node."""
+    """Return the scheduler's message for a pod that fits on no node."""
     helps = ", ".join(sorted(f"{n} {text}" for text, n in after.items()))
     return (
         f"0/{nodes} nodes are available: {why}. no new claims to deallocate, "
@@ -146,7 +146,7 @@ def unschedulable(nodes: int, why: str, after: Counter[str]) -> str:
 
 
 def unbindable(cluster: SimulatedCluster, why: str) -> str:
-    """The scheduler's sentence for a pod whose volumes keep it from every node (its odd end is the real one's)."""
+    """Return the message for a pod whose volumes keep it from every node; its odd end is the real scheduler's."""
     return f"0/{cluster.store.count('nodes')} nodes are available: {why}. not found"
 
 

@@ -34,7 +34,7 @@ def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
 
 
 def numbered(cluster: SimulatedCluster, owner: Obj) -> Pods:
-    """The pods of a set by their number."""
+    """Return the pods of a set by their number."""
     found: Pods = {}
     stem = owner["metadata"]["name"] + "-"
     for entry in cluster.store.owned(owner["metadata"]["uid"], "pods"):

@@ -16,7 +16,7 @@ _SAFE = "bcdfghjklmnpqrstvwxz2456789"
 
 
 def template_hash(template: Obj) -> str:
-    """Ten letters that stay the same for the same template."""
+    """Return ten letters that stay the same for the same template."""
     digest = hashlib.sha256(repr(_sorted(template)).encode()).digest()
     return "".join(_SAFE[byte % len(_SAFE)] for byte in digest[:10])
 
@@ -28,7 +28,7 @@ def _sorted(value: object) -> object:
 
 
 def same_template(one: Obj, two: Obj, label: str = "pod-template-hash") -> bool:
-    """Whether two templates are equal but for the mark a controller put on them."""
+    """Return whether two templates are equal but for the mark a controller put on them."""
     return _unmarked(one, label) == _unmarked(two, label)
 
 
@@ -97,5 +97,5 @@ def create_pod(cluster: SimulatedCluster, owner: Obj, space: str, pod: Obj, comp
 
 
 def dumps_copy(value: Obj) -> Obj:
-    """An independent copy of plain data."""
+    """Return an independent copy of plain data."""
     return json.loads(dumps(value))

@@ -27,7 +27,7 @@ class Cleaner:
         self._key_lines_left = 0
 
     def expect_repeats(self) -> None:
-        """Count the lines of a private key that has begun anew, as some of them may come again."""
+        """Count the lines of a private key that has begun again, as some of them may come again."""
         if self._key_lines_left:
             self._key_lines_left = KEY_LINES
 

@@ -25,7 +25,7 @@ def test_a_stack_that_was_waited_for_ends_with_the_command_that_lists_its_servic
     aw.run("stacks", "uninstall", "first", "--delete-data", "--confirm", "first", "--wait")
 
 
-def test_a_stack_is_installed_by_the_same_verb_and_looked_after_as_one(aw: CommandLine):
+def test_a_stack_is_installed_by_the_same_verb_and_managed_as_one(aw: CommandLine):
     assert "[3 services]" in aw.run("catalog", "search", "shop")
     assert "shop 1.0.0" in aw.run("catalog", "show", "shop-stack")
     values = ("--set", "db.persistence.size=7Gi")

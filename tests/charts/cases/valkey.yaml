@@ -23,7 +23,7 @@ refused:
   - {case: four servers, values: {replicas: 4}, words: 'must be one of 1, 3, 5, 7'}
   - {case: too little memory, values: {resources: {memory: 32Mi}}, words: a server needs at least 64Mi}
   - {case: all memory for data, values: {resources: {memory: 128Mi}, settings: {maxMemory: 128mb}}, words: leaves too little of resources.memory}
-  - {case: as many replicas to a write as there are, values: {replicas: 3, settings: {replicasToWrite: 2}}, words: no write would be taken while one of them is away}
+  - {case: as many replicas to a write as there are, values: {replicas: 3, settings: {replicasToWrite: 2}}, words: no write would be taken while one of them is unavailable}
   - {case: a server down in no time, values: {settings: {downAfter: 10}}, words: /settings/downAfter}
   - {case: a primary of one's own, values: {settings: {extra: {replicaof: other 6379}}}, words: settings.extra must not hold replicaof}
   - {case: the password of the primary in the open, values: {settings: {extra: {primaryauth: x}}}, words: settings.extra must not hold primaryauth}

@@ -425,7 +425,7 @@ def test_a_claim_that_was_there_before_a_service_does_not_go_with_its_data(world
     assert claims(world) == ["shared"]
 
 
-def test_a_release_whose_service_was_taken_off_the_list_can_be_looked_after_again(world, others):
+def test_a_release_whose_service_was_taken_off_the_list_can_be_adopted_again(world, others):
     service = world.installed()
     owner = str(service.pk)
     assert ownership.unmanaged_owners([owner, "of-another-portal"], world.organization.pk) == set()

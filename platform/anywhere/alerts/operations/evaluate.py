@@ -26,7 +26,7 @@ from anywhere.alerts.rules.matching import Route
 from anywhere.lib import redact
 
 INTERVAL = timedelta(seconds=8)
-PAUSE = timedelta(minutes=1)  # after more than this without an evaluation the portal counts as started anew
+PAUSE = timedelta(minutes=1)  # after more than this without an evaluation the portal counts as started again
 START = timedelta(minutes=2)  # after a start nothing is told for this long: much looks worse than it is
 MAX_AFFECTED = 20
 Key = tuple[UUID, str]

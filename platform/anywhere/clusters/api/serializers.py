@@ -220,7 +220,7 @@ class FindingOut(Out):
     detail = serializers.CharField()
     fix = serializers.CharField()
     field = serializers.CharField(required=False)
-    manifest = serializers.CharField(required=False, help_text="Kubernetes objects that mend it when they are applied.")
+    manifest = serializers.CharField(required=False, help_text="Kubernetes objects that fix it when they are applied.")
 
 
 class InspectOut(Out):

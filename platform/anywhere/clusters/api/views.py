@@ -144,7 +144,7 @@ class ClusterCredential(ApiView):
 
 
 class ClusterRefresh(ApiView):
-    """Reading a cluster anew."""
+    """Refreshing a cluster."""
 
     @extend_schema(operation_id="clusters_refresh", request=EmptyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:

@@ -11,10 +11,10 @@ from typing import Any
 from anywhere.clusters.operations import failures
 from anywhere.clusters.rules import access as rules
 from anywhere.clusters.rules import ownership, tokens
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Invalid, NotFound
 from anywhere.kubernetes.gateway import AccountToken, KubernetesGateway, Ref
 
-RBAC = "rbac.authorization.k8s.io"
 TOKEN_TRIES = 20
 ALREADY_EXISTS = "cluster.already_exists"
 
@@ -22,25 +22,25 @@ ALREADY_EXISTS = "cluster.already_exists"
 def cluster_uid(kubernetes: KubernetesGateway) -> str:
     """Return the UID of kube-system, which identifies a cluster; "" when it may not be read."""
     try:
-        return str(kubernetes.get(Ref("v1", "Namespace", "kube-system"))["metadata"].get("uid") or "")
+        return str(kubernetes.get(Ref.named("Namespace", "kube-system"))["metadata"].get("uid") or "")
     except (Forbidden, NotFound):
         return ""
 
 
 def can_create_cluster_wide(kubernetes: KubernetesGateway) -> bool:
     """Return whether the credential may create a cluster-wide account."""
-    return all(
-        kubernetes.can_i("create", group, resource)
-        for group, resource in (("", "namespaces"), (RBAC, "clusterroles"), (RBAC, "clusterrolebindings"))
-    ) and can_create_in_namespace(kubernetes, rules.SYSTEM_NAMESPACE)
+    may_create = _can_create(kubernetes, ("Namespace", "ClusterRole", "ClusterRoleBinding"))
+    return may_create and can_create_in_namespace(kubernetes, rules.SYSTEM_NAMESPACE)
 
 
 def can_create_in_namespace(kubernetes: KubernetesGateway, namespace: str) -> bool:
     """Return whether the credential may create an account for one namespace."""
-    return all(
-        kubernetes.can_i("create", group, resource, namespace)
-        for group, resource in (("", "serviceaccounts"), (RBAC, "roles"), (RBAC, "rolebindings"))
-    )
+    return _can_create(kubernetes, ("ServiceAccount", "Role", "RoleBinding"), namespace)
+
+
+def _can_create(kubernetes: KubernetesGateway, names: tuple[str, ...], namespace: str | None = None) -> bool:
+    resources = [kinds.named(name).resource for name in names]
+    return all(kubernetes.can_i("create", kinds.group_of(one.api_version), one.plural, namespace) for one in resources)
 
 
 def create(kubernetes: KubernetesGateway, plan: rules.AccessRequest) -> rules.AccessRequest:
@@ -122,7 +122,7 @@ def missing_rules(
 
 def claim(kubernetes: KubernetesGateway, plan: rules.AccessRequest, registration: object) -> str:
     """Mark the service account as that of a registration; return the uid that `delete` needs, "" when it is unknown."""
-    ref = Ref("v1", "ServiceAccount", plan.account, plan.namespace)
+    ref = Ref.named("ServiceAccount", plan.account, plan.namespace)
     try:
         stored = kubernetes.patch(ref, {"metadata": {"annotations": {rules.REGISTRATION: str(registration)}}})
     except (Forbidden, NotFound):  # its rights were cut down; it is known by its labels then
@@ -136,8 +136,8 @@ def delete(kubernetes: KubernetesGateway, account: str, namespace: str, uid: str
     Raises Conflict, and deletes nothing, when the object of that name has another uid.
     """
     if namespace:
-        return kubernetes.delete(Ref("v1", "ServiceAccount", account, namespace), uid=uid)
-    return kubernetes.delete(Ref(f"{RBAC}/v1", "ClusterRole", account), uid=uid)
+        return kubernetes.delete(Ref.named("ServiceAccount", account, namespace), uid=uid)
+    return kubernetes.delete(Ref.named("ClusterRole", account), uid=uid)
 
 
 def deletion_command(account: str, namespace: str) -> str:

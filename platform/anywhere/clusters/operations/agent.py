@@ -19,7 +19,7 @@ from anywhere.lib.errors import AppError
 
 logger = logging.getLogger(__name__)
 BUDGET_SECONDS = 45.0  # the next round begins after a minute
-KINDS = (("apps/v1", "Deployment"), ("v1", "ConfigMap"), ("v1", "Secret"), ("v1", "ServiceAccount"))
+AGENT_KINDS = ("Deployment", "ConfigMap", "Secret", "ServiceAccount")
 
 
 def namespace_of(cluster: Cluster) -> str:
@@ -62,8 +62,8 @@ def hand_over(kubernetes: KubernetesGateway, cluster: Cluster, account: Mapping[
     own = {"apiVersion": "v1", "kind": "ServiceAccount", "name": meta["name"], "uid": meta["uid"]}
     owners = meta.get("ownerReferences") or [own]
     foreign = []
-    for api_version, kind in KINDS:
-        ref = Ref(api_version, kind, manifest.name_of(cluster.pk), namespace_of(cluster))
+    for kind in AGENT_KINDS:
+        ref = Ref.named(kind, manifest.name_of(cluster.pk), namespace_of(cluster))
         with suppress(NotFound):
             found = kubernetes.get(ref)
             if ownership.has_our_labels(found):
@@ -78,6 +78,6 @@ def deletion_command(cluster: Cluster, account: str) -> str:
     """Return the one command that deletes by hand the agent and, where one is named, the portal's account."""
     owner = "serviceaccount" if cluster.namespace else "clusterrole"
     name = manifest.name_of(cluster.pk)
-    objects = [f"{kind.lower()}/{name}" for _, kind in KINDS]
+    objects = [f"{kind.lower()}/{name}" for kind in AGENT_KINDS]
     objects = [f"{owner}/{account}", *objects] if account else objects
     return f"kubectl -n {namespace_of(cluster)} delete {' '.join(objects)}"

@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.rules import inventory as rules
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Ref
 from anywhere.lib.compiled import Parameter, compiled
@@ -53,14 +54,14 @@ def read(kubernetes: KubernetesGateway, namespace: str = "") -> dict[str, Any]:
     """
     reader = InventoryReader(kubernetes, namespace)
     version = kubernetes.version().git_version
-    raw_nodes = reader.list_cluster_wide("v1/nodes", "nodes")
-    raw_pods = reader.list_namespaced("v1/pods", "pods")
+    raw_nodes = reader.list_cluster_wide(kinds.collection("Node"), "nodes")
+    raw_pods = reader.list_namespaced(kinds.collection("Pod"), "pods")
     if namespace:  # the pods of one namespace say nothing about the room on nodes
         raw_pods = None
         reader.unseen.append("pods")
     nodes = None if raw_nodes is None else rules.nodes(raw_nodes, raw_pods)
-    storage = reader.list_cluster_wide("storage.k8s.io/v1/storageclasses", "storage_classes")
-    ingress = reader.list_cluster_wide("networking.k8s.io/v1/ingressclasses", "ingress_classes")
+    storage = reader.list_cluster_wide(kinds.collection("StorageClass"), "storage_classes")
+    ingress = reader.list_cluster_wide(kinds.collection("IngressClass"), "ingress_classes")
     known = _versions(kubernetes)
     return {
         "version": version.lstrip("v"),
@@ -71,12 +72,14 @@ def read(kubernetes: KubernetesGateway, namespace: str = "") -> dict[str, Any]:
         "storage_classes": None if storage is None else rules.storage_classes(storage),
         "ingress_classes": None if ingress is None else rules.ingress_classes(ingress),
         "gateways": _gateways(reader, known),
-        "load_balancer": rules.load_balancer(reader.list_namespaced("v1/services", "services") or []),
+        "load_balancer": rules.load_balancer(reader.list_namespaced(kinds.collection("Service"), "services") or []),
         "metrics_api": None if known is None else any(one.startswith(METRICS) for one in known),
         "snapshots": None if known is None else any(one.startswith(SNAPSHOTS) for one in known),
         "namespaces": _namespaces(reader),
-        "quotas": rules.quotas(reader.list_namespaced("v1/resourcequotas", "quotas") or []),
-        "limit_ranges": rules.limit_ranges(reader.list_namespaced("v1/limitranges", "limit_ranges") or []),
+        "quotas": rules.quotas(reader.list_namespaced(kinds.collection("ResourceQuota"), "quotas") or []),
+        "limit_ranges": rules.limit_ranges(
+            reader.list_namespaced(kinds.collection("LimitRange"), "limit_ranges") or []
+        ),
         "unseen": reader.unseen,
     }
 
@@ -106,9 +109,9 @@ def _versions(kubernetes: KubernetesGateway) -> list[str] | None:
 
 def _namespaces(reader: InventoryReader) -> list[dict[str, Any]]:
     if not reader.namespace:
-        return rules.namespaces(reader.list_cluster_wide("v1/namespaces", "namespaces") or [])
+        return rules.namespaces(reader.list_cluster_wide(kinds.collection("Namespace"), "namespaces") or [])
     try:
-        return rules.namespaces([reader.kubernetes.get(Ref("v1", "Namespace", reader.namespace))])
+        return rules.namespaces([reader.kubernetes.get(Ref.named("Namespace", reader.namespace))])
     except (Forbidden, NotFound):
         reader.unseen.append("namespaces")
         return [{"name": reader.namespace, "pod_security": "", "terminating": False}]

@@ -77,7 +77,7 @@ def _delete_what_is_ours(kubernetes: KubernetesGateway, cluster: Cluster, creden
     """Delete the account and the agent if this registration made them; return what was left alone, as sentences."""
     name, cluster_wide = credential.service_account, not cluster.namespace
     try:
-        found = kubernetes.get(Ref("v1", "ServiceAccount", name, credential.namespace))
+        found = kubernetes.get(Ref.named("ServiceAccount", name, credential.namespace))
     except NotFound:
         if cluster_wide or cluster.through_agent:  # something may be left, and nothing tells whose it is
             raise

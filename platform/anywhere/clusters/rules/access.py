@@ -17,7 +17,7 @@ from typing import Any
 
 import yaml
 
-from anywhere.kubernetes.kinds import plurals
+from anywhere.kubernetes.kinds import groups, named, plurals
 
 SYSTEM_NAMESPACE = "anywhere-system"
 LABELS = {"app.kubernetes.io/name": "anywhere", "app.kubernetes.io/managed-by": "anywhere"}
@@ -69,25 +69,28 @@ class AccessRule:
         return policy
 
 
+def _rule_for(kinds: tuple[str, ...], verbs: tuple[str, ...], why: str, without: str = "") -> AccessRule:
+    """Return a rule for kinds of the registry, which has their API groups and plurals."""
+    return AccessRule(groups(*kinds), plurals(*kinds), verbs, why, without)
+
+
+_WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 NAMESPACED = (
     AccessRule(
-        ("apps",),
-        plurals("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
-        + ("deployments/scale", "statefulsets/scale", "replicasets/scale"),
+        groups(*_WORKLOADS),
+        plurals(*_WORKLOADS) + ("deployments/scale", "statefulsets/scale", "replicasets/scale"),
         WRITE,
         "Services run as these workloads; installing, changing and scaling writes them.",
         NO_INSTALL,
     ),
-    AccessRule(
-        ("batch",),
-        plurals("Job", "CronJob"),
+    _rule_for(
+        ("Job", "CronJob"),
         WRITE,
         "Packages run one-off and scheduled work.",
         "Packages with jobs fail.",
     ),
-    AccessRule(
-        ("",),
-        plurals("Pod"),
+    _rule_for(
+        ("Pod",),
         WRITE_MANY,
         "Health is read from pods; a stuck one is deleted so that it is recreated; tests of packages run as "
         "pods. Programs that create pods, as Spark does, remove them all at once, and get no more rights than "
@@ -129,114 +132,98 @@ NAMESPACED = (
         "They tell how much CPU and memory a service uses now.",
         "What services use now is not shown.",
     ),
-    AccessRule(
-        ("",),
-        plurals("Secret"),
+    _rule_for(
+        ("Secret",),
         WRITE,
         "Helm keeps its record of each release in a Secret, and the passwords of services live in Secrets.",
         NO_INSTALL,
     ),
-    AccessRule(
-        ("",),
-        plurals("ConfigMap", "Service", "ServiceAccount"),
+    _rule_for(
+        ("ConfigMap", "Service", "ServiceAccount"),
         WRITE,
         "Services bring their configuration, their addresses in the cluster and accounts of their own.",
         NO_INSTALL,
     ),
-    AccessRule(
-        ("",),
-        plurals("PersistentVolumeClaim"),
+    _rule_for(
+        ("PersistentVolumeClaim",),
         WRITE,
         "Data lives in claims; they grow when asked to, and are deleted only when you type the service's name.",
         "Services that keep data cannot be installed.",
     ),
-    AccessRule(
-        ("networking.k8s.io",),
-        plurals("Ingress", "NetworkPolicy"),
+    _rule_for(
+        ("Ingress", "NetworkPolicy"),
         WRITE,
         "Services are published by ingresses and closed off by network policies.",
         "Packages with an ingress or a network policy fail.",
     ),
-    AccessRule(
-        ("policy",),
-        plurals("PodDisruptionBudget"),
+    _rule_for(
+        ("PodDisruptionBudget",),
         WRITE,
         "Services declare how many of their pods may be unavailable at once.",
         "Packages with a disruption budget fail.",
     ),
-    AccessRule(
-        ("autoscaling",),
-        plurals("HorizontalPodAutoscaler"),
+    _rule_for(
+        ("HorizontalPodAutoscaler",),
         WRITE,
         "Packages may scale themselves.",
         "Packages that scale themselves fail.",
     ),
-    AccessRule(
-        ("rbac.authorization.k8s.io",),
-        plurals("Role", "RoleBinding"),
+    _rule_for(
+        ("Role", "RoleBinding"),
         WRITE,
         "Some packages give their own account rights in their namespace, never more than the ones listed here.",
         "Packages that give their own account rights fail.",
     ),
-    AccessRule(
-        ("coordination.k8s.io",),
-        plurals("Lease"),
+    _rule_for(
+        ("Lease",),
         WRITE,
         "Packages with several copies choose a leader by a lease, and may only pass on what we have.",
         "Packages that choose a leader may fail.",
     ),
-    AccessRule(
-        ("", "events.k8s.io"),
-        plurals("Event"),
+    _rule_for(
+        ("Event",),
         READ,
         "The cluster's events say why something does not start.",
         "Causes of failures are shown without the cluster's own words.",
     ),
-    AccessRule(
-        ("",),
-        plurals("ResourceQuota", "LimitRange", "Endpoints"),
+    _rule_for(
+        ("ResourceQuota", "LimitRange", "Endpoints"),
         READ,
         "Before an install, quotas and limits tell whether it fits.",
         "Quotas are noticed only when an install runs into them.",
     ),
+    _rule_for(("EndpointSlice",), READ, "They tell which pods answer behind a service's address."),
+    _rule_for(("ControllerRevision",), READ, "They tell how far an update of a StatefulSet is."),
     AccessRule(
-        ("discovery.k8s.io",), plurals("EndpointSlice"), READ, "They tell which pods answer behind a service's address."
-    ),
-    AccessRule(("apps",), plurals("ControllerRevision"), READ, "They tell how far an update of a StatefulSet is."),
-    AccessRule(
-        ("monitoring.coreos.com", "cert-manager.io", "gateway.networking.k8s.io", "snapshot.storage.k8s.io"),
+        ("monitoring.coreos.com", "cert-manager.io", *groups("HTTPRoute"), "snapshot.storage.k8s.io"),
         ("servicemonitors", "podmonitors", "prometheusrules", "certificates", "issuers")
-        + ("httproutes", "tcproutes", "grpcroutes", "volumesnapshots"),
+        + (*plurals("HTTPRoute"), "tcproutes", "grpcroutes", "volumesnapshots"),
         WRITE,
         "Packages may bring monitoring rules, certificates and routes where the cluster knows these kinds.",
         "Packages with monitoring rules, certificates or routes fail when these parts are switched on.",
     ),
 )
 CLUSTER_WIDE = (
-    AccessRule(
-        ("",),
-        plurals("Namespace"),
+    _rule_for(
+        ("Namespace",),
         (*READ, "create"),
         "Services get namespaces of their own; the labels tell what is allowed inside.",
         ONE_NAMESPACE,
     ),
-    AccessRule(
-        ("",),
-        plurals("Node", "PersistentVolume"),
+    _rule_for(
+        ("Node", "PersistentVolume"),
         READ,
         "The free capacity of nodes shows whether a service fits before it is installed.",
         "Nodes are not visible, so whether a service fits is not checked before it is installed.",
     ),
-    AccessRule(
-        ("storage.k8s.io",),
-        plurals("StorageClass", "CSIDriver", "VolumeAttachment"),
+    _rule_for(
+        ("StorageClass", "CSIDriver", "VolumeAttachment"),
         READ,
         "You choose the storage class from a list, and growing a volume is offered only where it works.",
         "Storage classes are not seen: type their names, or leave the cluster's default.",
     ),
-    AccessRule(
-        ("networking.k8s.io",),
-        plurals("IngressClass"),
+    _rule_for(
+        ("IngressClass",),
         READ,
         "You choose the ingress class from a list.",
         "Ingress classes are not seen: type their names, or leave the cluster's default.",
@@ -255,23 +242,21 @@ CLUSTER_WIDE = (
         "You share a service through a Gateway of the cluster, at the address that it has.",
         "Gateways are not seen: type their names.",
     ),
-    AccessRule(
-        ("apiextensions.k8s.io",),
-        plurals("CustomResourceDefinition"),
+    _rule_for(
+        ("CustomResourceDefinition",),
         WRITE,
         "Some packages bring kinds of objects of their own.",
         "Packages that bring kinds of objects of their own cannot be installed.",
     ),
-    AccessRule(
-        ("apiregistration.k8s.io", "scheduling.k8s.io"),
-        plurals("APIService", "PriorityClass"),
+    _rule_for(
+        ("APIService", "PriorityClass"),
         READ,
         "They tell which parts of the cluster's API answer, and which priorities exist.",
     ),
 )
 _COLLECTING = "Prometheus finds what to collect from; it has an account of its own, once you install monitoring."
 METRICS = (
-    AccessRule(("",), plurals("Node", "Pod"), ("list", "watch"), _COLLECTING),
+    _rule_for(("Node", "Pod"), ("list", "watch"), _COLLECTING),
     AccessRule(("",), ("nodes/metrics",), ("get",), "Prometheus reads CPU, memory and volumes from the kubelets."),
 )
 
@@ -293,7 +278,7 @@ class AccessRequest:
 
     def objects(self) -> list[dict[str, Any]]:
         """Return the objects in the order they are created: first the ones that own the others."""
-        account = make_object("v1", "ServiceAccount", self.account, self.namespace)
+        account = make_object("ServiceAccount", self.account, self.namespace)
         account["automountServiceAccountToken"] = False
         self_name = f"{self.account}-self"
         own = _role("Role", self_name, self.namespace, self.own_rules())
@@ -302,7 +287,7 @@ class AccessRequest:
             role = _role("Role", self.account, self.namespace, self.rules)
             binding = make_binding("RoleBinding", self.account, "Role", self.namespace, self)
             return [account, own, own_binding, role, binding]
-        space = make_object("v1", "Namespace", self.namespace, "")
+        space = make_object("Namespace", self.namespace, "")
         role = _role("ClusterRole", self.account, "", self.rules)
         binding = make_binding("ClusterRoleBinding", self.account, "ClusterRole", "", self)
         return [space, role, account, own, own_binding, binding, *self._metrics_objects()]
@@ -348,8 +333,8 @@ def plan(account: str, namespace: str = "") -> AccessRequest:
     if namespace:
         return AccessRequest("namespace", namespace, account, NAMESPACED)
     undo = AccessRule(
-        ("rbac.authorization.k8s.io",),
-        ("clusterroles",),
+        groups("ClusterRole"),
+        plurals("ClusterRole"),
         ("delete",),
         "Removing the cluster from Anywhere deletes this one role, and with it everything listed here.",
         resource_names=(account,),
@@ -425,30 +410,30 @@ def is_required(rule: AccessRule) -> bool:
 
 def token_secret(namespace: str, account: str) -> dict[str, Any]:
     """Return the Secret the cluster fills with a token that does not expire, for clusters without TokenRequest."""
-    secret = make_object("v1", "Secret", f"{account}-token", namespace)
+    secret = make_object("Secret", f"{account}-token", namespace)
     secret["metadata"]["annotations"] = {"kubernetes.io/service-account.name": account}
     secret["type"] = "kubernetes.io/service-account-token"
     return secret
 
 
-def make_object(api_version: str, kind: str, name: str, namespace: str) -> dict[str, Any]:
+def make_object(kind: str, name: str, namespace: str) -> dict[str, Any]:
     """Return an object with our labels; `namespace` is "" for one of the whole cluster."""
     metadata: dict[str, Any] = {"name": name}
     if namespace:
         metadata["namespace"] = namespace
-    return {"apiVersion": api_version, "kind": kind, "metadata": {**metadata, "labels": dict(LABELS)}}
+    return {"apiVersion": named(kind).api_version, "kind": kind, "metadata": {**metadata, "labels": dict(LABELS)}}
 
 
 def _role(kind: str, name: str, namespace: str, rules: Sequence[AccessRule]) -> dict[str, Any]:
-    role = make_object("rbac.authorization.k8s.io/v1", kind, name, namespace)
+    role = make_object(kind, name, namespace)
     return {**role, "rules": [rule.as_policy() for rule in rules]}
 
 
 def make_binding(kind: str, name: str, role_kind: str, namespace: str, to: AccessRequest) -> dict[str, Any]:
     """Return the binding that gives the role of its name to an account."""
-    binding = make_object("rbac.authorization.k8s.io/v1", kind, name, namespace)
+    binding = make_object(kind, name, namespace)
     return {
         **binding,
-        "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": role_kind, "name": name},
+        "roleRef": {"apiGroup": groups(role_kind)[0], "kind": role_kind, "name": name},
         "subjects": [{"kind": "ServiceAccount", "name": to.account, "namespace": to.namespace}],
     }

@@ -8,7 +8,7 @@ from typing import Any
 
 @dataclass(frozen=True)
 class Finding:
-    """One sentence for a person; `level` is error, warning or note. `manifest` mends it when it is applied."""
+    """One sentence for a person; `level` is error, warning or note. `manifest` fixes it when it is applied."""
 
     level: str
     code: str

@@ -13,7 +13,6 @@ import yaml
 from anywhere.clusters.rules.access import AccessRequest, make_binding, make_object
 
 Policy = dict[str, Any]  # a rule as it stands in a role
-RBAC = "rbac.authorization.k8s.io/v1"
 
 
 @dataclass(frozen=True)
@@ -67,5 +66,5 @@ def _role(release: str, to: AccessRequest, policies: Sequence[Policy], namespace
     kind = "Role" if namespace else "ClusterRole"
     digest = hashlib.sha256(repr(policies).encode()).hexdigest()[:6]
     name = f"{to.account}-{release}-{digest}"
-    role = {**make_object(RBAC, kind, name, namespace), "rules": list(policies)}
+    role = {**make_object(kind, name, namespace), "rules": list(policies)}
     return [role, make_binding(f"{kind}Binding", name, kind, namespace, to)]

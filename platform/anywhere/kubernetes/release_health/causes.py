@@ -197,7 +197,7 @@ def _split_by_template(group: WorkloadPods) -> tuple[list[Raw], list[Raw]]:
 
 
 def _newest_template_hash(deployment: Raw, pods: Sequence[Raw]) -> str:
-    """The newest template's hash: of the set the Deployment names, else of the pod made last (to the second)."""
+    """Return the hash of the newest template: of the set the Deployment names, else of the newest pod."""
     named = _NAMED_SET.search(text_at(condition(deployment, "Progressing"), "message"))
     prefix = f"{name_of(deployment)}-"
     if named and named[1].startswith(prefix):
@@ -212,7 +212,7 @@ def _split(pods: Sequence[Raw], label: str, value: str) -> tuple[list[Raw], list
 
 
 def _blocked_by_old_pods(group: WorkloadPods, old: Sequence[Raw], now: datetime | None) -> Iterator[Cause]:
-    """A StatefulSet waits for ever for a broken pod of its earlier template."""
+    """Yield a cause when a StatefulSet waits forever for a broken pod of its earlier template."""
     for pod in old:
         found = pod_rules.cause(pod, now)
         if found is not None:

@@ -15,7 +15,7 @@ from anywhere.kubernetes.health.verdicts import Cause
 from anywhere.kubernetes.objects import Raw, elapsed, number_at, text_at, value_at
 from anywhere.lib.times import parse_time
 
-RETRY = {"action": "retry", "title": "Retry", "detail": "After it is mended."}
+RETRY = {"action": "retry", "title": "Retry", "detail": "After it is fixed."}
 
 _CLASS = re.compile(r'storageclass(?:\.storage\.k8s\.io)? "([^"]+)" not found')
 _MISSING = re.compile(r'(secret|configmap|persistentvolumeclaim) "([^"]+)" not found')

@@ -3,7 +3,7 @@
 import pytest
 
 from anywhere.lib.errors import NotFoundFault
-from catalog import access, taken_over
+from catalog import access, adopted_charts
 from catalog.actions import publish_archive
 from catalog.models import Listing, Package
 from catalog.rules import archive
@@ -31,7 +31,7 @@ def acme(alice):
 def version_of(acme, alice, number="1.0.0", **changed):
     files = {**archive.scan(chart()).files, **changed}
     files["Chart.yaml"] = files["Chart.yaml"].replace(b"1.0.0", number.encode())
-    return taken_over.version_of(acme, alice, "web", number, files, [], {})
+    return adopted_charts.version_of(acme, alice, "web", number, files, [], {})
 
 
 def test_a_chart_that_the_person_finds_is_taken_as_it_is(acme, alice):

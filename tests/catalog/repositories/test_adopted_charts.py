@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from catalog import taken_over
+from catalog import adopted_charts
 from catalog.models import Package, Repository, Version
 from catalog.repositories import actions, fetching
 from catalog.rules import archive
@@ -25,7 +25,7 @@ def adopt(row: Repository, data: bytes, subcharts: list[str], is_member: bool = 
     organization = row.organization if is_member else factories.organization()
     organization.memberships.create(user=owner, role=30)
     files = {path: content for path, content in archive.scan(data).files.items() if not path.startswith("charts/")}
-    return taken_over.version_of(organization, owner, "web", "1.0.0", files, subcharts, {})
+    return adopted_charts.version_of(organization, owner, "web", "1.0.0", files, subcharts, {})
 
 
 @pytest.mark.parametrize(("data", "subcharts"), [(chart(), []), (WITH_SUBCHART, ["sub"])], ids=["plain", "subchart"])
@@ -57,7 +57,7 @@ def test_a_chart_of_another_organization_of_the_same_person_is_not_taken(charts,
     owner, organization = factories.user(), factories.organization()
     for each in (organization, row.organization):
         each.memberships.create(user=owner, role=30)
-    version = taken_over.version_of(organization, owner, "web", "1.0.0", archive.scan(chart()).files, [], {})
+    version = adopted_charts.version_of(organization, owner, "web", "1.0.0", archive.scan(chart()).files, [], {})
     assert version.package.provider.organization == organization
 
 
