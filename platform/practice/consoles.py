@@ -10,6 +10,7 @@ from practice import simulated
 
 STDIN, CLOSE = 0, 255
 GREETING = "This is a practice cluster: nothing runs here, and this console is simulated. Leave it with exit.\r\n"
+NOT_RUN = "{command} is not run here."
 PROMPT = "practice$ "
 INTERRUPT, END, ERASE = "\x03", "\x04", "\x7f\b"
 
@@ -54,7 +55,7 @@ class _Terminal:
         if words[:1] == ["exit"]:
             self.exit_code = simulated.pretend(words).exit_code
             return "\r\n"
-        return f"\r\n{words[0]} is not run here.\r\n{PROMPT}" if words else f"\r\n{PROMPT}"
+        return f"\r\n{NOT_RUN.format(command=words[0])}\r\n{PROMPT}" if words else f"\r\n{PROMPT}"
 
 
 async def _write(socket: web.WebSocketResponse, text: str) -> None:

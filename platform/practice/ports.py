@@ -17,12 +17,13 @@ PROTOCOL = "v4.channel.k8s.io"
 DATA, ERROR = 0, 1
 FIRST_WORD_SECONDS = 1.0  # within which a client speaks, unless its protocol lets the server begin
 LONGEST_HEAD = 64 * 1024
+TITLE = "Practice cluster"
 NOTICE = "This is a practice cluster: nothing runs here, and no real server answers."
 PAGE = f"""\
 <!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<title>Practice cluster</title>
+<title>{TITLE}</title>
 <body style="font: 1rem/1.5 system-ui; margin: 3rem auto; max-width: 34rem; padding: 1rem">
-<h1>Practice cluster</h1><p>{NOTICE}</p><p>On a real cluster the service's own page is here.</p></body></html>
+<h1>{TITLE}</h1><p>{NOTICE}</p><p>On a real cluster the service's own page is here.</p></body></html>
 """
 _HTTP = re.compile(rb"(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) ")
 

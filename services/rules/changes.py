@@ -177,6 +177,11 @@ def _restart(obj: Object, count: int) -> str:
         return f"Stops {_pods(count)}, then starts new ones"
     if obj.get("kind") == "DaemonSet":
         return "Restarts its pods one by one"
+    return restart_text(count)
+
+
+def restart_text(count: int) -> str:
+    """Return what a plan says of a rolling update of so many pods."""
     return f"Restarts {_pods(count)}" + (" one by one" if count > 1 else "")
 
 

@@ -9,7 +9,9 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
+from practice.consoles import GREETING, NOT_RUN
 from tests.support.browser import Seat
+from tests.support.wording import ANY, like, said
 
 PATIENT = 60_000
 
@@ -22,6 +24,11 @@ def service(api: Any) -> str:
     return f"/o/{org}/services/{done['subject']['id']}/console"
 
 
+def wrapped(sentence: str) -> re.Pattern[str]:
+    """Return a pattern that finds the sentence in a terminal, where a row may end at any space."""
+    return re.compile(r"\s*".join(map(re.escape, sentence.split())))
+
+
 def test_a_console_is_typed_into_left_by_keyboard_and_opened_again(
     sit: Callable[..., Seat], service: str, portal: Any
 ) -> None:
@@ -31,10 +38,10 @@ def test_a_console_is_typed_into_left_by_keyboard_and_opened_again(
     expect(console.get_by_label("Console", exact=True)).to_have_value("psql", timeout=PATIENT)
     console.get_by_role("button", name="Open").click(timeout=PATIENT)
     screen = console.locator(".xterm-rows")
-    expect(screen).to_contain_text("this console is simulated", timeout=PATIENT)
+    expect(screen).to_contain_text(wrapped(GREETING), timeout=PATIENT)
     page.keyboard.type("grüße")
     page.keyboard.press("Enter")
-    expect(screen).to_contain_text("grüße is not run here", timeout=PATIENT)
+    expect(screen).to_contain_text(wrapped(NOT_RUN.format(command="grüße")), timeout=PATIENT)
 
     assert console.evaluate("box => box.contains(document.activeElement)")
     page.keyboard.press("Escape")
@@ -43,9 +50,11 @@ def test_a_console_is_typed_into_left_by_keyboard_and_opened_again(
 
     console.locator(".xterm-screen").click()
     page.keyboard.type("exit 3\n")
-    expect(console.get_by_text("Its exit code is 3.")).to_be_visible()
+    expect(console.get_by_text(said("services/console", "consoleTexts.exitCode", 3))).to_be_visible()
     console.get_by_role("button", name="Connect again").click()
-    expect(console.get_by_text(re.compile("^Connected to"))).to_be_visible(timeout=PATIENT)
+    expect(console.get_by_text(like(said("services/console", "consoleTexts.connected", ANY)))).to_be_visible(
+        timeout=PATIENT
+    )
     console.get_by_role("button", name="Close").click()
-    expect(console.get_by_text("The console is closed")).to_be_visible()
+    expect(console.get_by_text(said("services/console", "consoleTexts.closed"))).to_be_visible()
     assert seat.troubles == []

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Callable
 from typing import Any
@@ -9,8 +10,13 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
+from anywhere.accounts.errors import invalid_credentials
+from anywhere.kubernetes.health import images
+from anywhere.launcher.places import ROOT
+from services.errors import service_name_taken
 from services.operations.failures import revision_applied
 from tests.support.browser import Seat, wait_for
+from tests.support.wording import ANY, exported, like, operation_title, said, shared
 
 pytestmark = pytest.mark.smoke
 
@@ -34,9 +40,11 @@ def test_a_wrong_password_is_refused_in_words(sit: Callable[..., Seat]) -> None:
     page.get_by_label("Email").fill("stranger@example.com")
     page.get_by_role("button", name="Sign in").click()
     expect(page.get_by_label("Password")).to_have_attribute("aria-invalid", "true")
+    expect(page.get_by_text(said("auth", "authTexts.noPassword"))).to_be_visible()
     page.get_by_label("Password").fill("not-the-password")
     page.get_by_role("button", name="Sign in").click()
-    expect(page.get_by_role("alert")).to_be_visible(timeout=PATIENT)
+    refusal = invalid_credentials()
+    expect(page.get_by_role("alert").locator("p")).to_have_text([refusal.title, refusal.detail], timeout=PATIENT)
     expect(page.get_by_label("Password")).to_be_focused()
 
 
@@ -45,24 +53,29 @@ def test_a_failed_install_names_its_cause_and_a_retry_mends_it(
 ) -> None:
     seat = sit()
     page = seat.open(f"/o/{org}/clusters/{cluster}")
-    broken = page.get_by_role("radio", name=re.compile("Images cannot be downloaded"))
+    broken = page.get_by_role("radio", name=said("clusters", "clusterTexts.imagesFail"))
     broken.click()
     expect(broken).to_be_checked(timeout=PATIENT)
     failed = api.install(org, "valkey", "sessions", cluster)
     page = seat.open(f"/o/{org}/operations/{failed['id']}")
     heading = page.get_by_role("heading", level=1)
-    expect(heading).to_have_text("sessions is installed, but does not work", timeout=PATIENT)
-    expect(page.locator(".cause h2")).to_have_text(re.compile("valkey"))
+    expect(heading).to_have_text(operation_title("install", "sessions", "failed", applied=True), timeout=PATIENT)
+    error = api.finished(failed)["error"]
+    code, cause, _ = images.read(f"{ANY}valkey{ANY}", "ErrImagePull", "not found")
+    assert error["code"] == code == "image.not_found"
+    expect(page.locator(".cause h2")).to_have_text(re.compile(f"^{like(cause).pattern}$"))
+    assert [way["action"] for way in error["next"]] == ["change", "retry", "uninstall"]
     ways = page.locator(".ways > li")
-    expect(ways).to_contain_text(["Change the values", "Retry", "Uninstall"])
-    expect(page.locator("details", has_text="Message from the cluster")).to_contain_text("Pod sessions-0")
+    expect(ways).to_contain_text([way["title"] for way in error["next"]])
+    message = page.locator("details", has_text=said("operations", "operationTexts.clusterMessage"))
+    expect(message).to_contain_text("Pod sessions-0")
 
     api.behave(cluster, fail=None)
     service = f"services/{failed['subject']['id']}/"
     wait_for(lambda: api.call("GET", service)["health"]["verdict"] == "healthy", "the pod finds its image")
     page.get_by_role("button", name="Retry").click()
     page.wait_for_url(lambda url: failed["id"] not in url and "/operations/" in url)
-    expect(page.get_by_role("heading", level=1)).to_have_text("sessions is applied again", timeout=PATIENT)
+    expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("retry", "sessions"), timeout=PATIENT)
     assert seat.troubles == []
 
 
@@ -71,14 +84,15 @@ def test_a_wrong_value_is_shown_at_its_field(sit: Callable[..., Seat], org: str,
     page = seat.open(f"/o/{org}/catalogue/postgresql/install")
     page.get_by_role("radio", name=re.compile("^rehearsal")).wait_for()
     field = page.get_by_label("Database", exact=True)
-    hint = page.locator(".field", has=field).last.locator(".help").text_content() or ""
     field.fill("Not A Name")
     expect(field).to_have_attribute("aria-invalid", "true", timeout=PATIENT)
     wrong = page.locator(".field.err", has=page.get_by_label("Database", exact=True))
-    expect(wrong.locator(".help")).not_to_have_text(hint)
+    schema = json.loads((ROOT / "helm-charts" / "postgresql" / "values.schema.json").read_text())
+    rule = schema["properties"]["auth"]["properties"]["database"]["else"]["const"]
+    expect(wrong.locator(".help")).to_contain_text(exported("lib/form/texts", "formTexts.mustBe", rule))
     install = page.get_by_role("button", name="Install", exact=True)
     expect(install).to_be_disabled()
-    expect(page.locator("#why-not")).to_have_text(re.compile(r"\w"))
+    expect(page.locator("#why-not")).to_have_text(said("install", "installTexts.invalidValues"))
     field.fill("a_name")
     expect(wrong).to_have_count(0)
     expect(install).to_be_enabled(timeout=PATIENT)
@@ -95,7 +109,7 @@ def test_a_name_that_is_taken_is_shown_as_one_types(sit: Callable[..., Seat], ap
     name.fill("taken")
     expect(name).to_have_attribute("aria-invalid", "true", timeout=PATIENT)
     expect(page.get_by_role("button", name="Install", exact=True)).to_be_disabled()
-    assert page.locator("#why-not").inner_text() != ""
+    expect(page.locator("#why-not")).to_have_text(service_name_taken("taken", "taken", "rehearsal").detail)
 
 
 def test_a_running_install_is_cancelled_and_says_what_is_left(
@@ -109,9 +123,9 @@ def test_a_running_install_is_cancelled_and_says_what_is_left(
     page.get_by_role("button", name="Cancel", exact=True).click()
     page.get_by_role("dialog").get_by_role("button", name="Cancel operation").click()
     expect(page.get_by_role("heading", level=1)).to_have_text(
-        "stopped is installed, but the check that it works was cancelled", timeout=PATIENT
+        operation_title("install", "stopped", "cancelled", applied=True), timeout=PATIENT
     )
-    expect(page.get_by_role("main").get_by_text("Cancelled", exact=True).first).to_be_visible()
+    expect(page.get_by_role("main").get_by_text(shared("cancelled"), exact=True).first).to_be_visible()
     expect(page.get_by_role("main")).to_contain_text(revision_applied(1, "stopped"))
     api.behave(cluster, ready_seconds=1)
     assert seat.troubles == []

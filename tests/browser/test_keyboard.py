@@ -11,6 +11,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support.browser import Seat
 from tests.support.portal import EMAIL, PASSWORD
+from tests.support.wording import operation_title, said
 
 PATIENT = 60_000
 FOCUSED = "() => (document.activeElement.getAttribute('aria-label') || document.activeElement.innerText || '').trim()"
@@ -55,11 +56,11 @@ def test_installing(sit: Callable[..., Seat], org: str) -> None:
     expect(page.get_by_label("Service name")).to_be_focused()
     page.keyboard.press("Control+a")
     page.keyboard.type("typed")
-    expect(page.get_by_text("Available.", exact=True)).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_text(said("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(timeout=PATIENT)
     expect(page.get_by_role("button", name="Install", exact=True)).to_be_enabled(timeout=PATIENT)
     tab_to(page, "Install")
     page.keyboard.press("Enter")
-    expect(page.get_by_role("heading", level=1)).to_have_text("typed is installed", timeout=PATIENT)
+    expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("install", "typed"), timeout=PATIENT)
     assert seat.troubles == []
 
 
@@ -74,7 +75,9 @@ def test_the_palette_finds_a_place_and_goes_there(sit: Callable[..., Seat], org:
         "aria-selected", "true", timeout=PATIENT
     )
     page.keyboard.press("Enter")
-    expect(page.get_by_role("heading", level=1)).to_have_text("Install Apache Kafka", timeout=PATIENT)
+    expect(page.get_by_role("heading", level=1)).to_have_text(
+        said("install", "installTexts.title", "Apache Kafka"), timeout=PATIENT
+    )
 
 
 def test_single_keys_go_places_and_are_off_in_fields(sit: Callable[..., Seat], org: str) -> None:

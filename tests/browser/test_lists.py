@@ -11,6 +11,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser import Seat
+from tests.support.wording import exported, said, verdict_word
 
 PATIENT = 60_000
 MOST_BYTES = 20_000  # a minute, of a page that nobody touches while nothing happens
@@ -35,7 +36,9 @@ def test_a_list_follows_what_others_do(sit: Callable[..., Seat], api: Any, org: 
     cluster = api.call("GET", f"organizations/{org}/clusters/")["results"][0]["id"]
     api.install(org, "valkey", "cache-new", cluster)
     expect(page.get_by_role("link", name="cache-new")).to_be_visible(timeout=10_000)
-    expect(page.get_by_role("row", name=re.compile("cache-new"))).to_contain_text("Healthy", timeout=PATIENT)
+    expect(page.get_by_role("row", name=re.compile("cache-new"))).to_contain_text(
+        verdict_word("healthy"), timeout=PATIENT
+    )
     assert seat.troubles == []
 
 
@@ -93,10 +96,11 @@ def test_several_services_are_uninstalled_with_one_question(sit: Callable[..., S
     for name in ("cache-one", "cache-two"):
         page.get_by_role("checkbox", name=f"Select {name}").check(timeout=PATIENT)
     page.get_by_role("region", name="Selected services").get_by_role("button", name="Uninstall").click()
-    dialog = page.get_by_role("dialog", name="Uninstall 2 services?")
+    title = exported("features/services/rules/bulk", "bulkTitle", "uninstall", [{"state": "present"}] * 2)
+    dialog = page.get_by_role("dialog", name=f"{title}?")
     expect(dialog.get_by_role("listitem")).to_have_text([re.compile("^cache-one"), re.compile("^cache-two")])
-    dialog.get_by_role("button", name="Uninstall 2 services").click()
-    expect(dialog.get_by_text("All 2 started.")).to_be_visible(timeout=PATIENT)
+    dialog.get_by_role("button", name=title).click()
+    expect(dialog.get_by_text(said("services", "serviceTexts.started", 2, 0))).to_be_visible(timeout=PATIENT)
     dialog.get_by_role("button", name="Done").click()
     expect(page.get_by_role("link", name="cache-one")).to_have_count(0, timeout=PATIENT)
     assert seat.troubles == []

@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
+from practice.images import log_lines
 from tests.support.browser import Seat
 
 PATIENT = 60_000
@@ -56,4 +57,5 @@ def test_the_overview_of_a_service_that_crashes_leads_to_its_last_lines(
     page = sit().open(f"/o/{org}/services/{failed['subject']['id']}")
     page.get_by_role("link", name="Show its last log lines").click()
     log = page.get_by_role("log", name="Log lines")
-    expect(log).to_contain_text("ERROR could not open the data directory", timeout=PATIENT)
+    [error] = [line for line in log_lines("valkey", broken=True, ended=False) if line.startswith("ERROR")]
+    expect(log).to_contain_text(error, timeout=PATIENT)

@@ -9,7 +9,9 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
+from services.rules.changes import restart_text
 from tests.support.browser import Seat
+from tests.support.wording import exported, operation_title, said, verdict_word
 
 pytestmark = pytest.mark.smoke
 
@@ -37,12 +39,14 @@ def ends(page: Page, title: str) -> None:
 
 
 def _practises(page: Page) -> None:
-    expect(page.get_by_role("heading", level=1)).to_have_text("Where should your services run?", timeout=PATIENT)
+    expect(page.get_by_role("heading", level=1)).to_have_text(said("home", "homeTexts.firstCluster"), timeout=PATIENT)
     page.get_by_role("button", name="Create a practice cluster").click()
     page.wait_for_url("**/operations/*")
-    ends(page, "practice is connected")
+    ends(page, operation_title("register", "practice"))
     page.get_by_role("link", name="Open the cluster").click()
-    expect(page.get_by_role("main").get_by_role("note")).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_role("main").get_by_role("note")).to_contain_text(
+        said("clusters", "clusterTexts.practice"), timeout=PATIENT
+    )
 
 
 def _finds_the_package_despite_a_typing_error(page: Page, org: str) -> None:
@@ -52,20 +56,20 @@ def _finds_the_package_despite_a_typing_error(page: Page, org: str) -> None:
     assert page.url.endswith(f"/o/{org}/catalogue?q=postgrse")
     page.get_by_role("main").get_by_role("link", name=re.compile("PostgreSQL")).click()
     expect(page.get_by_role("heading", level=1)).to_have_text("PostgreSQL", timeout=PATIENT)
-    expect(page.get_by_text("practice fits")).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_text(f"practice {said('package', 'packageTexts.fits')}")).to_be_visible(timeout=PATIENT)
     page.get_by_role("link", name="Install PostgreSQL").click()
 
 
 def _installs(page: Page) -> None:
     page.get_by_label("Service name").fill("orders-db")
-    expect(page.get_by_text("Available.", exact=True)).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_text(said("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(timeout=PATIENT)
     expect(page.get_by_label("Namespace")).to_have_value("orders-db")
     page.get_by_role("radio", name=re.compile("^practice")).wait_for()
     page.get_by_role("button", name="Install", exact=True).click()
     page.wait_for_url("**/operations/*")
-    expect(page.get_by_text("live", exact=True)).to_be_visible(timeout=PATIENT)
-    expect(page.get_by_role("heading", level=1)).to_have_text("Installing orders-db")
-    ends(page, "orders-db is installed")
+    expect(page.get_by_text(said("operations", "operationTexts.live"), exact=True)).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("install", "orders-db", "running"))
+    ends(page, operation_title("install", "orders-db"))
 
     def steps() -> list[str]:
         return page.locator(".steps > li").all_inner_texts()
@@ -73,10 +77,10 @@ def _installs(page: Page) -> None:
     told = steps()
     assert len(told) == 5
     page.reload()
-    ends(page, "orders-db is installed")
+    ends(page, operation_title("install", "orders-db"))
     assert steps() == told
     page.get_by_role("main").get_by_role("link", name="orders-db").click()
-    expect(page.locator(".facts .seen")).to_contain_text("Healthy", timeout=PATIENT)
+    expect(page.locator(".facts .seen")).to_contain_text(verdict_word("healthy"), timeout=PATIENT)
 
 
 def _connects(page: Page) -> None:
@@ -92,7 +96,8 @@ def _connects(page: Page) -> None:
     credentials.get_by_role("button", name="Hide").click()
     assert secret not in page.content()
     page.get_by_role("navigation", name="Main", exact=True).get_by_role("link", name="Activity").click()
-    expect(page.get_by_role("main")).to_contain_text("credentials of orders-db", timeout=PATIENT)
+    revealed = exported("features/activity/rules/sentence", "actionText", "service.reveal_credentials")
+    expect(page.get_by_role("main")).to_contain_text(f"{revealed} orders-db", timeout=PATIENT)
     page.go_back()
 
 
@@ -103,9 +108,9 @@ def _changes_after_seeing_the_plan(page: Page) -> None:
     page.get_by_label("Connections").fill("60")
     page.get_by_role("button", name="Review changes").click()
     dialog = page.get_by_role("dialog")
-    expect(dialog).to_contain_text("Restarts 1 pod", timeout=PATIENT)
+    expect(dialog).to_contain_text(restart_text(1), timeout=PATIENT)
     dialog.get_by_role("button", name="Apply changes").click()
-    ends(page, "orders-db is changed")
+    ends(page, operation_title("change", "orders-db"))
     page.get_by_role("link", name="Open the service").click()
     page.get_by_role("navigation", name="Service").get_by_role("link", name="Values").click()
     expect(page.get_by_role("region", name="Your values")).to_contain_text("maxConnections: 60", timeout=PATIENT)
@@ -115,9 +120,9 @@ def _rolls_back(page: Page) -> None:
     page.get_by_role("navigation", name="Service").get_by_role("link", name="History").click()
     page.get_by_role("row", name=re.compile("Revision 1")).get_by_role("button", name="Roll back to this").click()
     dialog = page.get_by_role("dialog")
-    expect(dialog).to_contain_text("Restarts 1 pod", timeout=PATIENT)
+    expect(dialog).to_contain_text(restart_text(1), timeout=PATIENT)
     dialog.get_by_role("button", name="Roll back").click()
-    ends(page, "orders-db is rolled back")
+    ends(page, operation_title("rollback", "orders-db"))
     page.get_by_role("link", name="Open the service").click()
     page.get_by_role("navigation", name="Service").get_by_role("link", name="Values").click()
     own = page.get_by_role("region", name="Your values")
@@ -133,9 +138,10 @@ def _uninstalls(page: Page) -> None:
     expect(dialog.get_by_role("button", name="Uninstall and delete the data")).to_be_disabled()
     dialog.get_by_text("Keep the data", exact=True).click()
     dialog.get_by_role("button", name="Uninstall", exact=True).click()
-    ends(page, "orders-db is uninstalled")
+    ends(page, operation_title("uninstall", "orders-db"))
     page.get_by_role("main").get_by_role("link", name="orders-db").first.click()
-    expect(page.locator("section.note.v-suspended")).to_contain_text("practice", timeout=PATIENT)  # where its data is
+    kept = said("services", "serviceTexts.dataKept", "practice", "orders-db")
+    expect(page.locator("section.note.v-suspended")).to_contain_text(kept, timeout=PATIENT)
 
 
 def test_a_package_that_is_clicked_right_after_typing_is_opened(sit: Callable[..., Seat], api: Any) -> None:

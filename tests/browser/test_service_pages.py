@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, Response, expect
 
+from practice import ports
 from services.errors import page_of_uninstalled
 from tests.support.browser import Seat, sign_in, wait_for
 
@@ -45,7 +46,7 @@ def service(api: Any) -> dict[str, str]:
 
 def is_shown(page: Page) -> None:
     """Expect what a practice cluster has in place of JupyterLab."""
-    expect(page.get_by_role("heading", name="Practice cluster")).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_role("heading", name=ports.TITLE)).to_be_visible(timeout=PATIENT)
     expect(page).to_have_url(AT_ITS_OWN_HOST)
 
 
@@ -99,7 +100,7 @@ def test_a_page_reaches_neither_another_page_nor_the_portal(sit: Callable[..., S
         page = here.open(f"/o/{org}/services/{service}")
         with page.expect_popup() as shown:
             page.get_by_role("link", name="Open", exact=True).click(timeout=PATIENT)
-        expect(shown.value.get_by_role("heading", name="Practice cluster")).to_be_visible(timeout=PATIENT)
+        expect(shown.value.get_by_role("heading", name=ports.TITLE)).to_be_visible(timeout=PATIENT)
         return shown.value
 
     other, own = opened("other"), opened("own")

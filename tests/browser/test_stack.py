@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable
 from typing import Any
 
 import pytest
 
+from anywhere.kubernetes.health import images
+from services.actions.stack_requests import PREFLIGHT_STEP
 from services.rules.stacks import progress_message
 from tests.support import stacks
 from tests.support.browser import Seat
 from tests.support.portal import Portal
+from tests.support.wording import ANY, like, operation_title, said, shared
 
 
 @pytest.fixture(scope="module")
@@ -27,28 +29,28 @@ def test_one_click_installs_three_services_and_one_removes_them(sit: Callable[..
     seat = sit()
     page = seat.open(f"/o/{org}/catalogue?q=shop")
     card = page.get_by_role("link", name="Shop stack")
-    assert "3 services" in (card.text_content() or "")
+    assert said("catalog", "catalogTexts.members", 3) in (card.text_content() or "")
     card.click()
-    page.get_by_role("heading", name="What it installs").wait_for()
+    page.get_by_role("heading", name=said("package", "packageTexts.members")).wait_for()
     page.get_by_role("link", name="Install Shop stack").click()
     page.get_by_label("Stack name").fill("corner")
     page.get_by_text("corner-shop", exact=True).wait_for()
-    page.get_by_text("Fits", exact=True).wait_for()
+    page.get_by_text(shared("fits"), exact=True).wait_for()
     page.get_by_role("button", name="Install", exact=True).click()
 
-    page.get_by_role("heading", name="corner is installed").wait_for()
+    page.get_by_role("heading", name=operation_title("install_stack", "corner")).wait_for()
     steps = page.locator(".steps > li")
-    titles = ["Check that all of it fits", "Database", "Cache", "Shop"]
+    titles = [PREFLIGHT_STEP[1], "Database", "Cache", "Shop"]
     assert all(text.strip().startswith(title) for text, title in zip(steps.all_text_contents(), titles, strict=True))
     assert page.get_by_role("link", name="Its own steps and log").count() == 3
     page.get_by_role("link", name="Open the stack").click()
-    page.get_by_text("All 3 services healthy.").wait_for()
+    page.get_by_text(shared("allHealthy", 3)).wait_for()
     page.get_by_role("link", name="corner-db").click()
-    page.get_by_role("heading", name="Used by").wait_for()
+    page.get_by_role("heading", name=said("services", "serviceTexts.usedBy")).wait_for()
     page.get_by_role("link", name="corner", exact=True).click()
     page.get_by_role("button", name="Uninstall the stack").click()
     page.get_by_role("button", name="Uninstall", exact=True).click()
-    page.get_by_role("heading", name="corner is uninstalled").wait_for()
+    page.get_by_role("heading", name=operation_title("uninstall_stack", "corner")).wait_for()
     listed = api.call("GET", f"organizations/{org}/services/")["results"]
     assert not [s for s in listed if s["name"].startswith("corner-")]
     assert seat.troubles == []
@@ -61,7 +63,9 @@ def test_a_member_that_fails_is_mended_and_the_stack_goes_on(sit: Callable[..., 
     failed = api.finished(api.call("POST", f"organizations/{org}/stacks/", body))
     seat = sit()
     page = seat.open(f"/o/{org}/operations/{failed['id']}")
-    page.get_by_role("heading", name=re.compile("half-cache: Image .* was not found")).wait_for()
+    code, cause, _ = images.read(ANY, "ErrImagePull", "not found")
+    assert failed["error"]["code"] == code == "image.not_found"
+    page.get_by_role("heading", name=like(f"half-cache: {cause}")).wait_for()
     page.get_by_text(progress_message(["half-db"], [], [], "installed")).wait_for()
     way = page.get_by_role("link", name="Change values")
     way.wait_for()
@@ -70,5 +74,5 @@ def test_a_member_that_fails_is_mended_and_the_stack_goes_on(sit: Callable[..., 
     assert (way.get_attribute("href") or "").endswith(f"/services/{cache}/values?do=change")
     api.finished(api.call("POST", f"services/{cache}/change/", {"values": {}}))
     page.get_by_role("button", name="Retry").click()
-    page.get_by_role("heading", name="half is installed").wait_for()
+    page.get_by_role("heading", name=operation_title("install_stack", "half")).wait_for()
     assert seat.faults() == []

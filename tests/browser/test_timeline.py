@@ -9,6 +9,7 @@ from typing import Any
 from playwright.sync_api import expect
 
 from tests.support.browser import Seat
+from tests.support.wording import exported
 
 PATIENT = 60_000
 
@@ -21,7 +22,9 @@ def test_a_crash_appears_by_itself_and_its_moment_has_a_link(sit: Callable[..., 
     seat = sit()
     page = seat.open(f"/o/{org}/services/{service}/timeline")
     happened = page.get_by_role("region", name="What happened")
-    expect(happened).to_contain_text("Restarts", timeout=PATIENT)
+    expect(happened).to_contain_text(
+        exported("features/services/timeline/rules/view", "kinds.restart"), timeout=PATIENT
+    )
     expect(happened.get_by_role("link", name=re.compile("^Install Valkey"))).to_be_visible()
 
     page.get_by_role("button", name="1 h", exact=True).click()

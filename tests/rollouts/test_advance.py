@@ -373,22 +373,31 @@ def test_a_rollout_is_on_the_stream_of_its_provider_and_an_offer_on_that_of_its_
     provider = world.package.provider.organization_id
 
     def announced() -> set[tuple[UUID, str, UUID]]:
-        shown = RowChange.objects.filter(kind__in=("rollout", "service"))
-        rows = set(shown.values_list("organization", "kind", "subject"))
+        rows = set(RowChange.objects.values_list("organization", "kind", "subject"))
         RowChange.objects.all().delete()
         return rows
 
     announced()
     rollout = world.start(100)
     own = {(provider, "rollout", rollout.pk)}
-    assert announced() == own
+    started = AuditEntry.objects.get(action="rollout.start")
+    assert announced() == own | {(provider, "audit", started.pk)}
+    offered = {(world.home.pk, "service", service.pk) for service in world.services}
     advance(rollout.pk, world.now)
+    upgrades = {(world.home.pk, "operation", upgrade.pk) for upgrade in Operation.objects.filter(kind="change")}
+    entries = AuditEntry.objects.filter(action__in=("service.change", "service.automatic_update"))
+    audited = {(world.home.pk, "audit", entry.pk) for entry in entries}
+    assert (len(upgrades), len(audited)) == (2, 4)
+    assert announced() == own | offered | upgrades | audited | {(provider, "install", world.package.pk)}
     Operation.objects.update(state="succeeded", finished_at=world.now)
+    assert announced() == offered | upgrades
     advance(rollout.pk, world.now)
-    assert own <= announced()
+    assert announced() == own | offered
     advance(rollout.pk, world.now)
     assert announced() == set()
     advance(rollout.pk, world.now + 2 * WATCH)  # the upgrades count as working; no row of a service changes
-    assert announced() == own | {(world.home.pk, "service", service.pk) for service in world.services}
+    assert announced() == own | offered | {(provider, "audit", AuditEntry.objects.get(action="rollout.finish").pk)}
+    AuditEntry.objects.all().delete()
     choose_updates(world.services[0], world.consumer, automatic=False, window=None)
-    assert announced() == {(world.home.pk, "service", world.services[0].pk)}
+    chosen = AuditEntry.objects.get(action="service.choose_updates")
+    assert announced() == {(world.home.pk, "service", world.services[0].pk), (world.home.pk, "audit", chosen.pk)}

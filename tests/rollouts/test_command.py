@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from anywhere.cli.errors import CliError, no_window
-from anywhere.cli.rollouts import state_text
+from anywhere.cli.rollouts import OFFERED_TO_ALL, STOP_TEXTS, stage_text, state_text
 from anywhere.cli.updates import window_of
 
 
@@ -21,11 +21,21 @@ def test_other_hours_are_refused(text: str) -> None:
     assert refused.value.problem == no_window(text).problem
 
 
-def test_each_state_has_its_own_words_and_a_running_rollout_names_its_stage() -> None:
-    states = [("running", ""), ("done", ""), ("stopped", "failures"), ("stopped", "withdrawn"), ("stopped", "person")]
-    texts = [
-        state_text({"state": state, "stop_reason": reason, "stages": [5, 25, 100], "stage": 1})
-        for state, reason in states
-    ]
-    assert len(set(texts)) == len(states)
-    assert ["25 %" in text for text in texts] == [True, False, False, False, False]
+@pytest.mark.parametrize(
+    ("state", "reason", "words"),
+    [
+        ("running", "", stage_text("running", 25)),
+        ("paused", "", stage_text("paused", 25)),
+        ("done", "", OFFERED_TO_ALL),
+        ("stopped", "failures", STOP_TEXTS["failures"]),
+        ("stopped", "withdrawn", STOP_TEXTS["withdrawn"]),
+        ("stopped", "person", "stopped"),
+    ],
+)
+def test_the_state_in_words(state: str, reason: str, words: str) -> None:
+    assert state_text({"state": state, "stop_reason": reason, "stages": [5, 25, 100], "stage": 1}) == words
+
+
+def test_a_rollout_that_has_not_ended_names_its_state_and_its_stage() -> None:
+    text = stage_text("paused", 25)
+    assert "paused" in text and "25" in text

@@ -4,12 +4,13 @@ import type { ReactElement } from 'react'
 import { PageHead } from '../components/page'
 import { ProblemPanel } from '../components/problem-panel'
 import { Empty } from '../components/states'
+import { sharedTexts } from '../lib/texts'
 
 export function NotFound(): ReactElement {
   const inShell = useMatches({ select: (matches) => matches.some((match) => match.routeId === '/app') })
   const page = (
     <PageHead
-      title="Page not found"
+      title={sharedTexts.pageNotFound}
       lead="It may have moved, or the address has a typo."
       acts={
         <Link to="/" className="btn main-act">

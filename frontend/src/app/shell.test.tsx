@@ -1,6 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
+import { sharedTexts } from '../lib/texts'
 import { renderAt } from '../test/render'
 import { answer, listOf, problem, session } from '../test/server'
 import { keyAction, paletteKey } from './keys'
@@ -228,7 +229,7 @@ test('signing out ends the session and asks to sign in again', async () => {
 
 test('an address without a page says so', async () => {
   renderAt('/nowhere/at/all')
-  expect(await screen.findByRole('heading', { name: 'Page not found' })).toBeInTheDocument()
+  expect(await screen.findByRole('heading', { name: sharedTexts.pageNotFound })).toBeInTheDocument()
 })
 
 test('single keys can be turned off', async () => {

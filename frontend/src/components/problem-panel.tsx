@@ -2,6 +2,7 @@
 import { Link } from '@tanstack/react-router'
 import type { ReactElement, ReactNode } from 'react'
 import { asProblem } from '../api/client'
+import { sharedTexts } from '../lib/texts'
 import { Button } from './button'
 import { CopyButton } from './copy-button'
 import { Icon, VerdictIcon } from './icon'
@@ -23,7 +24,7 @@ export function ProblemPanel({
 }): ReactElement {
   const problem = asProblem(thrown)
   const missing = problem.status === 404
-  const title = missing ? 'Not found' : problem.title
+  const title = missing ? sharedTexts.notFound : problem.title
   const fields = Object.entries(problem.fields)
   const support = [
     problem.title,

@@ -1,6 +1,7 @@
 /** A verdict in shape, colour and word, always together. */
 import type { ReactElement, ReactNode } from 'react'
 import type { OperationState, VerdictName } from '../api/types'
+import { sharedTexts } from '../lib/texts'
 import { VerdictIcon } from './icon'
 
 export const verdictLabels: Record<VerdictName, string> = {
@@ -24,9 +25,9 @@ export function Verdict({ verdict, children }: { verdict: VerdictName; children?
 }
 
 const fits = {
-  fits: { verdict: 'healthy', word: 'Fits' },
-  risk: { verdict: 'degraded', word: 'Fits, with a risk' },
-  no: { verdict: 'failed', word: 'Does not fit' },
+  fits: { verdict: 'healthy', word: sharedTexts.fits },
+  risk: { verdict: 'degraded', word: sharedTexts.fitsWithRisk },
+  no: { verdict: 'failed', word: sharedTexts.doesNotFit },
 } as const
 
 /** "Does it fit" borrows three of the shapes. */
@@ -41,7 +42,7 @@ const operationStyles: Record<OperationState, { verdict: VerdictName; word: stri
   cancelling: { verdict: 'progressing', word: 'Cancelling' },
   succeeded: { verdict: 'healthy', word: 'Done' },
   failed: { verdict: 'failed', word: 'Failed' },
-  cancelled: { verdict: 'suspended', word: 'Cancelled' },
+  cancelled: { verdict: 'suspended', word: sharedTexts.cancelled },
   superseded: { verdict: 'suspended', word: 'Replaced by a newer request' },
 }
 

@@ -57,7 +57,7 @@ test.each([
 })
 
 test('an operation is named as its button, a procedure as its package names it', () => {
-  expect(operationWord({ kind: 'rollback', summary: 'To revision 2' })).toBe('Roll back')
+  expect(operationWord({ kind: 'rollback', summary: 'To revision 2' })).toBe(operationVerbs.rollback.noun)
   expect(operationWord({ kind: 'procedure', summary: 'Change the primary' })).toBe('Change the primary')
 })
 

@@ -7,6 +7,7 @@ import { api, nextPath } from '../api/client'
 import type { Operation, Page, Service, ServiceSummary, ServiceTotals } from '../api/types'
 import { isActive } from './operations'
 import { type ServiceFilters, serviceQueryOf } from './service-filters'
+import { sharedTexts } from './texts'
 
 /** Its install was refused or stopped before anything was applied, so the cluster has nothing of it. */
 export const isNotInstalled = (
@@ -16,7 +17,7 @@ export const isNotInstalled = (
 /** The word in place of the verdict's for a service that the cluster does not have. */
 export function absenceWord(service: Parameters<typeof isNotInstalled>[0]): string | undefined {
   if (service.state === 'uninstalled') return 'Uninstalled'
-  return isNotInstalled(service) ? 'Not installed' : undefined
+  return isNotInstalled(service) ? sharedTexts.notInstalled : undefined
 }
 
 export const servicesQuery = (org: string, filters: ServiceFilters = {}) =>

@@ -18,6 +18,14 @@ export const sharedTexts = {
   noServices: 'No services yet',
   verifying: 'Verifying the result',
   step: (position: number, steps: number, title: string) => `Step ${position} of ${steps}: ${title}`,
+  since: (moment: string) => `since ${moment}`,
+  fits: 'Fits',
+  fitsWithRisk: 'Fits, with a risk',
+  doesNotFit: 'Does not fit',
+  cancelled: 'Cancelled',
+  notFound: 'Not found',
+  pageNotFound: 'Page not found',
+  notInstalled: 'Not installed',
 }
 
 /** Who can fix a failure, by whose it is. */

@@ -16,6 +16,8 @@ from anywhere.cli.completion import PackageName
 app = typer.Typer(no_args_is_help=True, help="Offer a version to a growing share of the services.")
 Version = Annotated[str, typer.Argument(help="The version.")]
 ACTIVE = ("running", "paused")
+OFFERED_TO_ALL = "offered to everybody"
+STOP_TEXTS = {"failures": "stopped by failures", "withdrawn": "ended, as the version is not listed any more"}
 
 
 @app.command("start")
@@ -67,9 +69,13 @@ def _show(rollout: dict[str, Any]) -> None:
 def state_text(rollout: dict[str, Any]) -> str:
     """Return the state of a rollout in words."""
     if rollout["state"] in ACTIVE:
-        return f"{rollout['state']}, offered to {rollout['stages'][rollout['stage']]} %"
-    why = {"failures": "stopped by failures", "withdrawn": "ended, as the version is not listed any more"}
-    return why.get(rollout["stop_reason"], "offered to everybody" if rollout["state"] == "done" else rollout["state"])
+        return stage_text(rollout["state"], rollout["stages"][rollout["stage"]])
+    return STOP_TEXTS.get(rollout["stop_reason"], OFFERED_TO_ALL if rollout["state"] == "done" else rollout["state"])
+
+
+def stage_text(state: str, percent: int) -> str:
+    """Return how far a rollout is that has not ended."""
+    return f"{state}, offered to {percent} %"
 
 
 @app.command("list")

@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import json
+import re
 from datetime import UTC, datetime
 
 import pytest
 from standardwebhooks import Webhook
 
 from anywhere.alerts.errors import NotDelivered
+from anywhere.alerts.rules import messages
 from anywhere.alerts.rules.messages import Message, MessageEntry
 from anywhere.alerts.senders import SENDERS, requests
 from anywhere.alerts.senders.sender import Delivery
 from anywhere.alerts.senders.webhook import new_secret
+from anywhere.lib import outgoing
 from tests.support import receivers
 
 NASTY = "<!channel> *shop* [bank](https://bad.example)\r\nBcc: all@example.com <b>"
@@ -64,10 +67,13 @@ def mailbox(settings):
 def test_a_mail_names_service_cause_and_way_out(mailbox):
     send("email", {"to": ["a@example.com", "b@example.com"]})
     [mail] = mailbox.mails
-    assert (mail["To"], mail["Subject"]) == ("a@example.com, b@example.com", "Critical: cache has failed")
+    assert mail["To"] == "a@example.com, b@example.com"
+    assert mail["Subject"] == messages.opened_text("critical", "cache has failed")
+    assert "critical" in mail["Subject"].lower() and "cache has failed" in mail["Subject"]
     assert mail["Message-ID"].startswith("<11111111-2222-4333-8444-555555555555@")
     text = mail.get_body(("plain",)).get_content()
-    for part in ("exit code 1", "What to do: Read the service's logs.", "https://a.example/o/home/services/1"):
+    advice = "Read the service's logs."
+    for part in ("exit code 1", advice, messages.next_text(advice), "https://a.example/o/home/services/1"):
         assert part in text
 
 
@@ -102,7 +108,7 @@ def test_slack_gets_no_markup_of_users(hook):
     body = json.loads(hook.requests[0].body)
     section, context = body["blocks"]
     assert (section["text"]["type"], context["elements"][0]["text"]) == (
-        "plain_text", "<https://a.example/o/home/services/1|Open the page>"
+        "plain_text", f"<https://a.example/o/home/services/1|{messages.OPEN_PAGE}>"
     )  # fmt: skip
     assert "<" not in body["text"].replace("&lt;", "")
 
@@ -120,7 +126,10 @@ def test_discord_mentions_nobody(hook):
     send("discord", {"url": hook.url}, *[entry(title=NASTY)] * 100)
     body = json.loads(hook.requests[0].body)
     assert body["allowed_mentions"] == {"parse": []} and len(body["content"]) <= 2000
-    assert r"\[bank\]\(https\:" in body["content"] and "more: <https://a.example/o/home/alerts>" in body["content"]
+    assert r"\[bank\]\(https\:" in body["content"]
+    url = "https://a.example/o/home/alerts"
+    left_out = 100 - body["content"].count("https://a.example/o/home/services/1")
+    assert body["content"].endswith(messages.more_text(left_out, url)) and f"<{url}>" in body["content"]
 
 
 def test_telegram_gets_plain_text(hook, settings):
@@ -138,7 +147,7 @@ def test_pagerduty_opens_one_incident_and_resolves_it(hook, settings):
     send("pagerduty", {"key": "k" * 32}, entry("resolved", incident="i1", resolved_at=NOW), ended=("i1",))
     opened, resolved = (json.loads(request.body) for request in hook.requests)
     assert (opened["event_action"], opened["payload"]["severity"], opened["payload"]["summary"]) == (
-        "trigger", "critical", "Home: 30 alerts"
+        "trigger", "critical", messages.summary_text("Home", 30, 0)
     )  # fmt: skip
     assert opened["dedup_key"] == "11111111-2222-4333-8444-555555555555"
     assert resolved == {"routing_key": "k" * 32, "event_action": "resolve", "dedup_key": "i1"}
@@ -179,8 +188,9 @@ def test_an_address_that_cannot_be_one(url, says):
 
 def test_the_portals_own_machine_is_refused_unless_allowed(hook, settings):
     settings.ALLOW_LOOPBACK_CLUSTERS = False
-    with pytest.raises(ValueError, match="own machine"):
+    refusal = re.escape(outgoing.REFUSED["address.loopback"])
+    with pytest.raises(ValueError, match=refusal):
         requests.read_url(hook.url)
-    with pytest.raises(NotDelivered, match="own machine"):
+    with pytest.raises(NotDelivered, match=refusal):
         send("slack", {"url": hook.url})
     assert hook.requests == []

@@ -11,6 +11,7 @@ from playwright.sync_api import Page, expect
 
 from tests.cluster.path.chaos import Api
 from tests.support.command_line import CommandLine
+from tests.support.wording import operation_title, said
 
 MINUTE = 60_000
 SECONDS = 420
@@ -32,9 +33,11 @@ class Browser:
         if values:
             self._type(values)
         page.get_by_role("radio", name=re.compile("^real")).check(timeout=MINUTE)
-        expect(page.get_by_text("Available.", exact=True)).to_be_visible(timeout=MINUTE)
+        expect(page.get_by_text(said("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(
+            timeout=MINUTE
+        )
         page.get_by_role("button", name="Install", exact=True).click(timeout=MINUTE)
-        self._ends("installed")
+        self._ends("install")
         page.get_by_role("link", name="Connect", exact=True).click()
 
     def login(self) -> dict[str, str]:
@@ -55,19 +58,19 @@ class Browser:
         self.page.get_by_role("link", name="Change", exact=True).click()
         self._type(values)
         self.page.get_by_role("button", name="Review changes").click()
-        self._apply("Apply changes", "changed")
+        self._apply("Apply changes", "change")
 
     def scale(self, servers: int) -> None:
         self._open_tab("Overview")
         self.page.get_by_role("button", name=re.compile(" more$")).click()  # to the next number that the package allows
         self.page.get_by_role("button", name=f"Scale to {servers}").click()
-        self._apply(f"Scale to {servers}", "scaled")
+        self._apply(f"Scale to {servers}", "scale")
 
     def roll_back(self, revision: int) -> None:
         self._open_tab("History")
         row = self.page.get_by_role("row", name=re.compile(f"Revision {revision}"))
         row.get_by_role("button", name="Roll back to this").click()
-        self._apply("Roll back", "rolled back")
+        self._apply("Roll back", "rollback")
 
     def uninstall(self, *, delete_data: bool) -> None:
         self.page.get_by_role("main").get_by_role("button", name="More", exact=True).first.click()
@@ -78,7 +81,7 @@ class Browser:
             dialog.get_by_role("textbox").fill(self.name)
         verb = "Uninstall and delete the data" if delete_data else "Uninstall"
         dialog.get_by_role("button", name=verb, exact=True).click()
-        self._ends("uninstalled")
+        self._ends("uninstall")
 
     def _type(self, values: Values) -> None:
         self.page.get_by_role("button", name="Edit", exact=True).click()
@@ -87,14 +90,14 @@ class Browser:
     def _open_tab(self, name: str) -> None:
         self.page.get_by_role("navigation", name="Service").get_by_role("link", name=name, exact=True).click()
 
-    def _apply(self, verb: str, outcome: str) -> None:
+    def _apply(self, verb: str, kind: str) -> None:
         self.page.get_by_role("dialog").get_by_role("button", name=verb).click(timeout=MINUTE)
-        self._ends(outcome)
+        self._ends(kind)
         self.page.get_by_role("link", name="Open the service").click()
 
-    def _ends(self, outcome: str) -> None:
+    def _ends(self, kind: str) -> None:
         heading = self.page.get_by_role("heading", level=1)
-        expect(heading).to_have_text(f"{self.name} is {outcome}", timeout=SECONDS * 1000)
+        expect(heading).to_have_text(operation_title(kind, self.name), timeout=SECONDS * 1000)
 
 
 class Rest:

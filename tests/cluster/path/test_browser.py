@@ -11,8 +11,10 @@ import psycopg2
 import pytest
 from playwright.sync_api import Page, expect
 
+from services.operations.apply_desired_state import STEPS
 from tests.support.browser import chromium, seat, sign_in
 from tests.support.portal import Portal
+from tests.support.wording import operation_title, reachable_since, said
 
 pytestmark = [pytest.mark.cluster, pytest.mark.browser]
 MINUTE = 60_000
@@ -45,9 +47,9 @@ def _register(page: Page, kubeconfig: str, name: str) -> None:
     dialog.get_by_label("Name", exact=True).fill(name)
     expect(dialog).to_contain_text("anywhere-system", timeout=MINUTE)
     dialog.get_by_role("button", name="Connect", exact=True).click()
-    expect(page.get_by_role("heading", level=1)).to_have_text(f"{name} is connected", timeout=MINUTE)
+    expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("register", name), timeout=MINUTE)
     page.get_by_role("link", name="Open the cluster").click()
-    expect(page.get_by_role("main")).to_contain_text("Reachable since", timeout=MINUTE)
+    expect(page.get_by_role("main")).to_contain_text(reachable_since(), timeout=MINUTE)
 
 
 def _install(page: Page, name: str) -> None:
@@ -57,13 +59,13 @@ def _install(page: Page, name: str) -> None:
     page.get_by_label("Service name").fill(name)
     page.get_by_role("radio", name=re.compile("^Small")).check()
     page.get_by_role("radio", name=re.compile(f"^{name}")).check(timeout=MINUTE)
-    expect(page.get_by_text("Available.", exact=True)).to_be_visible(timeout=MINUTE)
+    expect(page.get_by_text(said("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(timeout=MINUTE)
     page.get_by_role("button", name="Install", exact=True).click()
     page.wait_for_url("**/operations/*")
-    expect(page.get_by_text("live", exact=True)).to_be_visible(timeout=MINUTE)
-    waiting = page.locator(".steps > li.now", has_text="Wait until it works")
+    expect(page.get_by_text(said("operations", "operationTexts.live"), exact=True)).to_be_visible(timeout=MINUTE)
+    waiting = page.locator(".steps > li.now", has_text=dict(STEPS)["settle"])
     expect(waiting).to_contain_text("0 of 1", timeout=MINUTE)
-    expect(page.get_by_role("heading", level=1)).to_have_text(f"{name} is installed", timeout=4 * MINUTE)
+    expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("install", name), timeout=4 * MINUTE)
 
 
 def _credentials(page: Page) -> dict[str, str]:

@@ -16,6 +16,7 @@ from anywhere.clusters.rules.access import only_namespace
 from tests.cluster.path.joining import account_of, run, signed_in_by_program
 from tests.support.browser import chromium, seat, sign_in
 from tests.support.portal import Portal
+from tests.support.wording import operation_title, reachable_since, said, verdict_word
 
 pytestmark = [pytest.mark.cluster, pytest.mark.browser]
 MINUTE = 60_000
@@ -50,9 +51,9 @@ def register(page: Page, kubeconfig: str, name: str) -> None:
     dialog.get_by_label("Name", exact=True).fill(name)
     expect(dialog.get_by_role("button", name="Connect", exact=True)).to_be_enabled(timeout=MINUTE)
     dialog.get_by_role("button", name="Connect", exact=True).click()
-    expect(page.get_by_role("heading", level=1)).to_have_text(f"{name} is connected", timeout=MINUTE)
+    expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("register", name), timeout=MINUTE)
     page.get_by_role("link", name="Open the cluster").click()
-    expect(page.get_by_role("main")).to_contain_text("Reachable since", timeout=MINUTE)
+    expect(page.get_by_role("main")).to_contain_text(reachable_since(), timeout=MINUTE)
 
 
 def test_the_shown_command_turns_the_dialog_into_the_clusters_page(
@@ -66,7 +67,7 @@ def test_the_shown_command_turns_the_dialog_into_the_clusters_page(
         dialog = page.get_by_role("dialog")
         dialog.get_by_label("Name", exact=True).fill("cloud")
         dialog.get_by_role("button", name="Get the command").click()
-        expect(dialog.get_by_text("Waiting for your cluster…")).to_be_visible(timeout=MINUTE)
+        expect(dialog.get_by_text(said("clusters", "clusterTexts.waiting"))).to_be_visible(timeout=MINUTE)
         expect(dialog.get_by_text("anywhere-system").first).to_be_visible()
         page.context.grant_permissions(["clipboard-read", "clipboard-write"])
         dialog.get_by_role("button", name="Copy the command").click()
@@ -76,10 +77,12 @@ def test_the_shown_command_turns_the_dialog_into_the_clusters_page(
 
         expect(page).to_have_url(re.compile("/clusters/[0-9a-f-]{36}$"), timeout=MINUTE)
         expect(page.get_by_role("heading", level=1)).to_have_text("cloud")
-        expect(page.get_by_role("main")).to_contain_text("Reachable since", timeout=2 * MINUTE)
+        expect(page.get_by_role("main")).to_contain_text(reachable_since(), timeout=2 * MINUTE)
         choose(page, "Remove")
         page.get_by_role("dialog").get_by_role("button", name="Remove").click()
-        expect(page.get_by_role("heading", level=1)).to_have_text("cloud is removed", timeout=2 * MINUTE)
+        expect(page.get_by_role("heading", level=1)).to_have_text(
+            operation_title("remove", "cloud"), timeout=2 * MINUTE
+        )
         assert taken.faults() == []
 
 
@@ -108,7 +111,8 @@ def test_a_credential_is_replaced_after_the_account_was_deleted(
         cluster = page.url
         kubectl("-n", "anywhere-system", "delete", "serviceaccount", account)
         page.get_by_role("button", name="Check now").click()
-        expect(page.locator("section.note.v-unknown b")).to_contain_text("home", timeout=2 * MINUTE)
+        silent = said("clusters", "clusterTexts.silent", "home")
+        expect(page.locator("section.note.v-unknown b")).to_contain_text(silent, timeout=2 * MINUTE)
 
         choose(page, "Replace credential")
         dialog = page.get_by_role("dialog")
@@ -117,15 +121,17 @@ def test_a_credential_is_replaced_after_the_account_was_deleted(
         expect(replace).to_be_disabled()
         dialog.get_by_role("textbox", name="Kubeconfig").fill(source)
         replace.click()
-        expect(page.get_by_role("heading", level=1)).to_have_text("home has a new credential", timeout=MINUTE)
+        expect(page.get_by_role("heading", level=1)).to_have_text(
+            operation_title("replace_credential", "home"), timeout=MINUTE
+        )
         page.goto(cluster)
-        expect(page.get_by_role("main")).to_contain_text("Reachable since", timeout=MINUTE)
+        expect(page.get_by_role("main")).to_contain_text(reachable_since(), timeout=MINUTE)
         assert account in names()
         assert "client-key-data" not in page.content()
 
         choose(page, "Remove")
         page.get_by_role("dialog").get_by_role("button", name="Remove").click()
-        expect(page.get_by_role("heading", level=1)).to_have_text("home is removed", timeout=MINUTE)
+        expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("remove", "home"), timeout=MINUTE)
         assert account not in names()
         assert taken.troubles == []
 
@@ -139,7 +145,9 @@ def test_a_namespaces_administrator_connects_it_and_installs_there_only(
         sign_in(page)
         register(page, source, "team")
         main = page.get_by_role("main")
-        expect(main.locator("section.note b", has_text=space)).to_be_visible()
+        expect(
+            main.locator("section.note b", has_text=said("clusters", "clusterTexts.restricted", space))
+        ).to_be_visible()
         expect(main).to_contain_text(only_namespace(space))
 
         page.get_by_role("link", name="Install here").click()
@@ -150,8 +158,10 @@ def test_a_namespaces_administrator_connects_it_and_installs_there_only(
         page.get_by_role("radio", name=re.compile("^team")).check(timeout=MINUTE)
         expect(page.get_by_label("Namespace")).to_have_value(space, timeout=MINUTE)
         page.get_by_role("button", name="Install", exact=True).click()
-        expect(page.get_by_role("heading", level=1)).to_have_text("sessions is installed", timeout=4 * MINUTE)
+        expect(page.get_by_role("heading", level=1)).to_have_text(
+            operation_title("install", "sessions"), timeout=4 * MINUTE
+        )
         assert "sessions-0" in kubectl("-n", space, "get", "pods", "-o", "name")
         main.get_by_role("link", name="sessions").first.click()
-        expect(page.locator(".facts .seen")).to_contain_text("Healthy", timeout=MINUTE)
+        expect(page.locator(".facts .seen")).to_contain_text(verdict_word("healthy"), timeout=MINUTE)
         assert taken.troubles == []

@@ -21,6 +21,7 @@ from tests.support.browser import Seat, chromium, seat, sign_in
 from tests.support.chart_repository import HttpRepository, served
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
+from tests.support.wording import operation_title, said, shared
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.browser]
 MINUTE = 60_000
@@ -53,7 +54,7 @@ def repositories(desk: Seat) -> Iterator[dict[str, HttpRepository]]:
             dialog.get_by_label("Name", exact=True).fill(name)
             dialog.get_by_role("button", name="Add repository").click()
             row = page.get_by_role("row", name=re.compile(name))
-            expect(row).to_contain_text("Refreshed", timeout=MINUTE)
+            expect(row).to_contain_text(said("repositories", "repositoryTexts.refreshed"), timeout=MINUTE)
         yield found
 
 
@@ -93,18 +94,18 @@ def install(page: Page, chart: Chart, name: str, grant: Callable[[str], None]) -
     page.get_by_role("button", name="Edit", exact=True).click()
     page.get_by_label("Values as YAML").fill(CASES[chart.reference].values)
     page.get_by_role("radio", name=re.compile("^real")).check(timeout=MINUTE)
-    expect(page.get_by_text("Available.", exact=True)).to_be_visible(timeout=MINUTE)
+    expect(page.get_by_text(said("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(timeout=MINUTE)
     button = page.get_by_role("button", name="Install", exact=True)
     missing = page.get_by_role("group", name="manifest")
-    expect(
-        page.locator("form#install").locator("..").get_by_text(re.compile("^(Fits|Does not fit)")).first
-    ).to_be_visible(timeout=MINUTE)
+    verdicts = "|".join(re.escape(shared(verdict)) for verdict in ("fits", "fitsWithRisk", "doesNotFit"))
+    checked = page.locator("form#install").locator("..").get_by_text(re.compile(f"^({verdicts})"))
+    expect(checked.first).to_be_visible(timeout=MINUTE)
     if missing.count():
         grant(missing.first.inner_text())
         page.get_by_role("button", name="Check again").click()
     expect(button).to_be_enabled(timeout=2 * MINUTE)
     button.click()
-    ends(page, f"{name} is installed")
+    ends(page, operation_title("install", name))
 
 
 def connect(page: Page) -> tuple[str, Login]:
@@ -136,7 +137,7 @@ def upgrade(page: Page, chart: Chart, repository: HttpRepository, name: str) -> 
     page.get_by_label("Package version").select_option(version)
     page.get_by_role("button", name="Review changes").click(timeout=MINUTE)
     page.get_by_role("dialog").get_by_role("button", name="Apply changes").click(timeout=2 * MINUTE)
-    ends(page, f"{name} is changed")
+    ends(page, operation_title("change", name))
     page.get_by_role("link", name="Open the service").click()
 
 
@@ -145,7 +146,7 @@ def uninstall(page: Page, name: str) -> None:
     page.get_by_role("main").get_by_role("button", name="More", exact=True).click()
     page.get_by_role("menuitem", name="Uninstall").click()
     page.get_by_role("dialog").get_by_role("button", name="Uninstall", exact=True).click(timeout=MINUTE)
-    ends(page, f"{name} is uninstalled")
+    ends(page, operation_title("uninstall", name))
 
 
 @pytest.mark.skipif(not FOLDER, reason="ANYWHERE_FOREIGN_CHARTS names no folder with charts of others")

@@ -82,7 +82,7 @@ test('a failing channel says why, and a test shows its result', async () => {
   expect(await screen.findByText('Slack answered 410.')).toBeInTheDocument()
   answer('post', 'channels/k1/test/', { delivered: true, detail: 'Slack took it.' })
   await user.click(screen.getByRole('button', { name: 'Test Chat' }))
-  expect(await screen.findByText('Test delivered')).toBeInTheDocument()
+  expect(await screen.findByText(alertTexts.testDelivered)).toBeInTheDocument()
   expect(await violations()).toEqual([])
 })
 

@@ -152,7 +152,7 @@ function Notes({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
         <section className="note">
           <div>
             <p>
-              <b>Restricted to namespace {cluster.access.namespace}</b>
+              <b>{clusterTexts.restricted(cluster.access.namespace ?? '')}</b>
             </p>
             {cluster.access.limits.length > 0 && (
               <ul className="ticks small">

@@ -299,7 +299,7 @@ describe('one cluster', () => {
     expect(await screen.findByRole('heading', { level: 1, name: 'prod-eu' })).toBeInTheDocument()
     expect(screen.getByRole('img', { name: 'CPU: 7 of 8 cores' })).toBeInTheDocument()
     expect(screen.getByText('n1')).toBeInTheDocument()
-    expect(screen.getByText('No storage class')).toBeInTheDocument()
+    expect(screen.getByText(clusterTexts.noStorage)).toBeInTheDocument()
     expect(await violations()).toEqual([])
   })
   test('one that was just connected offers monitoring first, and only there', async () => {
@@ -320,7 +320,7 @@ describe('one cluster', () => {
     open(silent)
     expect(await screen.findByText(clusterTexts.silent('plant-ham'))).toBeInTheDocument()
     expect(screen.getByText(/Connection refused\./)).toBeInTheDocument()
-    expect(screen.getByText('Was ready')).toBeInTheDocument()
+    expect(screen.getByText(clusterTexts.wasReady)).toBeInTheDocument()
   })
   test.each([
     ['healthy', cluster],

@@ -4,6 +4,7 @@ import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem, session } from '../../test/server'
+import { homeTexts } from './rules/texts'
 
 const counts = { healthy: 1, progressing: 0, degraded: 0, failed: 1, suspended: 0, unknown: 0 }
 const attention = {
@@ -33,7 +34,7 @@ test('what needs attention is the title, each line has its fix; then the counts 
   answer('get', 'organizations/tern/overview/', { needs_attention: [attention], counts, recent: [] })
   totals([cluster('prod-us', {}, { reachable: false }), cluster('prod-eu', { healthy: 1, failed: 1 })], [kafka])
   renderAt('/o/tern')
-  expect(await screen.findByRole('heading', { name: '1 item needs attention' })).toBeInTheDocument()
+  expect(await screen.findByRole('heading', { name: homeTexts.toDo(1) })).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Choose a fix' })).toHaveAttribute('href', '/o/tern/operations/o1')
   const lines = within(screen.getByRole('region', { name: 'By cluster' })).getAllByRole('listitem')
   expect(lines.map((line) => line.textContent)).toEqual(['prod-eu 12 services', 'prod-usdoes not answer0 services'])
@@ -87,7 +88,7 @@ test('with nothing there yet it asks one question and practice starts by one cli
   })
   answer('get', 'operations/o7/events/', listOf([]))
   const { user, path } = renderAt('/o/tern')
-  expect(await screen.findByRole('heading', { name: 'Where should your services run?' })).toBeInTheDocument()
+  expect(await screen.findByRole('heading', { name: homeTexts.firstCluster })).toBeInTheDocument()
   expect(await violations()).toEqual([])
   await user.click(await screen.findByRole('button', { name: 'Create a practice cluster' }))
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o7'))
@@ -135,7 +136,7 @@ test('a viewer sees what is there and no button to install', async () => {
   answer('get', 'organizations/tern/overview/', { needs_attention: [], counts, recent: [] })
   totals([cluster('prod-eu', { healthy: 1 })], [kafka])
   renderAt('/o/tern')
-  expect(await screen.findByRole('heading', { name: 'Nothing needs attention' })).toBeInTheDocument()
+  expect(await screen.findByRole('heading', { name: homeTexts.nothingToDo })).toBeInTheDocument()
   expect(screen.queryByRole('link', { name: 'Install a service' })).not.toBeInTheDocument()
 })
 
@@ -153,5 +154,5 @@ test('an error says what happened and offers to retry', async () => {
   ).toBeInTheDocument()
   answer('get', 'organizations/tern/overview/', { needs_attention: [], counts, recent: [] })
   await user.click(screen.getByRole('button', { name: 'Retry' }))
-  expect(await screen.findByRole('heading', { name: 'Nothing needs attention' })).toBeInTheDocument()
+  expect(await screen.findByRole('heading', { name: homeTexts.nothingToDo })).toBeInTheDocument()
 })

@@ -2,6 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { http } from 'msw'
 import { expect, test, vi } from 'vitest'
 import { formTexts } from '../../lib/form/texts'
+import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, type Call, problem, server } from '../../test/server'
@@ -257,7 +258,7 @@ test('a namespace that cannot be used is refused at its field before the install
 test('a cluster that does not fit is shown with what to do and cannot be chosen', async () => {
   portal()
   renderAt(address)
-  expect(await screen.findByText('Does not fit')).toBeInTheDocument()
+  expect(await screen.findByText(sharedTexts.doesNotFit)).toBeInTheDocument()
   expect(screen.getByText(/Silent since 14:02. Check that its API is up./)).toBeInTheDocument()
   expect(screen.queryByRole('radio', { name: /plant-ham/ })).not.toBeInTheDocument()
 })
@@ -321,8 +322,8 @@ test('a refused value is shown at its field and in the bar, and keeps the cluste
   renderAt(address)
   expect(await screen.findByText(installTexts.valueRefused(detail))).toBeInTheDocument()
   expect(screen.getByRole('radio', { name: /prod-eu/ })).toBeChecked()
-  expect(screen.getByText('Not checked yet')).toBeInTheDocument()
-  expect(screen.queryByText('Does not fit')).not.toBeInTheDocument()
+  expect(screen.getByText(installTexts.notChecked)).toBeInTheDocument()
+  expect(screen.queryByText(sharedTexts.doesNotFit)).not.toBeInTheDocument()
   expect(screen.queryByText(/cannot be rendered/)).not.toBeInTheDocument()
   expect(screen.queryByText(installTexts.fitsNowhere)).not.toBeInTheDocument()
   expect(await screen.findByLabelText('Disk')).toHaveAttribute('aria-invalid', 'true')

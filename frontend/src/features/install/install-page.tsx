@@ -21,6 +21,7 @@ import { HooksFold } from './components/hooks-fold'
 import { MembersBlock } from './components/members-block'
 import { NameBlock } from './components/name-block'
 import { PlanBlock } from './components/plan-block'
+import { installTexts } from './rules/texts'
 import { useDraft } from './use-draft'
 import { useInstallForm } from './use-install-form'
 
@@ -105,7 +106,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
   return (
     <>
       <PageHead
-        title={`Install ${item.title}`}
+        title={installTexts.title(item.title)}
         lead={
           item.kind === 'stack'
             ? `One click installs ${count(item.members.length, 'service')}, ` +

@@ -148,7 +148,9 @@ test('shows the steps, and what comes over the line', async () => {
     }),
   ])
   renderAt('/o/tern/operations/o1')
-  expect(await screen.findByRole('heading', { level: 1, name: 'Installing orders-db' })).toBeInTheDocument()
+  expect(
+    await screen.findByRole('heading', { level: 1, name: `${operationVerbs.install.doing} orders-db` }),
+  ).toBeInTheDocument()
   expect(screen.getByText('Check the cluster')).toBeInTheDocument()
   expect(await within(screen.getByRole('log')).findByText('pulling image')).toBeInTheDocument()
   expect(await screen.findByRole('img', { name: 'orders-db: 0 of 1 ready' })).toBeInTheDocument()
@@ -177,7 +179,9 @@ test('reads the end fresh when the line says it is done', async () => {
   answer('get', 'services/s1/', service)
   stream([event(1, { event: 'done', data: { state: 'succeeded' } })])
   renderAt('/o/tern/operations/o1')
-  expect(await screen.findByRole('heading', { level: 1, name: 'orders-db is installed' })).toBeInTheDocument()
+  expect(
+    await screen.findByRole('heading', { level: 1, name: `orders-db ${operationVerbs.install.done}` }),
+  ).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Connect' })).toHaveAttribute('href', '/o/tern/services/s1/connect')
 })
 
@@ -370,7 +374,7 @@ test('an operation that is not there is said as a page, and not asked for again'
   vi.useFakeTimers({ shouldAdvanceTime: true })
   const calls = answer('get', 'operations/o9/', problem('not_found', 'Not found', 'There is no such thing.'), 404)
   renderAt('/o/tern/operations/o9')
-  const heading = await screen.findByRole('heading', { level: 1, name: 'Not found' })
+  const heading = await screen.findByRole('heading', { level: 1, name: sharedTexts.notFound })
   expect(heading).toHaveFocus()
   expect(document.title).toBe('Not found · Anywhere')
   expect(await violations()).toEqual([])

@@ -309,7 +309,7 @@ function Ready({
       <section className="card" aria-labelledby="steps">
         <header>
           <h2 id="steps">{operation.state === 'failed' ? 'Progress' : 'Steps'}</h2>
-          {line === 'live' && !over && <span className="faint small">live</span>}
+          {line === 'live' && !over && <span className="faint small">{operationTexts.live}</span>}
         </header>
         {operation.steps.length > 0 ? (
           <Steps operation={operation} org={org} />

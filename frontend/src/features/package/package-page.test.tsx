@@ -1,5 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, problem } from '../../test/server'
@@ -79,7 +80,7 @@ test('it says what it is, its plans, what it creates and needs, and where it fit
   expect(await screen.findByRole('heading', { level: 1, name: 'Kafka' })).toBeInTheDocument()
   expect(screen.getByText('1 StatefulSet with a volume')).toBeInTheDocument()
   expect(screen.getByText('0.25 cores')).toBeInTheDocument()
-  expect(screen.getByText('1.29 or newer')).toBeInTheDocument()
+  expect(screen.getByText(packageTexts.orNewer('1.29'))).toBeInTheDocument()
   expect(screen.getByRole('heading', { name: 'Topics' })).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Install Kafka' })).toHaveAttribute('href', '/o/tern/catalogue/kafka/install')
   expect(await screen.findByText('No node has 1 GiB free')).toBeInTheDocument()
@@ -125,7 +126,7 @@ test('a package that first needs a value says which, and not that a cluster does
 test('a package that is not there says so', async () => {
   answer('get', 'catalog/packages/nothing/', problem('not_found', 'Not found', ''), 404)
   renderAt('/o/tern/catalogue/nothing')
-  expect(await screen.findByRole('heading', { level: 1, name: 'Not found' })).toBeInTheDocument()
+  expect(await screen.findByRole('heading', { level: 1, name: sharedTexts.notFound })).toBeInTheDocument()
 })
 
 test('a stack shows its services, what each asks for with each plan, and how they are bound', async () => {
@@ -164,7 +165,7 @@ test('a stack shows its services, what each asks for with each plan, and how the
   expect(within(rows[1] as HTMLElement).getByText('Kafka')).toBeInTheDocument()
   expect(rows[1]).toHaveTextContent('0.5 cores, 1 GiB')
   expect(screen.getByText(packageTexts.stackOf(2))).toBeInTheDocument()
-  expect(screen.queryByRole('heading', { name: 'What it needs' })).not.toBeInTheDocument()
+  expect(screen.queryByRole('heading', { name: packageTexts.needs })).not.toBeInTheDocument()
   await waitFor(() => expect(asked[0]?.body).toMatchObject({ package: 'data-stack', name: 'data-stack' }))
   expect(await violations()).toEqual([])
 })

@@ -252,7 +252,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           {item.kind === 'package' && (
             <section className="card">
               <header>
-                <h2>What it needs</h2>
+                <h2>{packageTexts.needs}</h2>
               </header>
               <div className="pad">
                 <dl className="kv">

@@ -100,7 +100,7 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
     )
       return setPublishing(false)
     await state.list.mutateAsync().then(
-      () => toast(`${seen.title} ${place.version} is published.`),
+      () => toast(providerTexts.published(seen.title, place.version)),
       () => {},
     )
     setPublishing(false)
@@ -147,7 +147,7 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
         <FormCorrections corrections={corrections} seen={seen} onChange={change} onUnreadable={onUnreadable} />
         <ConnectCorrections corrections={corrections} seen={seen} onChange={change} />
       </fieldset>
-      {!isOwner && <p className="dim">Only owners of the organization can correct this and publish it.</p>}
+      {!isOwner && <p className="dim">{providerTexts.whoMayCorrect}</p>}
       {isOwner && (
         <div className="paybar">
           <div className="grow">

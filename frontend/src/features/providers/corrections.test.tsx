@@ -1,10 +1,11 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import type { Corrections } from '../../api/types'
+import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, type Call, problem, session } from '../../test/server'
 import { moved, shownFields, withAsked, withTexts } from './rules/corrections'
-import { providerTexts } from './rules/texts'
+import { originTexts, providerTexts } from './rules/texts'
 
 const field = (title: string, order: number, group = 'Basics') => ({
   title,
@@ -91,7 +92,7 @@ test('a publisher sees form and Connect page as people will', async () => {
   renderAt('/p/acme/packages/shop/versions/2.0.0')
   await screen.findByText('Install form')
   expect(await screen.findByLabelText('User')).toHaveValue('admin')
-  expect(screen.getAllByText('found automatically')).toHaveLength(2)
+  expect(screen.getAllByText(originTexts.rules)).toHaveLength(2)
   expect(screen.getByText('{release}-shop:80')).toBeInTheDocument()
   expect(await violations()).toEqual([])
 })
@@ -126,7 +127,7 @@ test('who is no owner sees the same, and nothing to change or publish it with', 
   answer('get', 'auth/session/', { ...session, user: { ...session.user, organizations } })
   answer('get', `${place}corrections/`, seen)
   renderAt('/p/acme/packages/shop/versions/2.0.0')
-  expect(await screen.findByText(/Only owners/)).toBeInTheDocument()
+  expect(await screen.findByText(providerTexts.whoMayCorrect)).toBeInTheDocument()
   expect(await screen.findByLabelText('User')).toBeDisabled()
   for (const name of ['Save', 'Publish', 'Undo']) expect(screen.queryByRole('button', { name })).toBeNull()
 })
@@ -158,5 +159,5 @@ test('what the chart has no place for is said at its field, and keeps from savin
 test('a version that does not exist is told of', async () => {
   answer('get', `${place}corrections/`, problem('not_found', 'Not found', 'shop has no version 2.0.0.'), 404)
   renderAt('/p/acme/packages/shop/versions/2.0.0')
-  expect(await screen.findByRole('heading', { name: 'Not found' })).toBeInTheDocument()
+  expect(await screen.findByRole('heading', { name: sharedTexts.notFound })).toBeInTheDocument()
 })

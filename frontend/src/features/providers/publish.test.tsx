@@ -47,7 +47,7 @@ test('a chart is dropped, its findings are shown, and it is listed', async () =>
   await waitFor(() => expect(packages).toHaveLength(2)) // the new package is in the list below
   expect(await violations()).toEqual([])
   await user.click(screen.getByRole('button', { name: 'List it' }))
-  expect(await screen.findByText(/is listed/)).toBeInTheDocument()
+  expect(await screen.findByText(providerTexts.listed)).toBeInTheDocument()
   expect(listed[0]?.body).toEqual({ state: 'listed' })
 })
 

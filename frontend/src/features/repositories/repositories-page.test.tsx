@@ -72,7 +72,7 @@ test('a well-known repository is added with one click', async () => {
   await user.click(button)
   expect(await screen.findByText('12')).toBeInTheDocument()
   expect(calls[0]?.body).toEqual({ name: 'grafana', url: suggestion.url })
-  expect(screen.queryByText('Well-known repositories')).not.toBeInTheDocument()
+  expect(screen.queryByText(repositoryTexts.wellKnown)).not.toBeInTheDocument()
 })
 
 test('a refresh shows what it found, and what is not offered has its reason', async () => {
@@ -126,7 +126,7 @@ test('a member refreshes, an owner removes', async () => {
   renderAt('/o/tern/repositories')
   expect(await screen.findByRole('button', { name: 'Refresh charts' })).toBeInTheDocument()
   expect(screen.queryByRole('button', { name: 'More for charts' })).not.toBeInTheDocument()
-  expect(screen.queryByText('Well-known repositories')).not.toBeInTheDocument()
+  expect(screen.queryByText(repositoryTexts.wellKnown)).not.toBeInTheDocument()
 })
 
 test('names are made of addresses', () => {

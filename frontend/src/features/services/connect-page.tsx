@@ -22,7 +22,7 @@ function Addresses({ connection, service }: { connection: Connection; service: S
     <section className="card" aria-labelledby="addresses">
       <header>
         <h2 id="addresses">Addresses</h2>
-        {connection.is_found && <span className="faint small">found automatically</span>}
+        {connection.is_found && <span className="faint small">{serviceTexts.foundAutomatically}</span>}
       </header>
       <div>
         {endpointLines(connection.endpoints, service.cluster.name).map((line) => (
@@ -51,7 +51,7 @@ function Snippets({ connection }: { connection: Connection }): ReactElement | nu
     <section className="card" aria-labelledby="use">
       <header>
         <h2 id="use">Use it</h2>
-        {worksInside(current, connection.endpoints) && <span className="faint small">inside the cluster</span>}
+        {worksInside(current, connection.endpoints) && <span className="faint small">{serviceTexts.worksInside}</span>}
       </header>
       <div className="pad stack" style={{ '--gap': 'var(--aw-3)' }}>
         <div className="chips line" role="group" aria-label="Client">

@@ -24,6 +24,7 @@ import { endpointLines } from './rules/connect'
 import { desiredText, hasCrashed, seen } from './rules/facts'
 import { costSentence } from './rules/nodes'
 import { doingNow, recentLine } from './rules/recent'
+import { serviceTexts } from './rules/texts'
 
 function Facts({ service, org }: { service: Service; org: string }): ReactElement {
   const now = useNow()
@@ -97,7 +98,7 @@ function Endpoints({ service, org }: { service: Service; org: string }): ReactEl
 function Bonds({ service, org }: { service: Service; org: string }): ReactElement | null {
   const sides = [
     { title: 'Uses', list: service.bound_to ?? [] },
-    { title: 'Used by', list: service.bound_by ?? [] },
+    { title: serviceTexts.usedBy, list: service.bound_by ?? [] },
   ].filter((side) => side.list.length > 0)
   if (sides.length === 0) return null
   return (

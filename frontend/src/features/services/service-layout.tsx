@@ -31,6 +31,7 @@ import { ShareButton } from './components/share-button'
 import { UninstallDialog } from './components/uninstall-dialog'
 import { VersionNotice } from './components/version-notice'
 import { seen } from './rules/facts'
+import { serviceTexts } from './rules/texts'
 
 const tabs = [
   { to: '/o/$org/services/$id', label: 'Overview' },
@@ -282,8 +283,7 @@ export function ServiceLayout(): ReactElement {
                 </p>
                 <p className="dim">
                   {service.data_kept.length > 0
-                    ? `Its data is kept in ${service.cluster.name}, namespace ${service.namespace}: ` +
-                      'installing the same package under this name finds it again.'
+                    ? serviceTexts.dataKept(service.cluster.name, service.namespace)
                     : 'Its data was deleted with it.'}
                 </p>
               </div>

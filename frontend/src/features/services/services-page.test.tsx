@@ -120,7 +120,9 @@ describe('the list', () => {
   test('says of a refused install that nothing is there', async () => {
     answer('get', list, listOf([service('s1', 'orders', 'failed', { installed: false })]))
     renderAt('/o/tern/services')
-    expect((await screen.findByRole('link', { name: 'orders' })).closest('tr')).toHaveTextContent('Not installed')
+    expect((await screen.findByRole('link', { name: 'orders' })).closest('tr')).toHaveTextContent(
+      sharedTexts.notInstalled,
+    )
   })
   test('without any service it leads to the catalogue', async () => {
     answer('get', list, listOf([]))
@@ -153,7 +155,7 @@ describe('several services', () => {
     )
     const { user } = renderAt('/o/tern/services')
     await user.click(await screen.findByRole('checkbox', { name: 'Select all that are shown' }))
-    expect(screen.getByText('2 services selected')).toBeInTheDocument()
+    expect(screen.getByText(serviceTexts.selected(2))).toBeInTheDocument()
     await user.click(screen.getByRole('button', { name: 'Uninstall' }))
     const dialog = await screen.findByRole('dialog', { name: 'Uninstall 2 services?' })
     expect(
@@ -175,7 +177,7 @@ describe('several services', () => {
     expect(within(dialog).getByText(/Others are bound to it\. shop uses it\./)).toBeInTheDocument()
     expect(asked[0]?.body).toEqual({ delete_data: false })
     await user.click(within(dialog).getByRole('button', { name: 'Done' }))
-    expect(await screen.findByText('1 service selected')).toBeInTheDocument()
+    expect(await screen.findByText(serviceTexts.selected(1))).toBeInTheDocument()
   })
   test('that cannot take part are left out with the reason', async () => {
     answer(

@@ -146,7 +146,7 @@ function Listing({
       {chosen.length > 0 && (
         <div className="paybar" role="region" aria-label="Selected services">
           <b className="grow" role="status">
-            {count(chosen.length, 'service')} selected
+            {serviceTexts.selected(chosen.length)}
           </b>
           <Button variant="quiet" onClick={() => setIds(new Set())}>
             Clear

@@ -221,5 +221,5 @@ test('one that is not there says so', async () => {
     404,
   )
   renderAt('/o/tern/stacks/k1')
-  expect(await screen.findByRole('heading', { name: 'Not found' })).toBeInTheDocument()
+  expect(await screen.findByRole('heading', { name: sharedTexts.notFound })).toBeInTheDocument()
 })

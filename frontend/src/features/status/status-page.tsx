@@ -232,7 +232,7 @@ export function StatusPage(): ReactElement {
   return (
     <>
       <PageHead
-        title="Portal status"
+        title={statusTexts.title}
         lead={status.data ? `Anywhere ${status.data.version}` : 'Whether the portal itself runs.'}
       />
       <QueryView

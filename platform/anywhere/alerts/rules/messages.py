@@ -13,6 +13,7 @@ from anywhere.lib.times import format_time, require_time
 
 MAX_LISTED = 20  # alerts in one message; the others are counted
 SUBJECT_LENGTH = 150
+OPEN_PAGE = "Open the page"
 WORSE, REMINDER, TEST = "worse", "reminder", "test"
 
 
@@ -76,7 +77,28 @@ def headline(entry: MessageEntry, written_at: str) -> str:
         UNSTEADY: f"Unsteady, it fails and recovers again and again: {entry.title}",
         TEST: entry.title,
     }
-    return _line(labels.get(entry.event) or f"{entry.severity.capitalize()}: {entry.title}")
+    return _line(labels.get(entry.event) or opened_text(entry.severity, entry.title))
+
+
+def opened_text(severity: str, title: str) -> str:
+    """Return the headline of an alert that is new or has become worse."""
+    return f"{severity.capitalize()}: {title}"
+
+
+def next_text(advice: str) -> str:
+    """Return the line with the way out."""
+    return f"What to do: {advice}"
+
+
+def more_text(more: int, url: str) -> str:
+    """Return the line that leads to the alerts for which a message has no room."""
+    return f"And {more} more: <{url}>"
+
+
+def summary_text(organization: str, unresolved: int, resolved: int) -> str:
+    """Return the subject of a message about several alerts."""
+    parts = [_count(unresolved, "alert"), f"{resolved} resolved" if resolved else ""]
+    return f"{organization}: {', '.join(part for part in parts if part)}"
 
 
 def subject(message: Message) -> str:
@@ -85,8 +107,7 @@ def subject(message: Message) -> str:
     if len(entries) == 1:
         return _cut(headline(entries[0], message.written_at))
     resolved = sum(entry.event == RESOLVED for entry in entries)
-    parts = [_count(len(entries) - resolved, "alert"), f"{resolved} resolved" if resolved else ""]
-    return _cut(_line(f"{message.organization}: {', '.join(part for part in parts if part)}"))
+    return _cut(_line(summary_text(message.organization, len(entries) - resolved, resolved)))
 
 
 def facts(entry: MessageEntry) -> list[str]:
@@ -95,7 +116,7 @@ def facts(entry: MessageEntry) -> list[str]:
     affected = ", ".join(entry.affected) + (f" and {more} more" if more > 0 else "")
     lines = [entry.detail if entry.event != RESOLVED else ""]
     if entry.event != RESOLVED:
-        lines += [f"What to do: {entry.next}" if entry.next else ""]
+        lines += [next_text(entry.next) if entry.next else ""]
         lines += [f"Services on it: {affected}" if entry.affected else ""]
     return [_line(line) for line in lines if line]
 

@@ -25,7 +25,7 @@ def _send(delivery: Delivery) -> None:
         lines += [escape(line)[:500].rstrip("\\") for line in messages.facts(entry)]
         part = "\n".join([*lines, f"<{entry.url}>"])
         if sum(map(len, parts)) + len(part) > LONGEST - 200:
-            parts.append(f"And {len(message.entries) - len(parts)} more: <{message.url}>")
+            parts.append(messages.more_text(len(message.entries) - len(parts), message.url))
             break
         parts.append(part)
     requests.post(

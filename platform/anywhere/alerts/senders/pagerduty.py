@@ -37,7 +37,7 @@ def _send(delivery: Delivery) -> None:
             "severity": about[0].severity,  # the worst comes first
             "custom_details": {"alerts": messages.plain_text(incident_message)},
         }
-        links = [{"href": about[0].url if len(about) == 1 else message.url, "text": "Open the page"}]
+        links = [{"href": about[0].url if len(about) == 1 else message.url, "text": messages.OPEN_PAGE}]
         event = {"routing_key": key, "event_action": "trigger", "dedup_key": incident}
         requests.post(address, event | {"payload": payload, "links": links})
     is_test = any(entry.event == messages.TEST for entry in message.entries)

@@ -26,7 +26,7 @@ def _send(delivery: Delivery) -> None:
     for entry in shown:
         lines = [messages.headline(entry, message.written_at), *messages.facts(entry)]
         text = {"type": "plain_text", "text": "\n".join(lines)[:LONGEST], "emoji": False}  # no markup in there
-        link = {"type": "mrkdwn", "text": f"<{escape(entry.url)}|Open the page>"}
+        link = {"type": "mrkdwn", "text": f"<{escape(entry.url)}|{messages.OPEN_PAGE}>"}
         blocks += [{"type": "section", "text": text}, {"type": "context", "elements": [link]}]
     if more:
         blocks.append({"type": "section", "text": {"type": "plain_text", "text": f"And {more} more."}})

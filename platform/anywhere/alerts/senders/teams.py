@@ -27,7 +27,7 @@ def _send(delivery: Delivery) -> None:
         body.append(_text(f"And {more} more."))
     url = shown[0].url if len(message.entries) == 1 else message.url
     card = {"$schema": SCHEMA, "type": "AdaptiveCard", "version": "1.4", "body": body}
-    card["actions"] = [{"type": "Action.OpenUrl", "title": "Open the page", "url": url}]
+    card["actions"] = [{"type": "Action.OpenUrl", "title": messages.OPEN_PAGE, "url": url}]
     requests.post(
         delivery.settings["url"], {"type": "message", "attachments": [{"contentType": CARD, "content": card}]}
     )

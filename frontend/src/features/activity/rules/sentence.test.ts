@@ -1,9 +1,10 @@
 import type { AuditEntry } from '../../../api/types'
 import { actionIcon, actionText, actorName, byDay, dayTitle, detailText, operationOf } from './sentence'
+import { actionTexts, activityTexts } from './texts'
 
 test.each([
   ['service.install', 'Install'],
-  ['cluster.register', 'Connect'],
+  ['cluster.register', actionTexts['cluster.register']],
   ['member.add', 'Add'],
   ['backup.make_now', 'Make now'],
 ])('%s is said as %s', (action, words) => {
@@ -34,7 +35,7 @@ test('days keep the order of the entries', () => {
   ])
   expect(days.map((day) => day.lines.map((line) => line.entry.id))).toEqual([['3', '2'], ['1']])
   const now = Date.parse('2026-11-21T12:00:00')
-  expect(days.map((day) => dayTitle(day.key, now))).toEqual(['Today', 'Yesterday'])
+  expect(days.map((day) => dayTitle(day.key, now))).toEqual([activityTexts.today, activityTexts.yesterday])
 })
 test('a person is named once for what they did in a row, and the same in a row is one line', () => {
   const same = { subject: { type: 'service', id: 's', name: 's' }, action: 'service.reveal_credentials' }
@@ -54,10 +55,10 @@ test('a person is named once for what they did in a row, and the same in a row i
 test('the detail says what the action does not: no ids, and no verb a second time', () => {
   const operation = '72b7e1c2-3854-4d70-b268-e57eccfe29e9'
   expect(detailText({ cluster: 'prod-eu', operation, summary: 'Install Valkey 1.0.0', digest: 'a77c' })).toBe(
-    'Valkey 1.0.0 on prod-eu',
+    `Valkey 1.0.0 ${activityTexts.onCluster('prod-eu')}`,
   )
   expect(detailText({ cluster: 'prod-eu', summary: 'Scale brokers from 3 to 5' })).toBe(
-    'brokers from 3 to 5 on prod-eu',
+    `brokers from 3 to 5 ${activityTexts.onCluster('prod-eu')}`,
   )
   expect([
     detailText({ summary: 'Uninstall' }),

@@ -3,64 +3,14 @@ import type { AuditEntry } from '../../../api/types'
 import type { IconName } from '../../../components/icon'
 import { capital } from '../../../lib/format'
 import { summaryDetail } from '../../../lib/summary'
-
-const verbs: Record<string, string> = {
-  'service.rollback': 'Roll back',
-  'service.choose_updates': 'Choose how updates are installed in',
-  'service.automatic_update': 'Install an update by itself in',
-  'service.automatic_rollback': 'Take back a failed update of',
-  'service.procedure': 'Run a procedure of',
-  'service.reveal_credentials': 'Reveal the credentials of',
-  'service.open_console': 'Open a console of',
-  'service.close_console': 'Close a console of',
-  'service.forward_port': 'Forward a port of',
-  'service.end_forward_port': 'Stop forwarding a port of',
-  'cluster.register': 'Connect',
-  'cluster.register_practice': 'Create the practice cluster',
-  'cluster.register_refused': 'Refused to connect',
-  'cluster.join_ask': 'Get the command to connect',
-  'cluster.join': 'Run the command to connect',
-  'cluster.join_refuse': 'Refused to connect',
-  'cluster.join_cancel': 'Cancel the command to connect',
-  'cluster.join_expire': 'End the unused command to connect',
-  'cluster.configure_practice': 'Change the behaviour of',
-  'cluster.refresh': 'Check',
-  'cluster.replace_credential': 'Replace the credential of',
-  'alert.acknowledge': 'Acknowledge',
-  'mute.create': 'Mute alerts:',
-  'mute.delete': 'Unmute alerts:',
-  'channel.create': 'Add the channel',
-  'channel.change': 'Change the channel',
-  'channel.delete': 'Delete the channel',
-  'member.change_role': 'Change the role of',
-  'member.join': 'Accept the invitation as',
-  'member.decline': 'Decline the invitation of',
-  'member.withdraw_invitation': 'Withdraw the invitation of',
-  'token.create': 'Create the token',
-  'token.delete': 'Revoke the token',
-  'account.change_password': 'Change the password of',
-  'organization.create': 'Create the organization',
-  'organization.rename': 'Rename the organization',
-  'organization.allow_consoles': 'Change who may open consoles in',
-  'package.request_listing': 'Ask to list for everybody',
-  'package.approve_listing': 'List for everybody',
-  'package.decline_listing': 'List for its organization alone',
-  'rollout.start': 'Start the rollout of',
-  'rollout.pause': 'Pause the rollout of',
-  'rollout.continue': 'Continue the rollout of',
-  'rollout.offer_to_everybody': 'Offer to everybody',
-  'rollout.stop': 'Stop the rollout of',
-  'rollout.finish': 'Finish the rollout of',
-  'provider.create': 'Create the provider',
-  'volume.delete': 'Delete the volume',
-}
+import { actionTexts, activityTexts } from './texts'
 
 /**
  * "Install", "Reveal the credentials of": what was done, as its button says it; unknown ones are spelled out from their
  * code.
  */
 export function actionText(action: string): string {
-  return verbs[action] ?? capital((action.split('.').at(-1) ?? action).replaceAll('_', ' '))
+  return actionTexts[action] ?? capital((action.split('.').at(-1) ?? action).replaceAll('_', ' '))
 }
 
 /** Who did it: the email, or the portal itself. */
@@ -116,8 +66,8 @@ const day = 86_400_000
 
 /** "Today", "Yesterday", else the date. */
 export function dayTitle(key: string, now: number): string {
-  if (key === new Date(now).toDateString()) return 'Today'
-  if (key === new Date(now - day).toDateString()) return 'Yesterday'
+  if (key === new Date(now).toDateString()) return activityTexts.today
+  if (key === new Date(now - day).toDateString()) return activityTexts.yesterday
   return new Date(key).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' })
 }
 
@@ -165,5 +115,7 @@ export function detailText(detail: unknown): string {
     .map(([key, value]) => (value === true ? key.replaceAll('_', ' ') : `${key.replaceAll('_', ' ')} ${String(value)}`))
   const first = typeof summary === 'string' ? summaryDetail(summary) : ''
   const text = [first, ...plain].filter(Boolean).join(', ')
-  return [text, typeof cluster === 'string' && cluster !== '' ? `on ${cluster}` : ''].filter(Boolean).join(' ')
+  return [text, typeof cluster === 'string' && cluster !== '' ? activityTexts.onCluster(cluster) : '']
+    .filter(Boolean)
+    .join(' ')
 }

@@ -10,6 +10,7 @@ import { toast } from '../../../components/toasts'
 import { useAlertActions } from '../../../lib/alerts'
 import { severityLabels, severityVerdict } from '../../../lib/severities'
 import { mutableOf } from '../rules/alert'
+import { alertTexts } from '../rules/texts'
 import { MuteMenu } from './mute-menu'
 import { NoticesLine } from './notices-line'
 import { Subject } from './subject'
@@ -97,7 +98,7 @@ export function AlertRow({ alert, org, mayAct }: { alert: Alert; org: string; ma
             {alert.acknowledged_at && (
               <span className="tag">
                 <Icon name="check" />
-                Acknowledged{alert.acknowledged_by ? ` by ${alert.acknowledged_by}` : ''}
+                {alertTexts.acknowledged(alert.acknowledged_by)}
               </span>
             )}
             {alert.muted_until && (

@@ -12,6 +12,7 @@ import { Verdict } from '../../../components/verdict'
 import { useChannels } from '../api/channels'
 import { addressText, routeText } from '../rules/channel'
 import { kinds } from '../rules/kinds'
+import { alertTexts } from '../rules/texts'
 
 function State({ channel }: { channel: Channel }): ReactElement {
   if (!channel.enabled) return <Verdict verdict="suspended">Disabled</Verdict>
@@ -76,7 +77,7 @@ function ChannelRow({
             {result && (
               <>
                 <Verdict verdict={result.delivered ? 'healthy' : 'failed'}>
-                  {result.delivered ? 'Test delivered' : 'Test not delivered'}
+                  {result.delivered ? alertTexts.testDelivered : 'Test not delivered'}
                 </Verdict>
                 {result.detail !== channel.last_error && <div className="dim break">{result.detail}</div>}
               </>

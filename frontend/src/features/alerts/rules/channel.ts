@@ -80,16 +80,13 @@ export function draftOf(form: ChannelForm): Omit<ChannelDraft, 'kind'> {
 /** "Critical and warning, 2 clusters, quiet from 22:00 to 07:00": what reaches a channel. */
 export function routeText(channel: Channel): string {
   const { clusters, packages, labels, quiet_hours: quiet } = channel
-  const counted = (n: number, one: string) => (n > 0 ? `${n} ${one}${n > 1 ? 's' : ''}` : '')
   const chosen = channel.severities.map((severity) => severityLabels[severity].toLowerCase())
-  const what = chosen.length > 0 ? listed(chosen) : 'all alerts'
   const parts = [
-    capital(what),
-    counted(clusters.length, 'cluster'),
-    counted(packages.length, 'package'),
+    chosen.length > 0 ? capital(listed(chosen)) : alertTexts.allAlerts,
+    clusters.length > 0 && alertTexts.clusters(clusters.length),
+    packages.length > 0 && alertTexts.packages(packages.length),
     ...Object.entries(labels).map(([name, value]) => labelText(name, value)),
-    quiet &&
-      `quiet from ${quiet.from} to ${quiet.to} (${quiet.time_zone}${quiet.person ? `, for ${quiet.person}` : ''})`,
+    quiet && alertTexts.quiet(quiet.from, quiet.to, quiet.time_zone, quiet.person),
   ]
   return parts.filter(Boolean).join(', ')
 }

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import type { Channel, Notice } from '../../../api/types'
+import { severityLabels } from '../../../lib/severities'
 import { draftOf, formErrors, formOf, routeText } from './channel'
 import { readAlertFilters } from './filters'
 import { lastNotices } from './notices'
+import { alertTexts } from './texts'
 
 const channel: Channel = {
   id: 'k1',
@@ -48,10 +50,12 @@ test('what is missing or wrong is said by field; a stored secret is not missing'
 })
 
 test('the list says what reaches a channel', () => {
-  expect(routeText(channel)).toMatch(/^All alerts, 2 clusters, .*22:00.*07:00.*Europe\/Berlin/)
+  expect(routeText(channel)).toBe(
+    `${alertTexts.allAlerts}, ${alertTexts.clusters(2)}, ${alertTexts.quiet('22:00', '07:00', 'Europe/Berlin')}`,
+  )
   expect(
     routeText({ ...channel, severities: ['critical'], clusters: [], packages: ['kafka'], quiet_hours: null }),
-  ).toBe('Critical, 1 package')
+  ).toBe(`${severityLabels.critical}, ${alertTexts.packages(1)}`)
 })
 
 test('the address holds known filters only', () => {

@@ -1,5 +1,5 @@
 /** The sentences of alerts and channels. */
-import { listed } from '../../../lib/format'
+import { count, listed } from '../../../lib/format'
 
 export const alertTexts = {
   sent: (channel: string) => `Sent to ${channel} at`,
@@ -11,4 +11,11 @@ export const alertTexts = {
   noName: 'Enter a name.',
   askOwners: (owners: string[]) =>
     owners.length > 0 ? `Ask ${listed(owners, 'or')} to add or change one.` : 'Ask an owner to add or change one.',
+  allAlerts: 'All alerts',
+  clusters: (clusters: number) => count(clusters, 'cluster'),
+  packages: (packages: number) => count(packages, 'package'),
+  quiet: (from: string, to: string, zone?: string, person?: string | null) =>
+    `quiet from ${from} to ${to} (${zone}${person ? `, for ${person}` : ''})`,
+  testDelivered: 'Test delivered',
+  acknowledged: (by?: string | null) => `Acknowledged${by ? ` by ${by}` : ''}`,
 }

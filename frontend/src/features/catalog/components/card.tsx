@@ -6,6 +6,7 @@ import { Badges } from '../../../components/badges'
 import { Tile } from '../../../components/tile'
 import { count } from '../../../lib/format'
 import { referenceOf } from '../../../lib/packages'
+import { catalogTexts } from '../rules/texts'
 
 export function Card({
   org,
@@ -56,7 +57,7 @@ function Facts({ item, below, from }: { item: PackageCard; below: 2 | 3; from: s
         {item.successor && <span>Use {item.successor}</span>}
         {item.kind === 'stack' && (
           <span className="tiles">
-            <b>{count(item.members.length, 'service')}</b>
+            <b>{catalogTexts.members(item.members.length)}</b>
             {item.members.map((each) => (
               <Tile key={each.name} name={each.package} title={each.title} iconUrl={each.icon_url} size="sm" />
             ))}

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import type { PackageCard } from '../../../api/types'
 import { readCatalogueSearch, withBadge } from './search'
 import { shelvesOf } from './shelves'
+import { catalogTexts } from './texts'
 
 const card = (name: string, category: string): PackageCard => ({
   kind: 'package',
@@ -42,7 +43,7 @@ test('packages stand on the shelf of their purpose, unknown ones last', () => {
   })
   expect(shelves.map((shelf) => [shelf.title, shelf.packages.map((each) => each.name)])).toEqual([
     ['Databases', ['postgresql']],
-    ['Others', ['odd']],
+    [catalogTexts.others, ['odd']],
   ])
 })
 

@@ -1,5 +1,6 @@
 /** Packages by purpose, in the order of the facets. */
 import type { PackageCard, PackageList } from '../../../api/types'
+import { catalogTexts } from './texts'
 
 export interface Shelf {
   name: string
@@ -16,7 +17,7 @@ export function shelvesOf(list: Pick<PackageList, 'results' | 'facets'>): Shelf[
   }))
   const known = new Set(shelves.map((shelf) => shelf.name))
   const others = list.results.filter((each) => !known.has(each.category))
-  return [...shelves, { name: 'others', title: 'Others', packages: others }].filter(
+  return [...shelves, { name: 'others', title: catalogTexts.others, packages: others }].filter(
     (shelf) => shelf.packages.length > 0,
   )
 }

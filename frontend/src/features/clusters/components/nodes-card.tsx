@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import type { ClusterInventory } from '../../../api/types'
 import { Verdict } from '../../../components/verdict'
 import { nodeShares } from '../rules/room'
+import { clusterTexts } from '../rules/texts'
 
 function Share({ title, percent, stale }: { title: string; percent: number; stale: boolean }): ReactElement {
   return (
@@ -40,7 +41,13 @@ export function NodesCard({ inventory, stale }: { inventory: ClusterInventory; s
                 </td>
                 <td>
                   <Verdict verdict={stale ? 'unknown' : node.ready ? 'healthy' : 'failed'}>
-                    {stale ? (node.ready ? 'Was ready' : 'Was not ready') : node.ready ? 'Ready' : 'Not ready'}
+                    {stale
+                      ? node.ready
+                        ? clusterTexts.wasReady
+                        : 'Was not ready'
+                      : node.ready
+                        ? 'Ready'
+                        : 'Not ready'}
                   </Verdict>
                 </td>
                 <td data-l="Zone">{node.zone || '–'}</td>

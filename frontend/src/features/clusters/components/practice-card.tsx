@@ -7,12 +7,13 @@ import { QueryView, Skeleton } from '../../../components/states'
 import { useMayChange } from '../../../lib/session'
 import { useChangePractice } from '../api/change-practice'
 import { practiceQuery } from '../api/get-practice'
+import { clusterTexts } from '../rules/texts'
 
 const failures: { value: PracticeSettings['fail']; title: string; detail: string }[] = [
   { value: null, title: 'Works', detail: 'Everything becomes ready.' },
   {
     value: 'image_pull',
-    title: 'Images cannot be downloaded',
+    title: clusterTexts.imagesFail,
     detail: 'New pods wait for an image that does not exist.',
   },
   { value: 'crash_loop', title: 'Containers stop again', detail: 'New pods start, then end with an error.' },

@@ -13,14 +13,14 @@ export interface Ability {
 export function abilities(inventory: ClusterInventory): Ability[] {
   const classes = inventory.storage_classes
   const names = (list: { name: string; is_default: boolean }[]) =>
-    list.map((item) => (item.is_default ? `${item.name} (default)` : item.name)).join(', ')
+    list.map((item) => (item.is_default ? clusterTexts.defaultClass(item.name) : item.name)).join(', ')
   const growing = classes.filter((item) => item.expandable)
   const zones = new Set(inventory.nodes.map((node) => node.zone).filter(Boolean))
   const gpus = inventory.totals?.allocatable.gpu ?? 0
   const list: Ability[] = []
   if (classes.length === 0)
-    list.push({ able: false, text: 'No storage class', detail: 'Services that keep data do not fit here' })
-  else if (growing.length > 0) list.push({ able: true, text: 'Volumes that grow', detail: names(growing) })
+    list.push({ able: false, text: clusterTexts.noStorage, detail: 'Services that keep data do not fit here' })
+  else if (growing.length > 0) list.push({ able: true, text: clusterTexts.growingVolumes, detail: names(growing) })
   else list.push({ able: true, text: 'Volumes of a fixed size', detail: `${names(classes)}; they cannot grow later` })
   const balancer = inventory.load_balancer
   if (balancer.supported === true) list.push({ able: true, text: 'Load balancers', detail: balancer.evidence })
@@ -29,23 +29,23 @@ export function abilities(inventory: ClusterInventory): Ability[] {
   else
     list.push({
       able: false,
-      text: 'Load balancers not seen',
+      text: clusterTexts.balancersNotSeen,
       detail: balancer.evidence || clusterTexts.balancerNotAsked,
     })
   list.push(
     inventory.ingress_classes.length > 0
       ? { able: true, text: 'Ingress', detail: names(inventory.ingress_classes) }
-      : { able: false, text: 'No ingress class', detail: clusterTexts.withoutIngress },
+      : { able: false, text: clusterTexts.noIngress, detail: clusterTexts.withoutIngress },
   )
   list.push({
     able: zones.size > 1,
-    text: zones.size > 1 ? `${zones.size} zones` : 'One zone',
+    text: zones.size > 1 ? clusterTexts.zones(zones.size) : 'One zone',
     detail: zones.size > 1 ? '' : 'If it fails, everything here does',
   })
   list.push(
     inventory.snapshots
       ? { able: true, text: 'Snapshots', detail: '' }
-      : { able: false, text: 'No snapshots', detail: '' },
+      : { able: false, text: clusterTexts.noSnapshots, detail: '' },
   )
   list.push(
     inventory.metrics_api
@@ -55,7 +55,7 @@ export function abilities(inventory: ClusterInventory): Ability[] {
   list.push(
     gpus > 0
       ? { able: true, text: `${gpus} GPU`, detail: '' }
-      : { able: false, text: 'No GPU', detail: clusterTexts.withoutGpu },
+      : { able: false, text: clusterTexts.noGpu, detail: clusterTexts.withoutGpu },
   )
   return list
 }

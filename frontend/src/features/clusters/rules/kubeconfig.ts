@@ -65,13 +65,7 @@ export function contextsOf(more: Record<string, unknown>): KubeconfigInspection[
 export function choicesOf(contexts: KubeconfigInspection['contexts'], selected: string | null): ContextChoice[] {
   return contexts.map((context) => ({
     name: context.name,
-    detail: [
-      `cluster ${context.cluster}`,
-      `user ${context.user}`,
-      context.namespace && `namespace ${context.namespace}`,
-    ]
-      .filter(Boolean)
-      .join(', '),
+    detail: clusterTexts.context(context.cluster, context.user, context.namespace),
     chosen: context.name === selected,
   }))
 }

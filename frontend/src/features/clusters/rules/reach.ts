@@ -2,6 +2,7 @@
 
 import type { Cluster, VerdictName } from '../../../api/types'
 import { age, moment } from '../../../lib/format'
+import { sharedTexts } from '../../../lib/texts'
 import { clusterTexts } from './texts'
 
 export interface Reach {
@@ -13,20 +14,24 @@ export interface Reach {
 /** The shape, the word and since when. */
 export function reach(cluster: Pick<Cluster, 'state' | 'reachability'>, now: number): Reach {
   const { reachable, since } = cluster.reachability
-  if (cluster.state === 'registering') return { verdict: 'progressing', word: 'Connecting', since: '' }
+  if (cluster.state === 'registering') return { verdict: 'progressing', word: clusterTexts.connecting, since: '' }
   if (cluster.state === 'removing') return { verdict: 'progressing', word: 'Being removed', since: '' }
-  if (cluster.state === 'failed') return { verdict: 'failed', word: 'Not connected', since: '' }
+  if (cluster.state === 'failed') return { verdict: 'failed', word: clusterTexts.notConnected, since: '' }
   if (reachable === true)
-    return { verdict: 'healthy', word: 'Reachable', since: since ? `since ${moment(since, now)}` : '' }
+    return {
+      verdict: 'healthy',
+      word: clusterTexts.reachable,
+      since: since ? sharedTexts.since(moment(since, now)) : '',
+    }
   if (reachable === false) {
     const seconds = since ? (now - Date.parse(since)) / 1000 : 0
     return {
       verdict: 'unknown',
-      word: 'Not reachable',
-      since: since ? `since ${moment(since, now)}, ${age(seconds)}` : '',
+      word: clusterTexts.notReachable,
+      since: since ? `${sharedTexts.since(moment(since, now))}, ${age(seconds)}` : '',
     }
   }
-  return { verdict: 'unknown', word: 'Not checked yet', since: '' }
+  return { verdict: 'unknown', word: clusterTexts.notChecked, since: '' }
 }
 
 /** "4 clusters, 3 of them answer." */
@@ -47,14 +52,14 @@ export function reachSummary(clusters: Pick<Cluster, 'reachability' | 'state'>[]
 export function credentialLine(credential: Cluster['credential'], now: number): string {
   if (!credential) return 'none yet'
   const parts: string[] = []
-  if (credential.renewed_at) parts.push(`renewed ${moment(credential.renewed_at, now)}`)
+  if (credential.renewed_at) parts.push(clusterTexts.renewed(moment(credential.renewed_at, now)))
   if (credential.expires_at) {
     const left = (Date.parse(credential.expires_at) - now) / 1000
     const valid =
       credential.kind === 'service-account' ? clusterTexts.mayBeOff(age(left)) : clusterTexts.goodFor(age(left))
     parts.push(left > 0 ? valid : 'expired')
   }
-  return parts.join(', ') || 'does not expire'
+  return parts.join(', ') || clusterTexts.neverExpires
 }
 
 /** In its first hour the page of a cluster is the end of connecting it. */

@@ -38,30 +38,30 @@ export function roomMeters(totals: ClusterInventory['totals']): Meter[] {
   const pods = { used: used.pods ?? 0, all: all.pods ?? 0 }
   const meters = [
     meter(
-      'CPU',
+      clusterTexts.cpu,
       used.cpu,
       all.cpu,
       `${plainNumber(used.cpu)} of ${cores(all.cpu)}`,
-      `${plainNumber(Math.max(0, all.cpu - used.cpu))} free`,
+      clusterTexts.free(plainNumber(Math.max(0, all.cpu - used.cpu))),
       '',
     ),
     meter(
-      'Memory',
+      clusterTexts.memory,
       used.memory,
       all.memory,
       `${gib(used.memory)} of ${gib(all.memory)} GiB`,
-      `${bytes(Math.max(0, all.memory - used.memory))} free`,
+      clusterTexts.free(bytes(Math.max(0, all.memory - used.memory))),
       '',
     ),
   ]
   if (pods.all > 0)
     meters.push(
       meter(
-        'Pods',
+        clusterTexts.pods,
         pods.used,
         pods.all,
         `${pods.used} of ${pods.all}`,
-        `${Math.max(0, pods.all - pods.used)} free`,
+        clusterTexts.free(Math.max(0, pods.all - pods.used)),
         '',
       ),
     )
@@ -72,7 +72,7 @@ export function roomMeters(totals: ClusterInventory['totals']): Meter[] {
         used.gpu ?? 0,
         all.gpu,
         `${used.gpu ?? 0} of ${all.gpu}`,
-        `${Math.max(0, all.gpu - (used.gpu ?? 0))} free`,
+        clusterTexts.free(Math.max(0, all.gpu - (used.gpu ?? 0))),
         '',
       ),
     )
@@ -115,10 +115,10 @@ export function nodeShares(node: {
 export function factsLine(cluster: Pick<Cluster, 'inventory' | 'server_host' | 'is_practice'>): string {
   const inventory = cluster.inventory
   if (cluster.is_practice) {
-    return inventory ? `Simulated · ${inventory.version} · ${nodes(inventory.nodes.length)}` : 'Simulated'
+    return inventory
+      ? `${clusterTexts.simulated} · ${inventory.version} · ${clusterTexts.nodes(inventory.nodes.length)}`
+      : clusterTexts.simulated
   }
   if (!inventory) return cluster.server_host
-  return [inventory.platform, inventory.version, nodes(inventory.nodes.length)].filter(Boolean).join(' · ')
+  return [inventory.platform, inventory.version, clusterTexts.nodes(inventory.nodes.length)].filter(Boolean).join(' · ')
 }
-
-const nodes = (n: number) => `${n} ${n === 1 ? 'node' : 'nodes'}`

@@ -1,4 +1,5 @@
 import type { Cluster, ClusterInventory, KubeconfigInspection } from '../../../api/types'
+import { sharedTexts } from '../../../lib/texts'
 import { abilities } from './abilities'
 import { previewKubeconfig, refuseText, rightsByReason, suggestName } from './kubeconfig'
 import { credentialLine, reach, reachSummary } from './reach'
@@ -54,9 +55,9 @@ describe('room', () => {
     expect(
       roomMeters(inventory.totals).map((meter) => [meter.title, meter.used, meter.free, meter.percent, meter.tight]),
     ).toEqual([
-      ['CPU', '31 of 48 cores', '17 free', 64, false],
-      ['Memory', '118 of 192 GiB', '74 GiB free', 61, false],
-      ['Pods', '122 of 348', '226 free', 35, false],
+      [clusterTexts.cpu, '31 of 48 cores', clusterTexts.free(17), 64, false],
+      [clusterTexts.memory, '118 of 192 GiB', clusterTexts.free('74 GiB'), 61, false],
+      [clusterTexts.pods, '122 of 348', clusterTexts.free(226), 35, false],
     ])
   })
   test.each([
@@ -82,23 +83,31 @@ describe('room', () => {
     expect(node && nodeShares(node)).toEqual({ cpu: 84, memory: 50 })
   })
   test('the line of facts names what is known', () => {
-    expect(factsLine({ inventory, server_host: 'k8s.example', is_practice: false })).toBe('EKS · 1.35.2 · 2 nodes')
+    expect(factsLine({ inventory, server_host: 'k8s.example', is_practice: false })).toBe(
+      `EKS · 1.35.2 · ${clusterTexts.nodes(2)}`,
+    )
     expect(factsLine({ inventory: null, server_host: 'k8s.example', is_practice: false })).toBe('k8s.example')
-    expect(factsLine({ inventory, server_host: '', is_practice: true })).toBe('Simulated · 1.35.2 · 2 nodes')
+    expect(factsLine({ inventory, server_host: '', is_practice: true })).toBe(
+      `${clusterTexts.simulated} · 1.35.2 · ${clusterTexts.nodes(2)}`,
+    )
   })
 })
 
 describe('reach', () => {
   test.each([
-    ['answers', cluster({}), { verdict: 'healthy', word: 'Reachable', since: 'since 20 Nov' }],
+    ['answers', cluster({}), { verdict: 'healthy', word: clusterTexts.reachable, since: sharedTexts.since('20 Nov') }],
     [
       'is silent',
       cluster({ reachable: false, since: '2026-11-21T14:02:00' }),
-      { verdict: 'unknown', word: 'Not reachable', since: 'since 14:02, 18 min' },
+      { verdict: 'unknown', word: clusterTexts.notReachable, since: `${sharedTexts.since('14:02')}, 18 min` },
     ],
-    ['is new', cluster({ reachable: null, since: null }), { verdict: 'unknown', word: 'Not checked yet', since: '' }],
-    ['connects', cluster({}, 'registering'), { verdict: 'progressing', word: 'Connecting', since: '' }],
-    ['failed', cluster({}, 'failed'), { verdict: 'failed', word: 'Not connected', since: '' }],
+    [
+      'is new',
+      cluster({ reachable: null, since: null }),
+      { verdict: 'unknown', word: clusterTexts.notChecked, since: '' },
+    ],
+    ['connects', cluster({}, 'registering'), { verdict: 'progressing', word: clusterTexts.connecting, since: '' }],
+    ['failed', cluster({}, 'failed'), { verdict: 'failed', word: clusterTexts.notConnected, since: '' }],
   ])('a cluster that %s', (_, given, expected) => {
     expect(reach(given, now)).toEqual(expected)
   })
@@ -113,27 +122,27 @@ describe('reach', () => {
   test('the credential says how long it is good', () => {
     expect(
       credentialLine({ kind: 'token', renewed_at: '2026-11-21T02:10:00', expires_at: '2026-11-22T02:20:00' }, now),
-    ).toBe(`renewed 02:10, ${clusterTexts.goodFor('12 h')}`)
+    ).toBe(`${clusterTexts.renewed('02:10')}, ${clusterTexts.goodFor('12 h')}`)
     expect(
       credentialLine(
         { kind: 'service-account', renewed_at: '2026-11-21T02:10:00', expires_at: '2026-11-22T02:20:00' },
         now,
       ),
-    ).toBe(`renewed 02:10, ${clusterTexts.mayBeOff('12 h')}`)
+    ).toBe(`${clusterTexts.renewed('02:10')}, ${clusterTexts.mayBeOff('12 h')}`)
     expect(credentialLine({ kind: 'token', renewed_at: null, expires_at: '2026-11-21T02:10:00' }, now)).toBe('expired')
-    expect(credentialLine({ kind: 'token', renewed_at: null, expires_at: null }, now)).toBe('does not expire')
+    expect(credentialLine({ kind: 'token', renewed_at: null, expires_at: null }, now)).toBe(clusterTexts.neverExpires)
   })
 })
 
 test('abilities say what follows from what is missing', () => {
   expect(abilities(inventory).map((ability) => [ability.able, ability.text, ability.detail])).toEqual([
-    [true, 'Volumes that grow', 'gp3 (default)'],
-    [false, 'Load balancers not seen', clusterTexts.balancerNotAsked],
-    [false, 'No ingress class', clusterTexts.withoutIngress],
-    [true, '2 zones', ''],
-    [false, 'No snapshots', ''],
+    [true, clusterTexts.growingVolumes, clusterTexts.defaultClass('gp3')],
+    [false, clusterTexts.balancersNotSeen, clusterTexts.balancerNotAsked],
+    [false, clusterTexts.noIngress, clusterTexts.withoutIngress],
+    [true, clusterTexts.zones(2), ''],
+    [false, clusterTexts.noSnapshots, ''],
     [true, clusterTexts.measured, ''],
-    [false, 'No GPU', clusterTexts.withoutGpu],
+    [false, clusterTexts.noGpu, clusterTexts.withoutGpu],
   ])
 })
 
@@ -160,8 +169,8 @@ describe('kubeconfig', () => {
       ['ci', false],
     ])
     expect(previewKubeconfig(read, 'ci').contexts.map((context) => [context.detail, context.chosen])).toEqual([
-      ['cluster prod-eu, user admin', false],
-      ['cluster Staging.EU, user bot, namespace ci', true],
+      [clusterTexts.context('prod-eu', 'admin'), false],
+      [clusterTexts.context('Staging.EU', 'bot', 'ci'), true],
     ])
   })
   test('what was read is one sentence', () => {

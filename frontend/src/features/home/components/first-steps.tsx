@@ -12,6 +12,7 @@ import { referenceOf } from '../../../lib/packages'
 import { useMayChange, useSession } from '../../../lib/session'
 import { useStartPractice } from '../../../lib/start-practice'
 import { popularQuery } from '../api/popular'
+import { homeTexts } from '../rules/texts'
 import { AttentionCard } from './attention-card'
 
 export function FirstSteps({ org, problems }: { org: string; problems: Attention[] }): ReactElement {
@@ -29,7 +30,7 @@ export function FirstSteps({ org, problems }: { org: string; problems: Attention
   return (
     <>
       <PageHead
-        title="Where should your services run?"
+        title={homeTexts.firstCluster}
         tab="Home"
         lead={
           'Anywhere installs services into Kubernetes clusters you already have, and keeps them running.' +

@@ -9,4 +9,5 @@ export const homeTexts = {
   someHealthy: (healthy: number, all: number) =>
     `${healthy} of ${count(all, 'service')} ${agreeing(healthy, 'is', 'are')} healthy.`,
   urgentFirst: 'The most urgent comes first.',
+  firstCluster: 'Where should your services run?',
 }

@@ -89,7 +89,11 @@ function Option({
         <input type="radio" name="cluster" value={cluster.id} checked={picked} onChange={() => onCluster(cluster.id)} />
         {summary}
         <span className="side-txt">
-          {valuesRefusal(findings) ? <Verdict verdict="unknown">Not checked yet</Verdict> : <Fit verdict={verdict} />}
+          {valuesRefusal(findings) ? (
+            <Verdict verdict="unknown">{installTexts.notChecked}</Verdict>
+          ) : (
+            <Fit verdict={verdict} />
+          )}
         </span>
       </label>
       {instead && (

@@ -24,7 +24,7 @@ function nameHelp({ name, check, checking }: NameBlockProps): { text: string; go
   if (name === '') return { text: 'Enter a name.', good: false }
   if (!check || checking) return { text: 'Checking…', good: true }
   if (!check.name.available) return { text: check.name.reason ?? 'This name is taken.', good: false }
-  return { text: 'Available.', good: true }
+  return { text: installTexts.nameAvailable, good: true }
 }
 
 export function NameBlock(props: NameBlockProps): ReactElement {
@@ -79,7 +79,7 @@ export function NameBlock(props: NameBlockProps): ReactElement {
           <span className="help" id="service-name-help">
             {nameError ?? (
               <>
-                {help.text === 'Available.' && <Icon name="check" />} {help.text}
+                {help.text === installTexts.nameAvailable && <Icon name="check" />} {help.text}
               </>
             )}
           </span>

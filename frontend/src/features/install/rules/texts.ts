@@ -13,4 +13,7 @@ export const installTexts = {
   dataLeft:
     'An earlier service of this name left its data. This install uses that data and its passwords, ' +
     'so choose the plan it had. To start empty, choose another name.',
+  title: (title: string) => `Install ${title}`,
+  nameAvailable: 'Available.',
+  notChecked: 'Not checked yet',
 }

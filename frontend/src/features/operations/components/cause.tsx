@@ -14,6 +14,7 @@ import { useMayChange } from '../../../lib/session'
 import { stackQuery } from '../../../lib/subjects'
 import { useRollback } from '../api/rollback'
 import { supportText } from '../rules/support'
+import { operationTexts } from '../rules/texts'
 
 function Way({
   way,
@@ -157,7 +158,7 @@ function ClusterOutput({ operation, problem }: { operation: Operation; problem: 
     <details className="card" open={cause !== null}>
       <summary className="pad">
         <Icon name="right" className="chev" />
-        <h2>Message from the cluster</h2>
+        <h2>{operationTexts.clusterMessage}</h2>
         <span className="faint small">for cluster administrators</span>
       </summary>
       <div className="row pad" style={{ paddingTop: 0 }}>
@@ -167,7 +168,7 @@ function ClusterOutput({ operation, problem }: { operation: Operation; problem: 
         </span>
       </div>
       {cause ? (
-        <div className="log" role="region" aria-label="Message from the cluster" tabIndex={0}>
+        <div className="log" role="region" aria-label={operationTexts.clusterMessage} tabIndex={0}>
           <div className="bad event">
             <span>
               {cause.kind} {cause.name}

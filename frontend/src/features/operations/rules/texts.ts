@@ -1,4 +1,5 @@
 /** The sentences of the page of an operation. */
+import { agreeing } from '../../../lib/format'
 
 export const operationTexts = {
   cancelling:
@@ -7,4 +8,15 @@ export const operationTexts = {
   noMatch: 'No operation matches',
   soFar: (taken: string, usual?: string) => `${taken} so far${usual ? `, usually about ${usual}` : ''}`,
   neverStarted: 'Did not start',
+  queued: 'Queued',
+  took: (taken: string) => `took ${taken}`,
+  underASecond: 'under 1 s',
+  notReached: 'not reached',
+  notNeeded: 'not needed',
+  stepCancelled: 'cancelled',
+  live: 'live',
+  clusterMessage: 'Message from the cluster',
+  volumes: (volumes: number) => agreeing(volumes, 'volume', 'volumes'),
+  workloadReady: (name: string, ready: number, desired: number) => `${name}: ${ready} of ${desired} ready`,
+  ready: (ready: number, desired: number) => `${ready} of ${desired} ${agreeing(desired, 'is', 'are')} ready.`,
 }

@@ -52,21 +52,26 @@ describe('timeline', () => {
       'a quick step says so',
       'running',
       step({ state: 'done', started_at: '2026-11-21T14:00:12.100Z', finished_at: '2026-11-21T14:00:12.300Z' }),
-      { tone: 'done', time: 'under 1 s' },
+      { tone: 'done', time: operationTexts.underASecond },
     ],
     ['a step to come has no time', 'running', step({}), { tone: 'todo', time: '', verdict: null }],
-    ['a step never reached says so', 'failed', step({}), { tone: 'todo', time: 'not reached', verdict: null }],
+    [
+      'a step never reached says so',
+      'failed',
+      step({}),
+      { tone: 'todo', time: operationTexts.notReached, verdict: null },
+    ],
     [
       'a skipped step was not needed',
       'succeeded',
       step({ state: 'skipped' }),
-      { tone: 'off', time: 'not needed', verdict: null },
+      { tone: 'off', time: operationTexts.notNeeded, verdict: null },
     ],
     [
       'a cancelled step says so',
       'cancelled',
       step({ state: 'cancelled' }),
-      { tone: 'off', time: 'cancelled', verdict: 'suspended' },
+      { tone: 'off', time: operationTexts.stepCancelled, verdict: 'suspended' },
     ],
     [
       'a failed step is bad',
@@ -87,8 +92,12 @@ describe('the time of an operation', () => {
       operationTexts.soFar('1 min 48 s', '3 min'),
     ],
     ['while it runs, with nothing known', operation({}), operationTexts.soFar('1 min 48 s')],
-    ['when it is over', operation({ state: 'succeeded', finished_at: '2026-11-21T14:00:59Z' }), 'took 47 s'],
-    ['when it waits', operation({ state: 'queued', started_at: null }), 'Queued'],
+    [
+      'when it is over',
+      operation({ state: 'succeeded', finished_at: '2026-11-21T14:00:59Z' }),
+      operationTexts.took('47 s'),
+    ],
+    ['when it waits', operation({ state: 'queued', started_at: null }), operationTexts.queued],
     ['when it never began', operation({ state: 'superseded', started_at: null }), operationTexts.neverStarted],
   ])('%s', (_, given, expected) => {
     expect(timeSentence(given, now)).toBe(expected)

@@ -21,12 +21,12 @@ export interface TimelineRow {
 }
 
 function stepTime(step: Step, ended: boolean, now: number): string {
-  if (step.state === 'skipped') return 'not needed'
-  if (step.state === 'cancelled') return 'cancelled'
-  if (step.state === 'pending') return ended ? 'not reached' : ''
+  if (step.state === 'skipped') return operationTexts.notNeeded
+  if (step.state === 'cancelled') return operationTexts.stepCancelled
+  if (step.state === 'pending') return ended ? operationTexts.notReached : ''
   if (!step.started_at) return ''
   const seconds = secondsBetween(step.started_at, step.finished_at, now)
-  return seconds < 1 && step.finished_at ? 'under 1 s' : duration(seconds)
+  return seconds < 1 && step.finished_at ? operationTexts.underASecond : duration(seconds)
 }
 
 const styles: Record<Step['state'], Pick<TimelineRow, 'tone' | 'verdict' | 'label'>> = {
@@ -54,10 +54,10 @@ export function timeline(operation: Pick<Operation, 'steps' | 'state'>, now: num
 
 /** "1 min 48 s so far, usually about 3 min" or how long it took. */
 export function timeSentence(operation: Operation, now: number): string {
-  if (!operation.started_at) return operation.state === 'queued' ? 'Queued' : operationTexts.neverStarted
+  if (!operation.started_at) return operation.state === 'queued' ? operationTexts.queued : operationTexts.neverStarted
   const seconds = secondsBetween(operation.started_at, operation.finished_at, now)
-  const taken = seconds < 1 && operation.finished_at ? 'under 1 s' : duration(seconds)
-  if (isFinal(operation.state)) return `took ${taken}`
+  const taken = seconds < 1 && operation.finished_at ? operationTexts.underASecond : duration(seconds)
+  if (isFinal(operation.state)) return operationTexts.took(taken)
   const usual = operation.usual_seconds ? duration(Math.round(operation.usual_seconds)) : undefined
   return operationTexts.soFar(taken, usual)
 }

@@ -1,4 +1,5 @@
 import type { OperationWorkload } from '../../../api/types'
+import { operationTexts } from './texts'
 import { workloadRows, workloadSentence } from './workloads'
 
 const set = (over: Partial<OperationWorkload> = {}): OperationWorkload => ({
@@ -27,7 +28,7 @@ test('a workload becomes a bar with its words', () => {
       name: 'broker',
       count: '2 of 3',
       percent: 66,
-      label: 'broker: 2 of 3 ready',
+      label: operationTexts.workloadReady('broker', 2, 3),
       why: 'broker-2: downloading apache/kafka',
       complete: false,
     },
@@ -42,7 +43,7 @@ test('volumes are one line together and say what the first waiting one waits for
   ])
   expect(rows.map((row) => [row.name, row.count, row.why])).toEqual([
     ['broker', '2 of 3', 'broker-2: downloading apache/kafka'],
-    ['volumes', '1 of 2', 'waiting for a volume of class fast'],
+    [operationTexts.volumes(2), '1 of 2', 'waiting for a volume of class fast'],
   ])
 })
 
@@ -51,13 +52,13 @@ test.each([
   [
     'one of three is missing',
     [set()],
-    { text: '2 of 3 are ready. broker: broker-2: downloading apache/kafka', verdict: 'progressing' },
+    { text: `${operationTexts.ready(2, 3)} broker: broker-2: downloading apache/kafka`, verdict: 'progressing' },
   ],
-  ['all are ready', [set({ ready: 3, detail: '' })], { text: '3 of 3 are ready.', verdict: 'healthy' }],
+  ['all are ready', [set({ ready: 3, detail: '' })], { text: operationTexts.ready(3, 3), verdict: 'healthy' }],
   [
     'a volume holds it up',
     [set({ ready: 0, desired: 1, detail: '' }), claim({ ready: 0, detail: 'waiting for volume' })],
-    { text: '0 of 1 is ready. data-broker-0: waiting for volume', verdict: 'progressing' },
+    { text: `${operationTexts.ready(0, 1)} data-broker-0: waiting for volume`, verdict: 'progressing' },
   ],
 ])('what is seen when %s', (_, given, expected) => {
   expect(workloadSentence(given)).toEqual(expected)

@@ -1,5 +1,6 @@
 /** Workloads of an operation as bars and one sentence. */
 import type { OperationWorkload, VerdictName } from '../../../api/types'
+import { operationTexts } from './texts'
 
 export interface WorkloadRow {
   key: string
@@ -23,7 +24,7 @@ export function workloadRows(workloads: OperationWorkload[]): WorkloadRow[] {
     rows.push(
       toRow({
         kind: 'PersistentVolumeClaim',
-        name: claims.length === 1 ? 'volume' : 'volumes',
+        name: operationTexts.volumes(claims.length),
         ready: claims.reduce((sum, claim) => sum + claim.ready, 0),
         desired: claims.reduce((sum, claim) => sum + claim.desired, 0),
         state: waiting?.state ?? 'ready',
@@ -42,7 +43,7 @@ function toRow(workload: OperationWorkload): WorkloadRow {
     name: workload.name,
     count: `${ready} of ${desired}`,
     percent,
-    label: `${workload.name}: ${ready} of ${desired} ready`,
+    label: operationTexts.workloadReady(workload.name, ready, desired),
     why: workload.detail || (ready >= desired ? 'ready' : workload.state),
     complete: ready >= desired,
   }
@@ -55,7 +56,7 @@ export function workloadSentence(workloads: OperationWorkload[]): { text: string
   const ready = running.reduce((sum, w) => sum + Math.min(w.ready, w.desired), 0)
   const desired = running.reduce((sum, w) => sum + w.desired, 0)
   const waiting = workloads.find((w) => w.ready < w.desired && w.detail) ?? workloads.find((w) => w.ready < w.desired)
-  const first = `${ready} of ${desired} ${desired === 1 ? 'is' : 'are'} ready.`
+  const first = operationTexts.ready(ready, desired)
   if (!waiting) return { text: first, verdict: 'healthy' }
   const why = waiting.detail || waiting.state
   return { text: why ? `${first} ${waiting.name}: ${why}` : first, verdict: 'progressing' }

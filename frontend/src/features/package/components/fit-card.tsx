@@ -15,7 +15,7 @@ const shapes = { fits: 'healthy', risk: 'degraded', no: 'failed' } as const
 const reason = (findings: Finding[]): string =>
   (valuesRefusal(findings)?.detail || findings.find((each) => each.level === 'error')?.title) ??
   findings.find((each) => each.level === 'warning')?.title ??
-  'fits'
+  packageTexts.fits
 
 export function FitCard({ org, item }: { org: string; item: Package }): ReactElement {
   const plan = item.plans.find((each) => each.recommended) ?? item.plans[0]

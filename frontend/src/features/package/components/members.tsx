@@ -27,7 +27,7 @@ export function Members({ org, item }: { org: string; item: Package }): ReactEle
   return (
     <section className="card" aria-labelledby="members-head">
       <header>
-        <h2 id="members-head">What it installs</h2>
+        <h2 id="members-head">{packageTexts.members}</h2>
         <span className="faint small">in this order, in one namespace</span>
       </header>
       <table className="flat">

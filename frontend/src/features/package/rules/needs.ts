@@ -1,10 +1,11 @@
 /** What a package needs of a cluster, in words. */
 import type { Values } from '../../../api/types'
+import { packageTexts } from './texts'
 
 /** ">=1.29.0-0" → "1.29 or newer"; other ranges are shown as they are. */
 export function kubernetesText(range: string): string {
   const match = /^>=\s*v?(\d+)\.(\d+)(?:\.0)?(?:-0)?$/.exec(range.trim())
-  return match ? `${match[1]}.${match[2]} or newer` : range.replace(/-0\b/g, '')
+  return match ? packageTexts.orNewer(`${match[1]}.${match[2]}`) : range.replace(/-0\b/g, '')
 }
 
 /** Name and value of each need. */
@@ -12,7 +13,7 @@ export function needsOf(requires: Values): { name: string; value: string }[] {
   const needs: { name: string; value: string }[] = []
   if (typeof requires.kubernetes === 'string')
     needs.push({ name: 'Kubernetes', value: kubernetesText(requires.kubernetes) })
-  if (requires.storage === true) needs.push({ name: 'Storage', value: 'a storage class' })
+  if (requires.storage === true) needs.push({ name: packageTexts.storage, value: packageTexts.storageClass })
   for (const [key, value] of Object.entries(requires)) {
     if (key === 'kubernetes' || key === 'storage' || value === false || value === null) continue
     needs.push({
@@ -20,6 +21,6 @@ export function needsOf(requires: Values): { name: string; value: string }[] {
       value: value === true ? 'needed' : Array.isArray(value) ? value.join(', ') : String(value),
     })
   }
-  needs.push({ name: 'Rights', value: 'one namespace' })
+  needs.push({ name: packageTexts.rights, value: packageTexts.oneNamespace })
   return needs
 }

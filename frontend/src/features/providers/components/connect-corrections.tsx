@@ -3,12 +3,12 @@ import { type ReactElement, useId, useState } from 'react'
 import type { Corrected, Corrections } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Field } from '../../../components/field'
+import { originTexts } from '../rules/texts'
 
 type Address = NonNullable<Corrections['address']>
 type Login = NonNullable<Corrections['login']>
 type Shown = Corrected['connect']
 
-const originLabels = { publisher: 'corrected by you', package: 'from package.yaml', rules: 'found automatically' }
 const protocols: NonNullable<Address['protocol']>[] = [
   'http',
   'https',
@@ -210,7 +210,7 @@ export function ConnectCorrections({
       <div className="pad stack">
         <div className="row">
           <h3>Address</h3>
-          {address && <span className="tag">{originLabels[address.by]}</span>}
+          {address && <span className="tag">{originTexts[address.by]}</span>}
           {change('address')}
         </div>
         {address ? (
@@ -238,7 +238,7 @@ export function ConnectCorrections({
         )}
         <div className="row">
           <h3>Login</h3>
-          {login && <span className="tag">{originLabels[login.by]}</span>}
+          {login && <span className="tag">{originTexts[login.by]}</span>}
           {change('login')}
         </div>
         {login && login.entries.length > 0 ? (

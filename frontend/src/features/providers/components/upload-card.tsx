@@ -3,6 +3,7 @@ import { type DragEvent, type ReactElement, useRef, useState } from 'react'
 import { Button, ButtonLink } from '../../../components/button'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { useUpload } from '../api/uploads'
+import { providerTexts } from '../rules/texts'
 import { Findings } from './findings'
 
 export function UploadCard({ provider }: { provider: string }): ReactElement {
@@ -62,7 +63,7 @@ export function UploadCard({ provider }: { provider: string }): ReactElement {
                 {upload.package} {upload.version}
               </b>{' '}
               {list.isSuccess || upload.version_state === 'listed'
-                ? 'is listed.'
+                ? providerTexts.listed
                 : upload.version_state === 'checked'
                   ? 'is checked. Only your organization sees it.'
                   : 'is a draft: see the findings.'}

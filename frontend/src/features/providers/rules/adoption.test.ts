@@ -48,8 +48,8 @@ test('weeks are drawn from the first install on, the newest version first, old o
     [8, 100],
   ])
   expect(columns.map(({ parts }) => parts.map((part) => `${part.installs} ${part.version}`))).toEqual([
-    ['2 older'],
-    ['4 5', '1 4', '1 3', '2 older'],
+    [`2 ${providerTexts.olderVersions}`],
+    ['4 5', '1 4', '1 3', `2 ${providerTexts.olderVersions}`],
   ])
   expect(weekColumns({ ...found, weeks: [week({})] }, [])).toEqual([])
   const shades = weekColumns(found, ['5', '4', '3', '2'])

@@ -53,7 +53,6 @@ export function adoptionText({ newest, on_newest: now, installs, weeks }: Adopti
 
 /** How many versions are drawn in a color of their own; the others are drawn as one. */
 const drawn = 3
-const others = 'older'
 
 export interface WeekColumn {
   at: string
@@ -74,7 +73,7 @@ export function weekColumns({ weeks }: Adoption, versions: string[]): WeekColumn
     const installs = sums[place] ?? 0
     const parts = named.map((version, shade) => ({ version, installs: counts[version] ?? 0, shade }))
     const rest = installs - parts.reduce((sum, part) => sum + part.installs, 0)
-    const all = [...parts, { version: others, installs: rest, shade: drawn }]
+    const all = [...parts, { version: providerTexts.olderVersions, installs: rest, shade: drawn }]
     return {
       at,
       installs,

@@ -14,7 +14,7 @@ const stopped: Record<Rollout['stop_reason'], string> = {
 
 /** The state as a verdict's shape with its words. */
 export function stateOf(rollout: Rollout): { verdict: VerdictName; text: string } {
-  if (rollout.state === 'running') return { verdict: 'progressing', text: 'Running' }
+  if (rollout.state === 'running') return { verdict: 'progressing', text: providerTexts.running }
   if (rollout.state === 'paused') return { verdict: 'suspended', text: 'Paused' }
   if (rollout.state === 'done') return { verdict: 'healthy', text: 'Offered to everybody' }
   return { verdict: rollout.stop_reason === 'failures' ? 'failed' : 'suspended', text: stopped[rollout.stop_reason] }

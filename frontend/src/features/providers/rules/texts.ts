@@ -15,6 +15,11 @@ export const providerTexts = {
   notSaved: 'Not saved yet',
   saved: 'Everything is saved',
   stoppedByFailures: 'Stopped by failures',
+  olderVersions: 'older',
+  running: 'Running',
+  listed: 'is listed.',
+  published: (title: string, version: string) => `${title} ${version} is published.`,
+  whoMayCorrect: 'Only owners of the organization can correct this and publish it.',
 }
 
 /** What the services of a rollout are called by their state, in the order in which they are told. */
@@ -27,3 +32,6 @@ export const progressTexts = {
   offered: 'not upgraded',
   left: 'on another version, or not seen',
 }
+
+/** Where something on the Connect page of a package comes from. */
+export const originTexts = { publisher: 'corrected by you', package: 'from package.yaml', rules: 'found automatically' }

@@ -39,7 +39,7 @@ function State({ row }: { row: Repository }): ReactElement {
   return (
     <Verdict verdict="healthy">
       <span>
-        Refreshed <Ago at={row.refreshed_at} />
+        {repositoryTexts.refreshed} <Ago at={row.refreshed_at} />
       </span>
     </Verdict>
   )

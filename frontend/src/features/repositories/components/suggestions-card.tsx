@@ -5,6 +5,7 @@ import { asProblem } from '../../../api/client'
 import type { Repository, Suggestion } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { suggestionsQuery, useRepositories } from '../api/repositories'
+import { repositoryTexts } from '../rules/texts'
 
 function Line({ org, item }: { org: string; item: Suggestion }): ReactElement {
   const { add } = useRepositories(org)
@@ -45,7 +46,7 @@ export function SuggestionsCard({ org, rows }: { org: string; rows: Repository[]
   return (
     <section className="card" aria-labelledby="suggestions">
       <header>
-        <h2 id="suggestions">Well-known repositories</h2>
+        <h2 id="suggestions">{repositoryTexts.wellKnown}</h2>
         <span className="faint small">public, kept by their own people</span>
       </header>
       <table className="flat">

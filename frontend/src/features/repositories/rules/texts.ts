@@ -3,4 +3,6 @@
 export const repositoryTexts = {
   empty: 'No repositories yet',
   found: (message: string) => `Found: ${message}.`,
+  refreshed: 'Refreshed',
+  wellKnown: 'Well-known repositories',
 }

@@ -16,7 +16,7 @@ export function OwnMachine({ service }: { service: Service }): ReactElement {
   return (
     <section className="card" aria-labelledby="own-machine">
       <header>
-        <h2 id="own-machine">On your machine</h2>
+        <h2 id="own-machine">{serviceTexts.ownMachine}</h2>
         <span className="faint small">no kubeconfig needed</span>
       </header>
       <div className="pad stack" style={{ '--gap': 'var(--aw-3)' }}>

@@ -1,5 +1,6 @@
 /** What the Connect page shows: endpoints in words, snippets in order, the keys that hide. */
 import type { Connection, Endpoint } from '../../../api/types'
+import { credentialTexts, serviceTexts } from './texts'
 
 export interface EndpointLine {
   key: string
@@ -25,10 +26,10 @@ export function webAddress(url: string | undefined): string {
 export function endpointLines(endpoints: Endpoint[], cluster: string): EndpointLine[] {
   return endpoints.map((endpoint) => {
     const alone = endpoints.filter((other) => other.scope === endpoint.scope).length === 1
-    const where = endpoint.scope === 'inside' ? `inside ${cluster}` : 'from outside'
+    const where = endpoint.scope === 'inside' ? serviceTexts.inside(cluster) : serviceTexts.outside
     return {
       key: `${endpoint.name}/${endpoint.scope}/${endpoint.host}/${endpoint.port}`,
-      title: alone ? `Address, ${where}` : `${endpoint.name}, ${where}`,
+      title: `${alone ? serviceTexts.address : endpoint.name}, ${where}`,
       address: endpoint.host.includes(':')
         ? `[${endpoint.host}]:${endpoint.port}`
         : `${endpoint.host}:${endpoint.port}`,
@@ -51,21 +52,9 @@ export const worksInside = ({ text }: Snippet, endpoints: Endpoint[]): boolean =
 /** Whether a snippet reads the password from the file that the portal's snippets name. */
 export const readsPasswordFile = ({ text }: Snippet): boolean => text.includes('./password')
 
-const spoken: Record<string, string> = {
-  username: 'User',
-  password: 'Password',
-  uri: 'Connection string',
-  database: 'Database',
-  host: 'Host',
-  port: 'Port',
-  'ca.crt': 'Certificate',
-  jdbc_uri: 'JDBC address',
-  'jdbc-url': 'JDBC address',
-}
-
 /** The word for a credential's key: "Password", "Connection string". */
 export function credentialTitle(key: string): string {
-  const known = spoken[key]
+  const known = credentialTexts[key]
   if (known) return known
   const label = key.replace(/[_.-]+/g, ' ').trim()
   return label.charAt(0).toUpperCase() + label.slice(1)

@@ -17,14 +17,14 @@ export function desiredText(service: Pick<Service, 'desired' | 'scaling' | 'pack
 } {
   const plan = service.desired.plan
     ? service.desired.plan.charAt(0).toUpperCase() + service.desired.plan.slice(1)
-    : 'Own values'
+    : serviceTexts.ownValues
   const sizes = service.scaling.map((part) => {
     const n = service.desired.replicas[part.component] ?? part.replicas
     return `${n} ${n === 1 ? one(part.title.toLowerCase()) : part.title.toLowerCase()}`
   })
   const update = service.update ? `. ${serviceTexts.updateAvailable(service.update.version)}` : ''
   const version = service.server_version
-    ? `${service.server_version}, package ${service.desired.version}`
+    ? serviceTexts.versions(service.server_version, service.desired.version)
     : service.desired.version
   return { big: [plan, ...sizes].join(', '), small: `${service.package.title} ${version}${update}` }
 }
@@ -38,18 +38,18 @@ export function seen(
   if (service.state === 'uninstalled')
     return {
       verdict: 'suspended',
-      since: since ? `since ${moment(since, now)}` : '',
+      since: since ? sharedTexts.since(moment(since, now)) : '',
       text: sharedTexts.uninstalled,
     }
   if (stale && verdict !== 'unknown') {
     const at = observed_at ? moment(observed_at, now) : undefined
     return {
       verdict: 'unknown',
-      since: observed_at ? `since ${moment(observed_at, now)}` : '',
+      since: observed_at ? sharedTexts.since(moment(observed_at, now)) : '',
       text: serviceTexts.lastSeen(service.cluster.name, verdict, at),
     }
   }
-  return { verdict, since: since ? `since ${moment(since, now)}` : '', text: inLocalTime(reason, now) }
+  return { verdict, since: since ? sharedTexts.since(moment(since, now)) : '', text: inLocalTime(reason, now) }
 }
 
 /** Whether a container of the service has ended by itself: then its log tells most. */

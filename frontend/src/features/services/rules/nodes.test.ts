@@ -3,16 +3,18 @@ import { serviceTexts } from './texts'
 
 test.each([
   [null, ''],
-  [{ value: 0, unit: 'bytes' }, 'up to date'],
-  [{ value: 5_242_880, unit: 'bytes' }, '5 MiB behind'],
-  [{ value: 1, unit: 'seconds' }, '1 second behind'],
-  [{ value: 1234.56, unit: 'records' }, '1,234.6 records behind'],
+  [{ value: 0, unit: 'bytes' }, serviceTexts.upToDate],
+  [{ value: 5_242_880, unit: 'bytes' }, serviceTexts.behind('5 MiB')],
+  [{ value: 1, unit: 'seconds' }, serviceTexts.behind('1 second')],
+  [{ value: 1234.56, unit: 'records' }, serviceTexts.behind('1,234.6 records')],
 ] as const)('how far behind: %o', (lag, words) => {
   expect(lagText(lag)).toBe(words)
 })
 
 test('a node says its role and lag, or why it does not', () => {
-  expect(nodeText({ role: 'leader', lag: { value: 0, unit: 'seconds' }, problem: '' })).toBe('leader · up to date')
+  expect(nodeText({ role: 'leader', lag: { value: 0, unit: 'seconds' }, problem: '' })).toBe(
+    `leader · ${serviceTexts.upToDate}`,
+  )
   expect(nodeText({ role: null, lag: null, problem: 'It does not run.' })).toBe('It does not run.')
   expect(nodeText(undefined)).toBe('')
 })

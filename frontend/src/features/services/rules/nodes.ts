@@ -12,10 +12,11 @@ const plural: Record<string, [string, string]> = {
 /** "12 records behind", "up to date". */
 export function lagText(lag: ServiceNode['lag']): string {
   if (!lag) return ''
-  if (lag.value <= 0) return 'up to date'
-  if (lag.unit === 'bytes') return `${bytes(lag.value)} behind`
+  if (lag.value <= 0) return serviceTexts.upToDate
+  if (lag.unit === 'bytes') return serviceTexts.behind(bytes(lag.value))
   const value = Math.round(lag.value * 10) / 10
-  return `${value.toLocaleString('en-GB')} ${(plural[lag.unit] ?? [lag.unit, lag.unit])[value === 1 ? 0 : 1]} behind`
+  const unit = (plural[lag.unit] ?? [lag.unit, lag.unit])[value === 1 ? 0 : 1]
+  return serviceTexts.behind(`${value.toLocaleString('en-GB')} ${unit}`)
 }
 
 /** "leader · up to date", or why it does not say; empty when it was not asked. */

@@ -1,7 +1,7 @@
 /** A plan (what would change) as a headline and rows, worst first. */
 
 import type { PlanResult } from '../../../api/types'
-import { serviceTexts } from './texts'
+import { changeTexts, serviceTexts } from './texts'
 
 type Change = PlanResult['changes'][number]
 export interface PlanRow {
@@ -21,12 +21,6 @@ export interface PlanSummary {
   touchesData: boolean
 }
 
-const labels: Record<Change['action'], string> = {
-  create: 'Created',
-  change: 'Changed',
-  delete: 'Deleted',
-  replace: 'Replaced',
-}
 const weight: Record<Change['severity'], number> = { data: 0, restart: 1, none: 2 }
 
 /** A Job cannot be changed, so packages make theirs anew with any change: that is never what was asked for. */
@@ -40,7 +34,7 @@ export function summarizePlan(plan: PlanResult): PlanSummary {
     .sort((a, b) => rank(a) - rank(b) || keyOf(a).localeCompare(keyOf(b)))
     .map((change) => ({
       key: keyOf(change),
-      action: labels[change.action],
+      action: changeTexts[change.action],
       what: `${change.object.kind} ${change.object.name}`,
       effect: change.effect,
       severity: change.severity,
@@ -59,6 +53,5 @@ export function summarizePlan(plan: PlanResult): PlanSummary {
     }
   }
   if (rows.length === 0) return { ...base, kind: 'nothing', headline: plan.summary || serviceTexts.nothingChanges }
-  const objects = `${rows.length} ${rows.length === 1 ? 'object changes' : 'objects change'}`
-  return { ...base, kind: 'changes', headline: plan.summary || objects }
+  return { ...base, kind: 'changes', headline: plan.summary || serviceTexts.objectsChange(rows.length) }
 }

@@ -1,13 +1,13 @@
 import type { Connection, Operation, PlanResult, Pod, Scaling, ServiceObjects } from '../../../api/types'
 import { isMask, withDots, withoutMasks } from '../../../lib/form/masks'
 import { choices, limitSentence, sizes } from '../../../lib/scaling'
-import { sharedTexts } from '../../../lib/texts'
+import { operationVerbs, sharedTexts } from '../../../lib/texts'
 import { changeRequest, draftOf, onTopOf } from './change'
 import { credentialOrder, credentialTitle, endpointLines, snippets, webAddress } from './connect'
 import { desiredText, seen } from './facts'
 import { summarizePlan } from './plan-summary'
 import { doingNow, recentLine } from './recent'
-import { serviceTexts } from './texts'
+import { changeTexts, credentialTexts, pastTexts, serviceTexts } from './texts'
 import { groups, spread } from './topology'
 
 const now = Date.parse('2026-11-21T14:20:00')
@@ -35,12 +35,12 @@ describe('asked for', () => {
     }
     expect(desiredText(service)).toEqual({
       big: 'Standard, 3 brokers',
-      small: `Kafka 4.3.1, package 2.4.0. ${serviceTexts.updateAvailable('2.4.1')}`,
+      small: `Kafka ${serviceTexts.versions('4.3.1', '2.4.0')}. ${serviceTexts.updateAvailable('2.4.1')}`,
     })
     expect(desiredText({ ...service, server_version: '', update: null }).small).toBe('Kafka 2.4.0')
     expect(
       desiredText({ ...service, desired: { ...service.desired, plan: '', replicas: { broker: 1 } }, update: null }).big,
-    ).toBe('Own values, 1 broker')
+    ).toBe(`${serviceTexts.ownValues}, 1 broker`)
     const copies = { ...service, scaling: [scaling({ title: 'Copies of each version' })], update: null }
     expect(desiredText(copies).big).toBe('Standard, 3 copies of each version')
     expect(desiredText({ ...copies, desired: { ...service.desired, replicas: { broker: 1 } } }).big).toBe(
@@ -69,7 +69,7 @@ describe('seen', () => {
       ),
     ).toEqual({
       verdict: 'unknown',
-      since: 'since 14:02',
+      since: sharedTexts.since('14:02'),
       text: serviceTexts.lastSeen('plant-ham', 'healthy', '14:02'),
     })
   })
@@ -91,7 +91,7 @@ describe('seen', () => {
       ),
     ).toEqual({
       verdict: 'degraded',
-      since: 'since 13:48',
+      since: sharedTexts.since('13:48'),
       text: 'Disk 91 % full.',
     })
   })
@@ -137,30 +137,31 @@ describe('topology', () => {
       },
     ],
   })
+  const place = `${serviceTexts.onNode('n1')} · a`
   test.each([
-    ['ready', pod({}), 'healthy', 'node n1 · a'],
+    ['ready', pod({}), 'healthy', place],
     [
       'starting',
       pod({ ready: false, phase: 'Pending', node: '', zone: '', reason: 'ContainerCreating' }),
       'progressing',
-      'ContainerCreating · not on a node yet',
+      `ContainerCreating · ${serviceTexts.noNode}`,
     ],
     [
       'without its image',
       pod({ ready: false, phase: 'Pending', reason: 'ImagePullBackOff', message: 'image x not found' }),
       'failed',
-      'image x not found · node n1 · a',
+      `image x not found · ${place}`,
     ],
-    ['finished', pod({ ready: false, phase: 'Succeeded' }), 'healthy', 'node n1 · a'],
-    ['restarted', pod({ restarts: 2 }), 'healthy', 'node n1 · a · 2 restarts'],
-    ['on a lost node', pod({ ready: false, phase: 'Unknown' }), 'unknown', 'node n1 · a'],
+    ['finished', pod({ ready: false, phase: 'Succeeded' }), 'healthy', place],
+    ['restarted', pod({ restarts: 2 }), 'healthy', `${place} · ${serviceTexts.restarts(2)}`],
+    ['on a lost node', pod({ ready: false, phase: 'Unknown' }), 'unknown', place],
   ])('a pod that is %s', (_, given, verdict, detail) => {
     expect(groups(objects([given]))[0]?.pods[0]).toMatchObject({ verdict, detail })
   })
   test('a workload whose pods have all ended is done', () => {
     const ended = pod({ ready: false, phase: 'Succeeded' })
-    expect(groups(objects([ended]))[0]?.count).toBe('done')
-    expect(groups(objects([ended, pod({})]))[0]?.count).toBe('1 of 2 ready')
+    expect(groups(objects([ended]))[0]?.count).toBe(serviceTexts.podsEnded)
+    expect(groups(objects([ended, pod({})]))[0]?.count).toBe(serviceTexts.podsReady(1, 2))
   })
   test('a group bears the title of the package, else its component, else the name of its workload', () => {
     const named = (over: Partial<ServiceObjects['workloads'][number]>) =>
@@ -178,11 +179,11 @@ describe('topology', () => {
     expect(order).toEqual(['b-2', 'b-10', 'b-1'])
   })
   test.each([
-    [[], 'no pods'],
-    [[pod({ node: '', zone: '' })], '1 pod'],
-    [[pod({}), pod({ node: 'n2' })], '2 pods on 2 nodes'],
-    [[pod({}), pod({ node: 'n2', zone: 'b' })], '2 pods on 2 nodes in 2 zones'],
-    [[pod({}), pod({ node: 'n2', ready: false, phase: 'Succeeded' })], '1 pod on 1 node'],
+    [[], serviceTexts.noPods],
+    [[pod({ node: '', zone: '' })], serviceTexts.pods(1)],
+    [[pod({}), pod({ node: 'n2' })], serviceTexts.podsOnNodes(2, 2)],
+    [[pod({}), pod({ node: 'n2', zone: 'b' })], serviceTexts.podsInZones(2, 2, 2)],
+    [[pod({}), pod({ node: 'n2', ready: false, phase: 'Succeeded' })], serviceTexts.podsOnNodes(1, 1)],
   ])('the spread of %#', (pods, expected) => {
     expect(spread(objects(pods))).toBe(expected)
   })
@@ -211,11 +212,16 @@ describe('the plan of a change', () => {
       refusals: [],
       summary: '',
     })
-    expect(summary).toMatchObject({ kind: 'changes', headline: '3 objects change', restarts: 1, touchesData: true })
+    expect(summary).toMatchObject({
+      kind: 'changes',
+      headline: serviceTexts.objectsChange(3),
+      restarts: 1,
+      touchesData: true,
+    })
     expect(summary.rows.map((row) => `${row.action} ${row.what}`)).toEqual([
-      'Deleted PersistentVolumeClaim data',
-      'Changed StatefulSet db',
-      'Changed ConfigMap a',
+      `${changeTexts.delete} PersistentVolumeClaim data`,
+      `${changeTexts.change} StatefulSet db`,
+      `${changeTexts.change} ConfigMap a`,
     ])
   })
   test('a Job that is made anew comes after what was asked for', () => {
@@ -286,8 +292,8 @@ describe('connect', () => {
   }
   test('addresses say from where they work', () => {
     expect(endpointLines(connection.endpoints, 'prod-eu').map((line) => `${line.title}: ${line.address}`)).toEqual([
-      'Address, inside prod-eu: db.ns.svc:5432',
-      'Address, from outside: [2001:db8::1]:5432',
+      `${serviceTexts.address}, ${serviceTexts.inside('prod-eu')}: db.ns.svc:5432`,
+      `${serviceTexts.address}, ${serviceTexts.outside}: [2001:db8::1]:5432`,
     ])
   })
   test('only addresses of the web are opened', () => {
@@ -316,8 +322,8 @@ describe('connect', () => {
       'ca.crt',
     ])
     expect(['uri', 'ca.crt', 'replication_password'].map(credentialTitle)).toEqual([
-      'Connection string',
-      'Certificate',
+      credentialTexts.uri,
+      credentialTexts['ca.crt'],
       'Replication password',
     ])
   })
@@ -382,15 +388,18 @@ describe('secrets in values', () => {
 test('recent operations are past sentences', () => {
   const operation = (kind: string, state: Operation['state'], title?: string) =>
     ({ kind, state, error: title ? { title } : null }) as Operation
-  expect(recentLine(operation('scale', 'succeeded'))).toMatchObject({ text: 'Scaled', icon: 'scale' })
+  expect(recentLine(operation('scale', 'succeeded'))).toMatchObject({ text: pastTexts.scale, icon: 'scale' })
   expect(recentLine(operation('install', 'failed', 'No node has room'))).toMatchObject({
-    text: 'Install failed',
+    text: serviceTexts.failed(operationVerbs.install.noun),
     detail: 'No node has room',
   })
   expect(doingNow(operation('change', 'failed', 'Quota used up'))).toEqual({
-    big: 'Nothing',
-    small: 'Last: change failed, Quota used up',
+    big: serviceTexts.doingNothing,
+    small: serviceTexts.last(serviceTexts.failed(operationVerbs.change.noun), 'Quota used up'),
   })
-  expect(doingNow(operation('change', 'running'))).toEqual({ big: 'Change in progress', small: '' })
-  expect(doingNow(null)).toEqual({ big: 'Nothing', small: '' })
+  expect(doingNow(operation('change', 'running'))).toEqual({
+    big: serviceTexts.inProgress(operationVerbs.change.noun),
+    small: '',
+  })
+  expect(doingNow(null)).toEqual({ big: serviceTexts.doingNothing, small: '' })
 })

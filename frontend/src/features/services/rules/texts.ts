@@ -1,5 +1,5 @@
 /** The sentences of the service pages. */
-import { agreeing, listed } from '../../../lib/format'
+import { agreeing, count, listed } from '../../../lib/format'
 
 export const serviceTexts = {
   whoMayScale: 'Owners and members can scale.',
@@ -34,4 +34,67 @@ export const serviceTexts = {
       : `${started} started, ${refused} ${agreeing(refused, 'was', 'were')} refused.`,
   asksFor: (sums: string[]) => `Asks for ${sums.join(', ')}`,
   updateAvailable: (version: string) => `Package ${version} is available`,
+  ownValues: 'Own values',
+  versions: (server: string, version: string) => `${server}, package ${version}`,
+  onNode: (node: string) => `node ${node}`,
+  noNode: 'not on a node yet',
+  restarts: (restarts: number) => count(restarts, 'restart'),
+  podsEnded: 'done',
+  podsReady: (ready: number, desired: number) => `${ready} of ${desired} ready`,
+  noPods: 'no pods',
+  pods: (pods: number) => count(pods, 'pod'),
+  podsOnNodes: (pods: number, nodes: number) => `${count(pods, 'pod')} on ${count(nodes, 'node')}`,
+  podsInZones: (pods: number, nodes: number, zones: number) =>
+    `${count(pods, 'pod')} on ${count(nodes, 'node')} in ${zones} zones`,
+  objectsChange: (objects: number) => `${objects} ${agreeing(objects, 'object changes', 'objects change')}`,
+  address: 'Address',
+  inside: (cluster: string) => `inside ${cluster}`,
+  outside: 'from outside',
+  foundAutomatically: 'found automatically',
+  usedBy: 'Used by',
+  failed: (noun: string) => `${noun} failed`,
+  inProgress: (noun: string) => `${noun} in progress`,
+  doingNothing: 'Nothing',
+  last: (what: string, detail: string) =>
+    `Last: ${what.charAt(0).toLowerCase()}${what.slice(1)}${detail ? `, ${detail}` : ''}`,
+  upToDate: 'up to date',
+  behind: (amount: string) => `${amount} behind`,
+  toldOfUpdates: 'You are told of updates and install them yourself.',
+  dataKept: (cluster: string, namespace: string) =>
+    `Its data is kept in ${cluster}, namespace ${namespace}: ` +
+    'installing the same package under this name finds it again.',
+  ownMachine: 'On your machine',
+  worksInside: 'inside the cluster',
+  selected: (services: number) => `${count(services, 'service')} selected`,
+}
+
+/** What a plan does to an object. */
+export const changeTexts = {
+  create: 'Created',
+  change: 'Changed',
+  delete: 'Deleted',
+  replace: 'Replaced',
+}
+
+/** What the usual keys of credentials are called. */
+export const credentialTexts: Record<string, string> = {
+  username: 'User',
+  password: 'Password',
+  uri: 'Connection string',
+  database: 'Database',
+  host: 'Host',
+  port: 'Port',
+  'ca.crt': 'Certificate',
+  jdbc_uri: 'JDBC address',
+  'jdbc-url': 'JDBC address',
+}
+
+/** What an operation that has succeeded is called, by its kind. */
+export const pastTexts: Record<string, string> = {
+  install: 'Installed',
+  change: 'Changed',
+  rollback: 'Rolled back',
+  scale: 'Scaled',
+  uninstall: 'Uninstalled',
+  retry: 'Retried',
 }

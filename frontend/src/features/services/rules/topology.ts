@@ -2,6 +2,7 @@
 
 import type { Pod, ServiceObjects, VerdictName } from '../../../api/types'
 import { titleFromKey } from '../../../lib/form/fields'
+import { serviceTexts } from './texts'
 
 export interface PodTile {
   name: string
@@ -39,8 +40,8 @@ function tile(pod: Pod): PodTile {
     progressing: 'Starting',
     unknown: 'Unknown',
   }
-  const restarts = pod.restarts > 0 ? `${pod.restarts} ${pod.restarts === 1 ? 'restart' : 'restarts'}` : ''
-  const place = pod.node ? `node ${pod.node}` : 'not on a node yet'
+  const restarts = pod.restarts > 0 ? serviceTexts.restarts(pod.restarts) : ''
+  const place = pod.node ? serviceTexts.onNode(pod.node) : serviceTexts.noNode
   return {
     name: pod.name,
     verdict,
@@ -59,8 +60,8 @@ export function groups(objects: Pick<ServiceObjects, 'workloads'>): Group[] {
     title: workload.title || (workload.component ? titleFromKey(workload.component) : workload.name),
     count:
       workload.pods.length > 0 && workload.pods.every(hasEnded)
-        ? 'done'
-        : `${workload.ready} of ${workload.desired} ready`,
+        ? serviceTexts.podsEnded
+        : serviceTexts.podsReady(workload.ready, workload.desired),
     verdict: workload.verdict,
     reason: workload.reason,
     pods: [...workload.pods]
@@ -75,8 +76,7 @@ export function spread(objects: Pick<ServiceObjects, 'workloads'>): string {
   const distinct = (values: string[]) => new Set(values.filter(Boolean)).size
   const zones = distinct(pods.map((pod) => pod.zone))
   const nodes = distinct(pods.map((pod) => pod.node))
-  const first = `${pods.length} ${pods.length === 1 ? 'pod' : 'pods'}`
-  if (pods.length === 0) return 'no pods'
-  if (zones > 1) return `${first} on ${nodes} ${nodes === 1 ? 'node' : 'nodes'} in ${zones} zones`
-  return nodes > 0 ? `${first} on ${nodes} ${nodes === 1 ? 'node' : 'nodes'}` : first
+  if (pods.length === 0) return serviceTexts.noPods
+  if (zones > 1) return serviceTexts.podsInZones(pods.length, nodes, zones)
+  return nodes > 0 ? serviceTexts.podsOnNodes(pods.length, nodes) : serviceTexts.pods(pods.length)
 }

@@ -1,6 +1,7 @@
 /** How a service gets its updates, in words. */
 import type { Updates, UpdateWindow, VerdictName } from '../../../api/types'
 import { ownTimeZone } from '../../../lib/time-zones'
+import { serviceTexts } from './texts'
 
 export const days = [
   ['mon', 'Monday'],
@@ -27,7 +28,7 @@ export function windowText({ days: chosen, from, to, time_zone }: UpdateWindow):
 }
 
 export function choiceText(updates: Updates): string {
-  if (!updates.automatic) return 'You are told of updates and install them yourself.'
+  if (!updates.automatic) return serviceTexts.toldOfUpdates
   const when = updates.window ? `: ${windowText(updates.window)}` : ', at any time'
   return `Versions that their publisher rolls out are installed by themselves${when}.`
 }

@@ -25,10 +25,10 @@ const member = (
 
 test('the plan and the services that are wanted are what was asked for', () => {
   expect(desiredText({ plan: 'small', members: [member('a'), member('b', 'unknown', 'planned')] })).toBe(
-    'Small, 2 services',
+    stackTexts.desired('Small', 2),
   )
   expect(desiredText({ plan: 'large', members: [member('a'), member('b', 'unknown', 'uninstalled')] })).toBe(
-    'Large, 1 service',
+    stackTexts.desired('Large', 1),
   )
 })
 
@@ -78,7 +78,7 @@ test('while it is being installed, a service whose turn has not come is nothing 
 
 test('a service that is not there says whether it comes or has gone', () => {
   expect(absence(member('a', 'unknown', 'planned'))).toBe(stackTexts.planned)
-  expect(absence(member('a', 'unknown', 'uninstalled'))).toBe('Uninstalled')
+  expect(absence(member('a', 'unknown', 'uninstalled'))).toBe(stackTexts.memberUninstalled)
 })
 
 test('bindings lead to the services at their other end', () => {

@@ -1,7 +1,6 @@
 /** What the page of a stack says of it. */
 
 import type { Stack, StackMember, VerdictName } from '../../../api/types'
-import { count } from '../../../lib/format'
 import { isActive } from '../../../lib/operations'
 import { sharedTexts } from '../../../lib/texts'
 import { stackTexts } from './texts'
@@ -11,7 +10,7 @@ const here = (stack: Pick<Stack, 'members'>): StackMember[] => stack.members.fil
 /** "Small, 4 services". */
 export function desiredText(stack: Pick<Stack, 'plan' | 'members'>): string {
   const left = stack.members.filter((each) => each.state !== 'uninstalled').length
-  return `${stack.plan.charAt(0).toUpperCase()}${stack.plan.slice(1)}, ${count(left, 'service')}`
+  return stackTexts.desired(`${stack.plan.charAt(0).toUpperCase()}${stack.plan.slice(1)}`, left)
 }
 
 /** The worst of the services that are there, and how many are well. */
@@ -35,7 +34,7 @@ export function seen(stack: Pick<Stack, 'state' | 'members' | 'health' | 'operat
 
 /** What stands in the place of the health of a service that is not there. */
 export function absence(member: Pick<StackMember, 'state'>): string {
-  return member.state === 'planned' ? stackTexts.planned : 'Uninstalled'
+  return member.state === 'planned' ? stackTexts.planned : stackTexts.memberUninstalled
 }
 
 /** The names of services as the members that use them know them. */

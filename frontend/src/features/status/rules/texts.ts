@@ -3,4 +3,5 @@
 export const statusTexts = {
   fine: 'The portal runs as it should.',
   noClusters: 'No cluster is connected.',
+  title: 'Portal status',
 }

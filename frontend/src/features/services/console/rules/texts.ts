@@ -6,6 +6,8 @@ export const consoleTexts = {
   lost: 'The connection was lost',
   connected: (where: string) => `Connected to ${where}. Press Esc, then Tab to leave the terminal.`,
   notRunning: 'The container is not running; its logs tell why.',
+  closed: 'The console is closed',
+  exitCode: (code: number) => `Its exit code is ${code}.`,
 }
 
 export interface Ended {
@@ -15,7 +17,7 @@ export interface Ended {
 }
 
 const reasons: Record<string, [title: string, detail: string]> = {
-  closed: ['The console is closed', 'Nothing of it runs any more.'],
+  closed: [consoleTexts.closed, 'Nothing of it runs any more.'],
   idle: ['The console was closed', 'Nothing was typed for long.'],
   longest: ['The console was closed', 'It had been open as long as a console may be.'],
   left: [consoleTexts.lost, 'The portal did not hear from this page. What ran in the console has ended.'],
@@ -26,5 +28,5 @@ const reasons: Record<string, [title: string, detail: string]> = {
 export function endTexts({ why, exitCode, problem }: Ended): [title: string, detail: string] {
   if (problem) return [problem.title, problem.detail]
   if (why !== 'exited') return reasons[why] ?? [consoleTexts.lost, 'What ran in the console has ended.']
-  return exitCode ? [consoleTexts.ended, `Its exit code is ${exitCode}.`] : [consoleTexts.ended, '']
+  return exitCode ? [consoleTexts.ended, consoleTexts.exitCode(exitCode)] : [consoleTexts.ended, '']
 }

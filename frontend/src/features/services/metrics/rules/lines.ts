@@ -1,5 +1,6 @@
 /** From the series of a panel to the lines of its plot: at most four, told apart by hue and dash. */
 import type { MetricPanel } from '../../../../api/types'
+import { metricTexts } from './texts'
 
 export type Values = readonly (number | null)[]
 export interface Line {
@@ -36,7 +37,7 @@ function limitsOf(series: MetricPanel['series']): { label: string; values: Value
     else found.set(key, { label, values, others: 0 })
   }
   return [...found.values()].map(({ label, values, others }) => ({
-    label: others ? `${label} and ${others} more` : label,
+    label: others ? metricTexts.moreLines(label, others) : label,
     values,
   }))
 }

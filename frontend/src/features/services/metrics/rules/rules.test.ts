@@ -72,7 +72,7 @@ test('series differ by dash; equal limits of several pods are one line', () => {
   expect(lines.map(({ label, hue }) => [label, hue])).toEqual([
     ['a', 1],
     ['b', 2],
-    ['Size of x and 1 more', 0],
+    [metricTexts.moreLines('Size of x', 1), 0],
     ['Size of z', 0],
   ])
   expect(new Set(lines.map(({ dash }) => dash.join())).size).toBe(4)
@@ -108,7 +108,7 @@ test('one sentence says the newest value, the least and the most', () => {
   )
   const summary = summaryOf(two)
   expect(summary && sentence(summary, two, times, 661_000)).toEqual({
-    newest: 'Now 0.3 cores',
+    newest: `${metricTexts.now} 0.3 cores`,
     isNow: true,
     range: metricTexts.range('0.1 cores', '0.6 cores'),
   })
@@ -157,8 +157,8 @@ test('usage has a bar where something limits it', () => {
     volumes: [{ name: 'data-0', used: 7 * GiB, capacity: 8 * GiB }],
   }
   expect(usageLines(now)).toEqual([
-    { title: 'CPU', text: '0.2 cores, 0.5 cores requested', part: { used: 0.2, of: 0.5 } },
-    { title: 'Memory', text: '1 GiB requested', part: null },
+    { title: metricTexts.cpu, text: `0.2 cores, ${metricTexts.requested('0.5 cores')}`, part: { used: 0.2, of: 0.5 } },
+    { title: metricTexts.memory, text: metricTexts.requested('1 GiB'), part: null },
     { title: 'data-0', text: '7 GiB of 8 GiB', part: { used: 7 * GiB, of: 8 * GiB } },
   ])
   const volumes = [5, 1, 7, null, 3, 2].map((used, at) => ({ name: `data-${at}`, used, capacity: 8 }))
@@ -166,7 +166,7 @@ test('usage has a bar where something limits it', () => {
     usageLines({ ...now, volumes })
       .slice(2)
       .map(({ title }) => title),
-  ).toEqual(['data-2', 'data-0', 'data-4', '2 more volumes'])
+  ).toEqual(['data-2', 'data-0', 'data-4', metricTexts.moreVolumes(2)])
 })
 
 test('volumes are spoken of from 80 percent on, the fullest first', () => {

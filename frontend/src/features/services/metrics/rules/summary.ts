@@ -64,7 +64,7 @@ export function sentence(
 ): Sentence {
   const step = (times[1] ?? 0) - (times[0] ?? 0)
   const isNow = now / 1000 - (times[at] ?? 0) <= Math.max(step * late, 120)
-  const when = isNow ? 'Now' : `At ${timeText(times[at] ?? 0, now)}`
+  const when = isNow ? metricTexts.now : `At ${timeText(times[at] ?? 0, now)}`
   return {
     newest: `${when} ${formatValue(value, unit)}${label ? ` (${label})` : ''}`,
     isNow,

@@ -10,4 +10,10 @@ export const metricTexts = {
   volumesFull: (names: string[], fullest: string, percent: number) =>
     `${listed(names)} are nearly full, ${fullest} by ${percent} %`,
   range: (least: string, most: string) => `Least ${least}, most ${most}`,
+  now: 'Now',
+  cpu: 'CPU',
+  memory: 'Memory',
+  requested: (amount: string) => `${amount} requested`,
+  moreVolumes: (others: number) => `${others} more volumes`,
+  moreLines: (label: string, others: number) => `${label} and ${others} more`,
 }

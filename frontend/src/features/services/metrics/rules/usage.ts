@@ -13,7 +13,7 @@ export interface UsageLine {
 }
 
 function line(title: string, { used, requested, limit }: Usage, format: (amount: number) => string): UsageLine {
-  const requestedText = requested === null ? '' : `${format(requested)} requested`
+  const requestedText = requested === null ? '' : metricTexts.requested(format(requested))
   if (used === null) return { title, text: requestedText || 'not known', part: null }
   const of = limit ?? requested
   const text =
@@ -34,10 +34,10 @@ export function usageLines({ cpu, memory, volumes }: MetricsNow): UsageLine[] {
   const shown = known.length > mostVolumes ? byShare(known).slice(0, mostVolumes - 1) : known
   const others = known.length - shown.length
   return [
-    line('CPU', cpu, cores),
-    line('Memory', memory, bytes),
+    line(metricTexts.cpu, cpu, cores),
+    line(metricTexts.memory, memory, bytes),
     ...shown.map(({ name, used, capacity }) => line(name, { used, requested: null, limit: capacity }, bytes)),
-    ...(others ? [{ title: `${others} more volumes`, text: 'less full', part: null }] : []),
+    ...(others ? [{ title: metricTexts.moreVolumes(others), text: 'less full', part: null }] : []),
   ]
 }
 
