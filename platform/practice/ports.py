@@ -29,7 +29,7 @@ _HTTP = re.compile(rb"(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) ")
 
 
 def port_of(query: Mapping[str, str], headers: Mapping[str, str]) -> int:
-    """The port that is asked for; raises 400 when it is none, or not over this connection."""
+    """Return the port that is asked for; raise 400 when it is invalid or cannot be forwarded over this connection."""
     if headers.get("Upgrade", "").lower() != "websocket":
         raise bad_request("Upgrade request required: a practice cluster forwards ports over WebSocket only")
     given = query.get("ports", "")
@@ -39,7 +39,7 @@ def port_of(query: Mapping[str, str], headers: Mapping[str, str]) -> int:
 
 
 def listens(pod: Obj, port: int) -> bool:
-    """Whether a container of the pod runs that declares the port. Where none declares any, all of them answer."""
+    """Return whether a running container of the pod declares the port; where none declares any, all ports answer."""
     rows = (pod.get("status") or {}).get("containerStatuses") or []
     running = {row["name"] for row in rows if "running" in (row.get("state") or {})}
     declared = [(one["name"], p["containerPort"]) for one in pod["spec"]["containers"] for p in one.get("ports") or []]
@@ -69,7 +69,7 @@ async def serve(raw: web.Request, cluster: SimulatedCluster, port: int, is_open:
 
 
 async def _first_bytes(socket: web.WebSocketResponse) -> bytes:
-    """What the client says first: the whole head of a request of HTTP; nothing when it waits for the server."""
+    """Return what the client sends first: the whole head of an HTTP request; nothing when it waits for the server."""
     received = b""
     try:
         async with asyncio.timeout(FIRST_WORD_SECONDS) as limit:

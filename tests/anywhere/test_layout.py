@@ -14,6 +14,10 @@ import pytest
 from django.conf import settings
 
 SOURCES = ("platform", "catalog", "metering", "rollouts", "services", "support", "scripts", "helm-charts")
+NO_IMPERATIVE = re.compile(
+    r"[^A-Z]|(A|An|The|This|These|That|Those|It|One|All|Each|Every|No|None|True|False|If"
+    r"|How|What|When|Where|Whether|Which|Who|Whoever|Why|\w+[^s\W]s)\b"  # the last: "Returns", "Seconds"
+)
 
 
 def test_the_source_root_is_no_package_and_python_s_own_module_is_found():
@@ -66,6 +70,18 @@ def test_no_two_classes_have_one_name(python_nodes):
         if isinstance(node, ast.ClassDef) and not is_found_by_django(path, node.name):
             files[node.name].append(str(path))
     assert {name: paths for name, paths in files.items() if len(paths) > 1} == {}
+
+
+def test_the_docstring_of_a_function_begins_with_a_verb(python_nodes):
+    """Write "Return …" or what is done. Scripts of charts are left out: a change there restarts users' pods."""
+    found = [
+        f"{path}:{node.lineno}"
+        for path, node in python_nodes
+        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)
+        and path.parts[0] != "helm-charts"
+        and NO_IMPERATIVE.match(ast.get_docstring(node) or "")
+    ]
+    assert found == []
 
 
 def test_nothing_in_python_is_called_said(python_nodes):

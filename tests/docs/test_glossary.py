@@ -18,6 +18,7 @@ APPS = ("platform/anywhere", "catalog", "metering", "rollouts", "services", "sup
 CHARTS = ROOT / "helm-charts"
 REGISTER = r"\bregist(er|ers|ered|ering|ration|rations)\b"
 TRY_AGAIN = r"\btry again\b"
+LOOK_AFTER = r"\blook(s|ed|ing)? after\b"  # adopt a release, acknowledge an alert, maintain a package
 OTHER_MEANINGS = {"register a cluster"}  # what people may type into the palette
 TEXT_KEYS = {"title", "summary", "description", "reason", "way", "help", "danger", "creates", "notes"}
 MACHINES = re.compile(
@@ -54,10 +55,15 @@ def sentences() -> list[tuple[str, str]]:
     return found + [(name(path), text) for path in browser for text in typescript_sentences(path)]
 
 
-@pytest.mark.parametrize("pattern", [REGISTER, TRY_AGAIN], ids=["connect", "retry"])
+@pytest.mark.parametrize("pattern", [REGISTER, TRY_AGAIN, LOOK_AFTER], ids=["connect", "retry", "adopt"])
 def test_no_sentence_has_another_word_than_the_glossary(sentences, pattern):
     found = [(file, text) for file, text in sentences if re.search(pattern, text, re.I)]
     assert [(file, text) for file, text in found if text.strip() not in OTHER_MEANINGS] == []
+
+
+def test_neither_the_docs_nor_the_help_of_commands_and_api_say_look_after():
+    paths = [*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), ROOT / "docs/reference/openapi.yaml"]
+    assert [name(path) for path in paths if re.search(LOOK_AFTER, " ".join(path.read_text().split()), re.I)] == []
 
 
 def texts(data: Any, key: str = "") -> Iterator[str]:

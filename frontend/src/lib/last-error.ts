@@ -1,4 +1,4 @@
-/** The error of a query; while it is tried anew, the one it had. */
+/** The error of a query; while it is tried again, the one it had. */
 import type { UseQueryResult } from '@tanstack/react-query'
 import { useState } from 'react'
 

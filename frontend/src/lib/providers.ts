@@ -1,4 +1,4 @@
-/** The providers the user looks after, and their packages. */
+/** The providers the user maintains, and their packages. */
 import { queryOptions } from '@tanstack/react-query'
 import { api, nextPath } from '../api/client'
 import type { Page, Provider, ProviderPackage } from '../api/types'

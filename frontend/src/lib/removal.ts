@@ -3,7 +3,7 @@ import { queryOptions } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { Removal } from '../api/types'
 
-/** Read anew each time a dialog opens: what is listed is what will happen. */
+/** Read again each time a dialog opens: what is listed is what will happen. */
 export const removalQuery = (noun: 'services' | 'stacks', id: string) =>
   queryOptions({
     queryKey: ['removal', noun, id],

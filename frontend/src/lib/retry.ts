@@ -32,7 +32,7 @@ function afterOwnEdits(error: unknown, email: string): number | null {
 
 /**
  * It is refused when somebody has changed its subject after the operation, until told to go by a newer generation. Who
- * mends a member of a stack and then retries the stack is not asked about their own change.
+ * fixes a member of a stack and then retries the stack is not asked about their own change.
  */
 export function useRetry({ subject: { type, id }, generation }: Pick<Operation, 'subject' | 'generation'>) {
   const queryClient = useQueryClient()

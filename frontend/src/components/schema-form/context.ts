@@ -25,7 +25,7 @@ export interface SchemaFormState {
   onChange: (path: string, value: Json | undefined) => void
   onSecret: (path: string, value: string) => void
   onUndo: (path: string) => void
-  /** What stands below each field for who looks after the form. */
+  /** What stands below each field for the form's maintainer. */
   tools?: (field: FormField) => ReactNode
   /** Says that the text of a field cannot be read. */
   report: ReportUnreadable

@@ -37,7 +37,7 @@ export interface SchemaFormProps {
   isInstalled?: boolean
   /** Paths that another control of the page sets, such as the replicas a plan decides. */
   hiddenPaths?: string[]
-  /** What stands below each field for who looks after the form. */
+  /** What stands below each field for the form's maintainer. */
   tools?: SchemaFormState['tools']
   onChange: (values: Values) => void
   onSecrets: (secrets: SecretValues) => void
@@ -71,7 +71,7 @@ function Group({
   const { isChanged, errors, secrets, mode } = useSchemaForm()
   const bad = group.fields.some((field) => errorsAt(errors, field.path).length > 0)
   const changed = (path: string) => isChanged(path) || Boolean(secrets[path])
-  // Opened by what is wrong, it stays open when that is mended.
+  // Opened by what is wrong, it stays open when that is fixed.
   const [opened, setOpened] = useState(false)
   const [wasBad, setWasBad] = useState(false)
   if (bad !== wasBad) {

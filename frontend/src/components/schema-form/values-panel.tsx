@@ -84,7 +84,7 @@ export function ValuesPanel({
 
   const open = (next: View) => {
     setView(next)
-    if (problems.length > 0) return // the text stays to be mended
+    if (problems.length > 0) return // the text stays to be fixed
     if (next === 'edit') write(values)
     else setDraft(null)
   }

@@ -18,7 +18,7 @@ import { membersQuery } from '../../lib/members'
 import { joinValues, valuesOf } from '../../lib/service-filters'
 import { auditQuery } from './api/list-audit'
 import { type ActivityFilters, subjects } from './rules/filters'
-import { actionIcon, actionText, byDay, dayTitle, detailText, type Line, operationOf } from './rules/sentence'
+import { type ActivityLine, actionIcon, actionText, byDay, dayTitle, detailText, operationOf } from './rules/sentence'
 import { activityTexts } from './rules/texts'
 
 function Subject({ entry, org }: { entry: AuditEntry; org: string }): ReactElement {
@@ -51,7 +51,7 @@ function Subject({ entry, org }: { entry: AuditEntry; org: string }): ReactEleme
   return <b>{name}</b>
 }
 
-function Entry({ line, org }: { line: Line; org: string }): ReactElement {
+function Entry({ line, org }: { line: ActivityLine; org: string }): ReactElement {
   const { entry, times, since, actor } = line
   const detail = detailText(entry.detail)
   const operation = operationOf(entry.detail)

@@ -411,7 +411,7 @@ describe('one cluster', () => {
   })
 })
 
-test('what somebody installed with Helm is listed when asked for, and can be looked after', async () => {
+test('what somebody installed with Helm is listed when asked for, and can be adopted', async () => {
   answer('get', 'clusters/c1/', cluster)
   const release = {
     name: 'shop',
@@ -425,7 +425,7 @@ test('what somebody installed with Helm is listed when asked for, and can be loo
     health: 'healthy',
     reason: '',
   }
-  answer('get', 'clusters/c1/releases/', { results: [release, { ...release, name: 'ill', status: 'failed' }] })
+  answer('get', 'clusters/c1/releases/', { results: [release, { ...release, name: 'broken', status: 'failed' }] })
   const calls = answer(
     'post',
     'clusters/c1/releases/adopt/',
@@ -435,10 +435,10 @@ test('what somebody installed with Helm is listed when asked for, and can be loo
   answer('get', 'operations/o1/', problem('x', 'On the way', ''), 404)
   const { user, path } = renderAt('/o/tern/clusters/c1')
   await user.click(await screen.findByRole('button', { name: 'Look for releases' }))
-  expect(await screen.findByRole('button', { name: 'Look after ill' })).toBeDisabled()
-  await user.click(screen.getByRole('button', { name: 'Look after shop' }))
-  const dialog = await screen.findByRole('dialog', { name: 'Look after shop?' })
-  await user.click(within(dialog).getByRole('button', { name: 'Look after it' }))
+  expect(await screen.findByRole('button', { name: 'Adopt broken' })).toBeDisabled()
+  await user.click(screen.getByRole('button', { name: 'Adopt shop' }))
+  const dialog = await screen.findByRole('dialog', { name: 'Adopt shop?' })
+  await user.click(within(dialog).getByRole('button', { name: 'Adopt' }))
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o1'))
   expect(calls[0]?.body).toEqual({ name: 'shop', namespace: 'web' })
 })

@@ -1,7 +1,7 @@
 /** The draft in this browser's storage, kept while the tab lives. */
 import { useCallback, useState } from 'react'
 import { withoutSecrets } from '../../lib/form/masks'
-import { beginDraft, type Draft } from './rules/draft'
+import { beginDraft, type InstallDraft } from './rules/draft'
 
 const keyOf = (id: string) => `anywhere.install.${id}`
 
@@ -19,12 +19,12 @@ function stored(id: string): string | null {
  */
 export function useDraft(
   id: string,
-  former: Partial<Draft>,
-  wished: Partial<Draft>,
-): [Draft, (change: Partial<Draft>, secretPaths: string[]) => void] {
-  const [draft, setDraft] = useState<Draft>(() => beginDraft(stored(id), former, wished))
+  former: Partial<InstallDraft>,
+  wished: Partial<InstallDraft>,
+): [InstallDraft, (change: Partial<InstallDraft>, secretPaths: string[]) => void] {
+  const [draft, setDraft] = useState<InstallDraft>(() => beginDraft(stored(id), former, wished))
   const change = useCallback(
-    (part: Partial<Draft>, secretPaths: string[]) =>
+    (part: Partial<InstallDraft>, secretPaths: string[]) =>
       setDraft((before) => {
         const after = { ...before, ...part }
         try {

@@ -28,7 +28,7 @@ import { preflightQuery, valuesRefusal } from '../../lib/preflight'
 import { useInstall } from './api/install'
 import { nameCheckQuery } from './api/name-check'
 import { canInstallOn, chooseCluster, choosePlan, clusterRefusal, pickedCluster } from './rules/choice'
-import { type Draft, serverErrors } from './rules/draft'
+import { type InstallDraft, serverErrors } from './rules/draft'
 import { refusalAtField } from './rules/refusal'
 import { withStandIns } from './rules/stand-ins'
 import { installTexts } from './rules/texts'
@@ -100,8 +100,8 @@ export function useInstallForm({
   version: string
   /** What the draft is stored under. */
   draftId: string
-  draft: Draft
-  setDraft: (change: Partial<Draft>, secretPaths: string[]) => void
+  draft: InstallDraft
+  setDraft: (change: Partial<InstallDraft>, secretPaths: string[]) => void
 }): InstallFormState {
   const navigate = useNavigate()
   const queryClient = useQueryClient()
@@ -109,7 +109,7 @@ export function useInstallForm({
   const [secrets, setSecrets] = useState<SecretValues>({})
   const key = useRef(newIdempotencyKey())
   const [unreadable, onUnreadable] = useUnreadable()
-  const changed = (part: Partial<Draft>) => {
+  const changed = (part: Partial<InstallDraft>) => {
     key.current = newIdempotencyKey()
     if (install.error) install.reset()
     setDraft(part, form.secrets)
@@ -278,7 +278,7 @@ export function useInstallForm({
     },
     setWithout: (next) => changed({ without: next }),
     setHookTimeout: (next) => changed({ hookTimeout: next }),
-    // A first question that is still being answered is asked anew only once it is given up.
+    // A first question that is still being answered is asked again only once it is given up.
     checkAgain: () => {
       void queryClient.cancelQueries({ queryKey: preflight.queryKey }).then(() => check.refetch())
       void names.refetch()

@@ -13,7 +13,7 @@ import { Skeleton, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
 import { Moment } from '../../components/time'
 import { amounts } from '../../lib/format'
-import { useLooksAfter } from '../../lib/looks-after'
+import { useIsMaintainer } from '../../lib/is-maintainer'
 import { packageQuery, referenceOf } from '../../lib/packages'
 import { useMayChange, useOrg } from '../../lib/session'
 import { FitCard } from './components/fit-card'
@@ -167,7 +167,7 @@ function Deprecated({ org, item, cluster }: { org: string; item: Package; cluste
 
 function Ready({ org, item }: { org: string; item: Package }): ReactElement {
   const mayChange = useMayChange()
-  const looksAfter = useLooksAfter(org, item.provider.slug)
+  const isMaintainer = useIsMaintainer(org, item.provider.slug)
   // The cluster it is chosen for goes on to the install.
   const { cluster } = useSearch({ from: '/app/o/$org/catalogue/$package' })
   const current = item.versions.find((each) => each.version === item.version)
@@ -208,7 +208,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
               <span>{item.license}</span>
             </>
           )}
-          {looksAfter && item.kind === 'package' && (
+          {isMaintainer && item.kind === 'package' && (
             <>
               <span>·</span>
               <Link

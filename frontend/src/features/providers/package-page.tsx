@@ -14,20 +14,20 @@ import { count } from '../../lib/format'
 import { packageQuery } from '../../lib/packages'
 import { providerPackagesQuery } from '../../lib/providers'
 import { ChannelsCard } from './components/channels-card'
-import { NotesDialog, StateDialog, type Step } from './components/version-dialogs'
+import { NotesDialog, StateDialog, type VersionState } from './components/version-dialogs'
 import { VisibilityCard } from './components/visibility-card'
 
 /** The states that a person may give a version from the one it has, as the portal allows them. */
-const next: Record<PackageVersion['state'], Step[]> = {
+const next: Record<PackageVersion['state'], VersionState[]> = {
   draft: ['withdrawn'],
   checked: ['listed', 'withdrawn'],
   listed: ['deprecated', 'withdrawn'],
   deprecated: ['listed', 'withdrawn'],
   withdrawn: ['listed', 'deprecated'],
 }
-const verbs: Record<Step, string> = { listed: 'List', deprecated: 'Deprecate', withdrawn: 'Withdraw' }
+const verbs: Record<VersionState, string> = { listed: 'List', deprecated: 'Deprecate', withdrawn: 'Withdraw' }
 
-type Opened = { version: PackageVersion; step: Step | 'notes' }
+type Opened = { version: PackageVersion; step: VersionState | 'notes' }
 
 function VersionRow({
   provider,
@@ -151,7 +151,7 @@ function Ready({ item, provider }: { item: Package; provider: string }): ReactEl
   )
 }
 
-export function PackagePage(): ReactElement {
+export function ProviderPackagePage(): ReactElement {
   const { provider, package: name } = useParams({ from: '/app/p/$provider/packages/$package' })
   const query = useQuery(packageQuery(`${provider}/${name}`))
   return (

@@ -10,7 +10,7 @@ import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { rolloutsQuery } from './api/rollouts'
 import { ProviderTabs } from './components/provider-tabs'
 import { RolloutCard } from './components/rollout-card'
-import { StartRollout } from './components/start-rollout'
+import { StartRolloutDialog } from './components/start-rollout'
 import { providerTexts } from './rules/texts'
 
 export function RolloutsPage(): ReactElement {
@@ -47,7 +47,7 @@ export function RolloutsPage(): ReactElement {
       >
         {(list) => list.map((rollout) => <RolloutCard key={rollout.id} rollout={rollout} provider={provider} />)}
       </QueryView>
-      {starting && <StartRollout provider={provider} onClose={() => setStarting(false)} />}
+      {starting && <StartRolloutDialog provider={provider} onClose={() => setStarting(false)} />}
     </>
   )
 }

@@ -20,7 +20,7 @@ const rolloutsRoute = createRoute({
 export const packageVersionsRoute = createRoute({
   getParentRoute: () => providerRoute,
   path: '/packages/$package',
-  component: lazyRouteComponent(() => import('./package-page'), 'PackagePage'),
+  component: lazyRouteComponent(() => import('./package-page'), 'ProviderPackagePage'),
 })
 
 export const correctRoute = createRoute({

@@ -16,7 +16,7 @@ import { referenceOf } from '../../lib/packages'
 import { useMayChange } from '../../lib/session'
 import { stackQuery } from '../../lib/subjects'
 import { ChangeDialog } from './components/change-dialog'
-import { UninstallDialog } from './components/uninstall-dialog'
+import { UninstallStackDialog } from './components/uninstall-dialog'
 import { absence, boundTo, desiredText, seen } from './rules/stack'
 import { stackTexts } from './rules/texts'
 
@@ -240,7 +240,7 @@ function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
           </table>
         )}
       </section>
-      <UninstallDialog
+      <UninstallStackDialog
         stack={stack}
         org={org}
         opened={search.do === 'uninstall' && stack.state === 'present'}

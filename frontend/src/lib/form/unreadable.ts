@@ -4,7 +4,7 @@
  */
 import { useCallback, useEffect, useState } from 'react'
 
-/** Says what is wrong at a place of the form, null when it is mended. */
+/** Says what is wrong at a place of the form, null when it is fixed. */
 export type ReportUnreadable = (place: string, problem: string | null) => void
 
 /** What cannot be read now, null for nothing, and the way for the parts of the form to say it. */

@@ -19,7 +19,7 @@ export function actorName(entry: Pick<AuditEntry, 'actor'>): string {
 }
 
 /** The same done several times in a row is one line, with the newest of them. */
-export interface Line {
+export interface ActivityLine {
   entry: AuditEntry
   times: number
   /** When it was done first. */
@@ -27,17 +27,17 @@ export interface Line {
   /** Null when the line above, of the same day, is of the same person. */
   actor: string | null
 }
-export interface Day {
+export interface ActivityDay {
   key: string
-  lines: Line[]
+  lines: ActivityLine[]
 }
 
 const what = (entry: AuditEntry) =>
   JSON.stringify([actorName(entry), entry.action, entry.subject, detailText(entry.detail)])
 
 /** Entries, newest first, as lines by local day. */
-export function byDay(entries: AuditEntry[]): Day[] {
-  const days: Day[] = []
+export function byDay(entries: AuditEntry[]): ActivityDay[] {
+  const days: ActivityDay[] = []
   let above: AuditEntry | undefined
   for (const entry of entries) {
     const key = new Date(entry.at).toDateString()

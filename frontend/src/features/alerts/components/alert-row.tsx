@@ -59,7 +59,7 @@ function Acts({ alert, org }: { alert: Alert; org: string }): ReactElement {
           small
           busy={acknowledge.isPending}
           aria-label={`Acknowledge ${alert.title}`}
-          title="Others see that you look after it, and reminders end."
+          title="Others see that you have acknowledged it, and reminders end."
           onClick={() => set(true)}
         >
           Acknowledge

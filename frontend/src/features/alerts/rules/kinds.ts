@@ -11,7 +11,7 @@ export interface KindField {
   optional?: boolean
   placeholder?: string
 }
-export interface Kind {
+export interface ChannelKindInfo {
   title: string
   fields: KindField[]
 }
@@ -25,7 +25,7 @@ const webhookUrl = (help: string, placeholder: string): KindField => ({
   placeholder,
 })
 
-export const kinds: Record<ChannelKindName, Kind> = {
+export const kinds: Record<ChannelKindName, ChannelKindInfo> = {
   email: {
     title: 'Email',
     fields: [

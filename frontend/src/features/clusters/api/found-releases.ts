@@ -1,4 +1,4 @@
-/** The Helm releases of a cluster that no portal looks after, and looking after one. */
+/** The Helm releases of a cluster that no portal manages, and adopting one. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { FoundRelease, Operation } from '../../../api/types'

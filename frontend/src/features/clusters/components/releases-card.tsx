@@ -25,10 +25,10 @@ function AdoptDialog({
   const follow = useFollow(org)
   return (
     <ConfirmDialog
-      title={`Look after ${release.name}?`}
+      title={`Adopt ${release.name}?`}
       opened
       onClose={onClose}
-      verb="Look after it"
+      verb="Adopt"
       busy={adopt.isPending}
       problem={adopt.error}
       onConfirm={() => follow(adopt.mutateAsync({ name: release.name, namespace: release.namespace }))}
@@ -66,9 +66,9 @@ function Rows({ releases, cluster, org }: { releases: FoundRelease[]; cluster: C
                   disabled={release.status !== 'deployed'}
                   title={release.status === 'deployed' ? undefined : `Helm says it is ${release.status}`}
                   onClick={() => setChosen(release)}
-                  aria-label={`Look after ${release.name}`}
+                  aria-label={`Adopt ${release.name}`}
                 >
-                  Look after it
+                  Adopt
                 </Button>
               </td>
             </tr>

@@ -4,7 +4,7 @@ import type { Amounts, Cluster, ClusterInventory } from '../../../api/types'
 import { bytes, cores } from '../../../lib/format'
 import { clusterTexts } from './texts'
 
-export interface Meter {
+export interface CapacityMeter {
   title: string
   used: string
   free: string
@@ -26,13 +26,20 @@ const plainNumber = (value: number) =>
   String(value >= 100 || Number.isInteger(value) ? Math.floor(value) : Math.floor(value * 10) / 10)
 const gib = (amount: number) => plainNumber(amount / 1024 ** 3)
 
-function meter(title: string, used: number, all: number, usedText: string, freeText: string, unit: string): Meter {
+function meter(
+  title: string,
+  used: number,
+  all: number,
+  usedText: string,
+  freeText: string,
+  unit: string,
+): CapacityMeter {
   const percent = share(used, all)
   return { title, used: usedText, free: freeText, percent, tight: percent >= 80, label: `${title}: ${usedText}${unit}` }
 }
 
 /** CPU, memory, pods and GPU when there are any; none when what is asked for may not be seen. */
-export function roomMeters(totals: ClusterInventory['totals']): Meter[] {
+export function roomMeters(totals: ClusterInventory['totals']): CapacityMeter[] {
   if (!totals?.requested) return []
   const { allocatable: all, requested: used } = totals
   const pods = { used: used.pods ?? 0, all: all.pods ?? 0 }

@@ -129,7 +129,7 @@ export function ClusterBlock({
             : 'Checked against your choices.')}{' '}
         {(!checking || slow) && (
           <button type="button" className="link-btn" onClick={onCheck}>
-            {checking ? 'Retry' : 'Check again'}
+            {checking || error ? 'Retry' : 'Check again'}
           </button>
         )}
       </p>

@@ -2,7 +2,7 @@
 import type { Values } from '../../../api/types'
 import { isTree } from '../../../lib/form/values'
 
-export interface Draft {
+export interface InstallDraft {
   /** Null follows the suggestion. */
   name: string | null
   namespace: string | null
@@ -16,7 +16,7 @@ export interface Draft {
   hookTimeout: string
 }
 
-export const emptyDraft: Draft = {
+export const emptyDraft: InstallDraft = {
   name: null,
   namespace: null,
   version: null,
@@ -28,7 +28,7 @@ export const emptyDraft: Draft = {
 }
 
 /** The draft a stored text holds; an empty one when it holds none. */
-export function readDraft(text: string | null): Draft {
+export function readDraft(text: string | null): InstallDraft {
   if (!text) return emptyDraft
   try {
     const stored: unknown = JSON.parse(text)
@@ -52,7 +52,11 @@ export function readDraft(text: string | null): Draft {
 }
 
 /** The stored draft, else one made of `former`, with what is wished laid over it. */
-export function beginDraft(text: string | null, former: Partial<Draft>, wished: Partial<Draft>): Draft {
+export function beginDraft(
+  text: string | null,
+  former: Partial<InstallDraft>,
+  wished: Partial<InstallDraft>,
+): InstallDraft {
   return { ...(text ? readDraft(text) : { ...emptyDraft, ...former }), ...wished }
 }
 

@@ -41,7 +41,7 @@ export function FitCard({ org, item }: { org: string; item: Package }): ReactEle
               className="link-btn"
               onClick={() => void (name.error ? name.refetch() : check.refetch())}
             >
-              Check again
+              Retry
             </button>
           </p>
         )}

@@ -14,7 +14,7 @@ import { providerTexts } from '../rules/texts'
 
 const shown = ['stages', 'watch_minutes', 'max_failures']
 
-export function StartRollout({ provider, onClose }: { provider: string; onClose: () => void }): ReactElement {
+export function StartRolloutDialog({ provider, onClose }: { provider: string; onClose: () => void }): ReactElement {
   const id = useId()
   const query = useQuery(providerPackagesQuery(provider))
   const { start } = useRollouts(provider)

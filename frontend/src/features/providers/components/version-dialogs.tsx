@@ -15,13 +15,17 @@ import { toast } from '../../../components/toasts'
 import { notesQuery, usePackageStates, type VersionDescription } from '../api/package-states'
 import { providerTexts } from '../rules/texts'
 
-export type Step = 'listed' | 'deprecated' | 'withdrawn'
+export type VersionState = 'listed' | 'deprecated' | 'withdrawn'
 
-const verbs: Record<Step, string> = { listed: 'List', deprecated: 'Deprecate', withdrawn: 'Withdraw' }
-const dones: Record<Step, string> = { listed: 'is listed', deprecated: 'is deprecated', withdrawn: 'is withdrawn' }
+const verbs: Record<VersionState, string> = { listed: 'List', deprecated: 'Deprecate', withdrawn: 'Withdraw' }
+const dones: Record<VersionState, string> = {
+  listed: 'is listed',
+  deprecated: 'is deprecated',
+  withdrawn: 'is withdrawn',
+}
 
 /** What becomes of the services that run the version. */
-function effect(step: Step, installs: number): string {
+function effect(step: VersionState, installs: number): string {
   const first = {
     listed: 'Whoever finds the package can install it again.',
     deprecated: 'It can still be installed, after a notice.',
@@ -45,7 +49,7 @@ export function StateDialog({
 }: {
   reference: string
   version: PackageVersion
-  step: Step
+  step: VersionState
   installs: number
   onClose: () => void
 }): ReactElement {

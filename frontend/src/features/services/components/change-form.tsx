@@ -19,9 +19,9 @@ import { packageFormQuery, packageQuery, referenceOf } from '../../../lib/packag
 import { serviceValuesQuery } from '../../../lib/service-values'
 import { serviceQuery } from '../../../lib/subjects'
 import { useChangeService } from '../api/change-service'
-import { changeRequest, type Draft, draftOf, onTopOf, type RequestedChange } from '../rules/change'
+import { type ChangeDraft, changeRequest, draftOf, onTopOf, type RequestedChange } from '../rules/change'
 import { PlanDialog } from './plan-dialog'
-import { ReleaseNotes } from './release-notes'
+import { ReleaseNotesPanel } from './release-notes'
 import { SizeChoice } from './size-choice'
 
 /** The service as it was when the form opened: what differs from it is the change. */
@@ -41,8 +41,8 @@ function Choices({
 }: {
   service: Service
   seen: Seen
-  draft: Draft
-  onChange: (draft: Draft) => void
+  draft: ChangeDraft
+  onChange: (draft: ChangeDraft) => void
 }): ReactElement {
   const { data } = useQuery(packageQuery(referenceOf(service.package)))
   const versions = data?.versions.filter((each) => each.state !== 'withdrawn').map((each) => each.version) ?? []
@@ -89,7 +89,7 @@ function Choices({
         )}
       </div>
       {draft.version !== service.version && (
-        <ReleaseNotes name={referenceOf(service.package)} after={service.version} until={draft.version} />
+        <ReleaseNotesPanel name={referenceOf(service.package)} after={service.version} until={draft.version} />
       )}
       {draft.plan !== seen.plan && draft.plan !== '' && (
         <SizeChoice service={service} seen={seen} draft={draft} onChange={onChange} />
@@ -110,9 +110,9 @@ function Fields({
   service: Service
   org: string
   form: PackageForm
-  draft: Draft
+  draft: ChangeDraft
   errors: FieldErrors
-  onChange: (draft: Draft) => void
+  onChange: (draft: ChangeDraft) => void
   onUnreadable: ReportUnreadable
 }): ReactElement {
   const { data: options } = useQuery(clusterOptionsQuery(service.cluster.id))
@@ -176,7 +176,7 @@ export function ChangeForm({
 }): ReactElement {
   const queryClient = useQueryClient()
   const [seen, setSeen] = useState<Seen>(() => seenOf(service, now))
-  const [draft, setDraft] = useState<Draft>(() => draftOf(seen))
+  const [draft, setDraft] = useState<ChangeDraft>(() => draftOf(seen))
   const [checking, setChecking] = useState(false)
   const [errors, setErrors] = useState<FieldErrors>({})
   const [unreadable, onUnreadable] = useUnreadable()
@@ -185,7 +185,7 @@ export function ChangeForm({
   const form = useQuery(packageFormQuery(referenceOf(service.package), draft.version))
   const request = changeRequest(seen, draft)
   const refused = change.error ? asProblem(change.error).fields : {}
-  const update = (next: Draft) => {
+  const update = (next: ChangeDraft) => {
     setDraft(next)
     setErrors({})
     change.reset()

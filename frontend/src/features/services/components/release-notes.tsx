@@ -16,7 +16,7 @@ const notesQuery = (name: string, after: string, until: string) =>
   })
 
 /** Nothing when no publisher wrote any: an upgrade does not wait for it. */
-export function ReleaseNotes({
+export function ReleaseNotesPanel({
   name,
   after,
   until,

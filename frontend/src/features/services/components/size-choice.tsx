@@ -4,7 +4,7 @@ import type { ReactElement } from 'react'
 import type { Size } from '../../../api/types'
 import { getPath, setPath, unsetPath } from '../../../lib/form/values'
 import { sizesQuery } from '../api/get-sizes'
-import type { Draft, RequestedChange } from '../rules/change'
+import type { ChangeDraft, RequestedChange } from '../rules/change'
 
 const sizes = (found: Size[], side: 'now' | 'plan') =>
   found.map((one) => `${one.title}: ${String(one[side])}`).join(', ')
@@ -17,8 +17,8 @@ export function SizeChoice({
 }: {
   service: { id: string; name: string }
   seen: RequestedChange & { generation: number }
-  draft: Draft
-  onChange: (draft: Draft) => void
+  draft: ChangeDraft
+  onChange: (draft: ChangeDraft) => void
 }): ReactElement | null {
   const { data } = useQuery(sizesQuery(service.id, draft.plan, draft.version, seen.generation))
   const found = data?.results ?? []

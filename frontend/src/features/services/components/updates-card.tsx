@@ -13,7 +13,7 @@ import { useFollow } from '../../../lib/follow'
 import { useMayChange } from '../../../lib/session'
 import { useRollbackService } from '../api/rollback-service'
 import { updatesQuery, useChooseUpdates } from '../api/updates'
-import { choiceText, type Day, days, lastUpdateText, usualWindow } from '../rules/updates'
+import { choiceText, days, lastUpdateText, usualWindow, type Weekday } from '../rules/updates'
 
 function ChooseUpdates({
   service,
@@ -33,7 +33,12 @@ function ChooseUpdates({
     event.preventDefault()
     const data = new FormData(event.currentTarget)
     const text = (name: string) => String(data.get(name) ?? '').trim()
-    const window = { days: data.getAll('days') as Day[], from: text('from'), to: text('to'), time_zone: text('zone') }
+    const window = {
+      days: data.getAll('days') as Weekday[],
+      from: text('from'),
+      to: text('to'),
+      time_zone: text('zone'),
+    }
     choose.mutate({ automatic, window: automatic && limited ? window : null }, { onSuccess: onClose })
   }
   return (

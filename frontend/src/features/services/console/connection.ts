@@ -1,10 +1,10 @@
 /** One open console: a WebSocket that carries bytes, and events about the console itself as JSON. */
 import { apiUrl } from '../../../api/client'
 import type { ProblemDetails } from '../../../api/types'
-import type { Place } from './rules/place'
+import type { ConsoleTarget } from './rules/place'
 import type { Ended } from './rules/texts'
 
-export interface Size {
+export interface TerminalSize {
   cols: number
   rows: number
 }
@@ -36,8 +36,8 @@ export class ConsoleConnection {
 
   constructor(
     service: string,
-    place: Place,
-    size: Size,
+    place: ConsoleTarget,
+    size: TerminalSize,
     private readonly listener: Listener,
   ) {
     const address = new URL(apiUrl(`services/${service}/console/`, { ...place, ...size }), window.location.href)
@@ -52,7 +52,7 @@ export class ConsoleConnection {
   type(text: string): void {
     this.send(this.text.encode(text))
   }
-  resize(size: Size): void {
+  resize(size: TerminalSize): void {
     this.send(JSON.stringify(size))
   }
   stay(): void {

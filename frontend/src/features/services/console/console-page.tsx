@@ -9,7 +9,7 @@ import { Button } from '../../../components/button'
 import { QueryView, SkeletonCard } from '../../../components/states'
 import { consolesQuery } from '../api/get-consoles'
 import type { ConsoleConnection } from './connection'
-import type { Place } from './rules/place'
+import type { ConsoleTarget } from './rules/place'
 import { consoleTexts, type Ended, endTexts } from './rules/texts'
 import { Terminal } from './terminal'
 
@@ -56,7 +56,7 @@ function useChoice(consoles: Consoles) {
     places.find((one) => one.pod === search.pod && one.container === (search.container ?? one.container)) ??
     places.find((one) => one.running) ??
     places[0]
-  const choose = (change: Place) => void navigate({ to: '.', search: change, replace: true })
+  const choose = (change: ConsoleTarget) => void navigate({ to: '.', search: change, replace: true })
   return { chosen, places, place, choose }
 }
 

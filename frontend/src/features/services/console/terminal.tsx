@@ -5,7 +5,7 @@ import { type ITheme, Terminal as Xterm } from '@xterm/xterm'
 import { type ReactElement, useEffect, useRef } from 'react'
 import { copyText } from '../../../components/copy-button'
 import { ConsoleConnection, type Listener } from './connection'
-import type { Place } from './rules/place'
+import type { ConsoleTarget } from './rules/place'
 
 /** The colours of the present scheme: a canvas and a terminal know no CSS variables. */
 function readTheme(area: HTMLElement): ITheme {
@@ -45,7 +45,7 @@ function pageKeys(terminal: Xterm): (event: KeyboardEvent) => boolean {
 
 export interface TerminalProps {
   service: string
-  place: Place
+  place: ConsoleTarget
   /** Output is read aloud; characters that no key has cannot be typed then. */
   forReader: boolean
   listener: Omit<Listener, 'onOutput'>

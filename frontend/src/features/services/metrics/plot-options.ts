@@ -2,7 +2,7 @@
 import uPlot from 'uplot'
 import type { MetricMark, MetricPanel } from '../../../api/types'
 import type { Palette } from './palette'
-import type { Line } from './rules/lines'
+import type { PlotLine } from './rules/lines'
 import type { Scale } from './rules/scale'
 import { timeText } from './rules/summary'
 import { onAxis } from './rules/units'
@@ -10,7 +10,7 @@ import { onAxis } from './rules/units'
 export interface Drawn {
   kind: MetricPanel['kind']
   unit: MetricPanel['unit']
-  lines: Line[]
+  lines: PlotLine[]
   times: number[]
   /** The ends of the time axis, in seconds. */
   ends: [number, number]
@@ -51,7 +51,7 @@ const paths: Record<MetricPanel['kind'], uPlot.Series.PathBuilder | undefined> =
 /** More areas than these cover each other until nobody can tell their colours. */
 const mostAreas = 2
 
-function seriesOf(line: Line, at: number, drawn: () => Drawn): uPlot.Series {
+function seriesOf(line: PlotLine, at: number, drawn: () => Drawn): uPlot.Series {
   const { kind, lines } = drawn()
   const isLimit = line.hue === 0
   const colour = (of: 'lines' | 'areas') => () => drawn().palette[of][drawn().lines[at]?.hue ?? 0] ?? ''

@@ -4,7 +4,7 @@ import { withoutMasks } from '../../../lib/form/masks'
 import { type SecretValues, withSecrets } from '../../../lib/form/secrets'
 import { isTree, sameJson } from '../../../lib/form/values'
 
-export interface Draft {
+export interface ChangeDraft {
   values: Values
   secrets: SecretValues
   plan: string
@@ -26,7 +26,7 @@ export interface ChangeRequest {
 }
 
 /** The draft a change starts from: what is asked for now, without the marks of secrets. */
-export function draftOf(now: RequestedChange): Draft {
+export function draftOf(now: RequestedChange): ChangeDraft {
   return { values: withoutMasks(now.values), secrets: {}, plan: now.plan, version: now.version }
 }
 
@@ -69,7 +69,7 @@ function repeated(before: Values, after: Values, newer: Values): Values {
 }
 
 /** The request for a draft; null when nothing differs. */
-export function changeRequest(seen: RequestedChange, draft: Draft): ChangeRequest | null {
+export function changeRequest(seen: RequestedChange, draft: ChangeDraft): ChangeRequest | null {
   const typed = Object.entries(draft.secrets)
     .filter(([, value]) => value !== '')
     .map(([path]) => path)
@@ -86,7 +86,7 @@ export function changeRequest(seen: RequestedChange, draft: Draft): ChangeReques
 }
 
 /** The same edit of a service that others have changed meanwhile. */
-export function onTopOf(seen: RequestedChange, draft: Draft, newer: RequestedChange): Draft {
+export function onTopOf(seen: RequestedChange, draft: ChangeDraft, newer: RequestedChange): ChangeDraft {
   return {
     values: repeated(withoutMasks(seen.values), draft.values, withoutMasks(newer.values)),
     secrets: draft.secrets,

@@ -23,7 +23,7 @@ export interface PlanSummary {
 
 const weight: Record<Change['severity'], number> = { data: 0, restart: 1, none: 2 }
 
-/** A Job cannot be changed, so packages make theirs anew with any change: that is never what was asked for. */
+/** A Job cannot be changed, so packages make theirs again with any change: that is never what was asked for. */
 const rank = ({ object, severity }: Change): number =>
   object.kind === 'Job' && severity !== 'data' ? weight.none + 1 : weight[severity]
 const keyOf = ({ object }: Change): string => `${object.kind}/${object.namespace}/${object.name}`

@@ -12,7 +12,7 @@ export const days = [
   ['sat', 'Saturday'],
   ['sun', 'Sunday'],
 ] as const
-export type Day = (typeof days)[number][0]
+export type Weekday = (typeof days)[number][0]
 
 /** What the form begins with: the nights of the weekend, where this browser is. */
 export const usualWindow = (): UpdateWindow => ({

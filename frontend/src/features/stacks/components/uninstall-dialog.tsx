@@ -9,7 +9,7 @@ import { useSeen } from '../../../lib/seen'
 import { useUninstallStack } from '../api/uninstall-stack'
 import { stackTexts } from '../rules/texts'
 
-export function UninstallDialog({
+export function UninstallStackDialog({
   stack,
   org,
   opened,

@@ -1,12 +1,12 @@
 /** Which console is open, and where: part of the address. */
-export interface Place {
+export interface ConsoleTarget {
   console?: string
   pod?: string
   container?: string
 }
 
-export function readPlace(search: Record<string, unknown>): Place {
-  const found: Place = {}
+export function readPlace(search: Record<string, unknown>): ConsoleTarget {
+  const found: ConsoleTarget = {}
   for (const key of ['console', 'pod', 'container'] as const) {
     const value = search[key]
     if (typeof value === 'string' && value !== '') found[key] = value

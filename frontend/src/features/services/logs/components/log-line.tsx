@@ -17,7 +17,7 @@ export interface LineView {
   onLink: (time: string) => void
 }
 
-export const Line = memo(function Line({
+export const LogLineRow = memo(function LogLineRow({
   row,
   lineView,
   isCurrent,

@@ -2,7 +2,7 @@
 import { useVirtualizer, type Virtualizer } from '@tanstack/react-virtual'
 import { type ReactElement, type UIEvent, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { indexAt, type LogBuffer, type LogRow, maxLines } from '../rules/buffer'
-import { Line, type LineView } from './log-line'
+import { type LineView, LogLineRow } from './log-line'
 
 type Lines = Virtualizer<HTMLDivElement, HTMLDivElement, number>
 
@@ -135,7 +135,7 @@ export function LogList(props: Props): ReactElement {
             return (
               row && (
                 <div key={item.key} ref={wraps ? lines.measureElement : undefined} data-index={item.index}>
-                  <Line
+                  <LogLineRow
                     row={row}
                     lineView={lineView}
                     isCurrent={row.seq === current}

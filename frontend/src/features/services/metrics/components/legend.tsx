@@ -3,7 +3,7 @@ import type { ReactElement } from 'react'
 import type { MetricPanel } from '../../../../api/types'
 import { Middle } from '../../../../components/middle'
 import { type SharedCursor, useCursorAt } from '../../../../lib/cursor'
-import type { Line } from '../rules/lines'
+import type { PlotLine } from '../rules/lines'
 import { timeText } from '../rules/summary'
 import { formatValue } from '../rules/units'
 
@@ -15,12 +15,12 @@ export function Legend({
   cursor,
   isFar,
 }: {
-  lines: Line[]
+  lines: PlotLine[]
   unit: MetricPanel['unit']
   times: number[]
   newest: number
   cursor: SharedCursor
-  isFar: (line: Line) => boolean
+  isFar: (line: PlotLine) => boolean
 }): ReactElement {
   const at = useCursorAt(cursor)
   const place = Math.min(at ?? newest, times.length - 1)

@@ -3,7 +3,7 @@ import { type ReactElement, useId, useMemo, useState } from 'react'
 import type { MetricMark, MetricPanel } from '../../../../api/types'
 import type { SharedCursor } from '../../../../lib/cursor'
 import type { Palette } from '../palette'
-import { isFolded, type Line, linesOf } from '../rules/lines'
+import { isFolded, linesOf, type PlotLine } from '../rules/lines'
 import { isFar, type Scale, scaleOf } from '../rules/scale'
 import { type Sentence, sentence, summaryOf } from '../rules/summary'
 import { formatValue } from '../rules/units'
@@ -22,7 +22,7 @@ export interface Common {
 }
 
 /** The scale of a plot: while the same length of time is shown it only grows. */
-function useScale(lines: Line[], unit: MetricPanel['unit'], span: number): Scale {
+function useScale(lines: PlotLine[], unit: MetricPanel['unit'], span: number): Scale {
   const [kept, setKept] = useState<{ span: number; scale: Scale } | null>(null)
   const scale = scaleOf(lines, unit, kept?.span === span ? kept.scale : undefined)
   if (kept?.span === span && kept.scale.from === scale.from && kept.scale.to === scale.to) return kept.scale

@@ -29,7 +29,7 @@ export interface PlotActs {
   onOpen: (mark: MetricMark) => void
 }
 
-/** The uPlot of a panel: made anew when other lines are shown, else only given the new values. */
+/** The uPlot of a panel: made again when other lines are shown, else only given the new values. */
 function useUPlot(drawn: Drawn, cursor: SharedCursor, acts: PlotActs) {
   const host = useRef<HTMLDivElement>(null)
   const plot = useRef<uPlot | null>(null)

@@ -2,10 +2,10 @@
 import type { MetricPanel } from '../../../../api/types'
 import { metricTexts } from './texts'
 
-export type Values = readonly (number | null)[]
-export interface Line {
+export type Samples = readonly (number | null)[]
+export interface PlotLine {
   label: string
-  values: Values
+  values: Samples
   /** 1 to 4; 0 for a request or a limit. */
   hue: number
   dash: number[]
@@ -19,7 +19,7 @@ const limitDashes = [
 ]
 
 /** At each time the value that stands at a share of the sorted ones; a gap where all have one. */
-function ranked(series: Values[], share: number): Values {
+function ranked(series: Samples[], share: number): Samples {
   return (series[0] ?? []).map((_, at) => {
     const known = series.flatMap((values) => values[at] ?? []).sort((a, b) => a - b)
     return known[Math.round((known.length - 1) * share)] ?? null
@@ -27,8 +27,8 @@ function ranked(series: Values[], share: number): Values {
 }
 
 /** Requests and limits, those with the same values as one: three pods have three equal limits. */
-function limitsOf(series: MetricPanel['series']): { label: string; values: Values }[] {
-  const found = new Map<string, { label: string; values: Values; others: number }>()
+function limitsOf(series: MetricPanel['series']): { label: string; values: Samples }[] {
+  const found = new Map<string, { label: string; values: Samples; others: number }>()
   for (const { label, values, limit } of series) {
     if (!limit) continue
     const key = `${label.split(' ')[0]} ${values.join()}`
@@ -43,7 +43,7 @@ function limitsOf(series: MetricPanel['series']): { label: string; values: Value
 }
 
 /** More series than four become the highest, the median and the lowest at each time. */
-export function linesOf({ series }: Pick<MetricPanel, 'series'>): Line[] {
+export function linesOf({ series }: Pick<MetricPanel, 'series'>): PlotLine[] {
   const measured = series.filter((one) => !one.limit)
   const values = measured.map((one) => one.values)
   const shown =

@@ -1,6 +1,6 @@
 /** The height of a plot: zero at the bottom, a round number at the top and half of it between. */
 import type { MetricUnit } from '../../../../api/types'
-import type { Line } from './lines'
+import type { PlotLine } from './lines'
 
 export interface Scale {
   from: number
@@ -21,7 +21,7 @@ const smallest: Record<MetricUnit, number> = {
 /** A limit so many times above all values is not drawn: the values would be a line at the bottom. */
 const farAway = 4
 
-const highest = (lines: Line[]): number =>
+const highest = (lines: PlotLine[]): number =>
   lines.reduce((top, { values }) => values.reduce<number>((most, value) => Math.max(most, value ?? most), top), 0)
 
 function roundUp(value: number, unit: MetricUnit): number {
@@ -33,13 +33,13 @@ function roundUp(value: number, unit: MetricUnit): number {
 }
 
 /** Whether a request or limit is too far above the values to be drawn with them. */
-export function isFar(line: Line, lines: Line[]): boolean {
+export function isFar(line: PlotLine, lines: PlotLine[]): boolean {
   const top = highest(lines.filter((each) => each.hue > 0))
   return line.hue === 0 && top > 0 && highest([line]) > top * farAway
 }
 
 /** The scale of some lines; it grows at once with them and does not shrink below `before`. */
-export function scaleOf(lines: Line[], unit: MetricUnit, before?: Scale): Scale {
+export function scaleOf(lines: PlotLine[], unit: MetricUnit, before?: Scale): Scale {
   const drawn = lines.filter((line) => !isFar(line, lines))
   const top = highest(drawn)
   if (unit === 'percent' && top <= 100) {

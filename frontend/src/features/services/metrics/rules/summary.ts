@@ -1,7 +1,7 @@
 /** A panel in one sentence, and as a table. */
 import type { MetricMark, MetricPanel } from '../../../../api/types'
 import { moment } from '../../../../lib/format'
-import type { Line } from './lines'
+import type { PlotLine } from './lines'
 import { metricTexts } from './texts'
 import { formatValue } from './units'
 
@@ -73,7 +73,13 @@ export function sentence(
 }
 
 /** What all lines show at one time: "14:02: cache-0 0.2 cores, limit 1 core". */
-export function spoken(lines: Line[], panel: Pick<MetricPanel, 'unit'>, time: number, at: number, now: number): string {
+export function spoken(
+  lines: PlotLine[],
+  panel: Pick<MetricPanel, 'unit'>,
+  time: number,
+  at: number,
+  now: number,
+): string {
   const values = lines.map((line) => {
     const value = line.values[at]
     return `${line.label} ${value === null || value === undefined ? 'no value' : formatValue(value, panel.unit)}`

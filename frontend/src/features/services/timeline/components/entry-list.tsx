@@ -9,10 +9,10 @@ import { Instant, TextWithTimes } from '../../../../components/time'
 import { duration, secondsBetween } from '../../../../lib/format'
 import { severityVerdict } from '../../../../lib/severities'
 import { timelineTexts } from '../rules/texts'
-import { type Kind, kinds } from '../rules/view'
+import { type EntryKind, kinds } from '../rules/view'
 
 const first = 50
-const shapes: Record<Kind, IconName> = {
+const shapes: Record<EntryKind, IconName> = {
   health: 'clock',
   operation: 'play',
   alert: 'bell',
@@ -102,8 +102,8 @@ export function EntryList({
   org: string
   /** The selected moment, in milliseconds. */
   selected: number | null
-  kind: Kind | undefined
-  choose: (kind: Kind | undefined) => void
+  kind: EntryKind | undefined
+  choose: (kind: EntryKind | undefined) => void
   onMoment: (at: number) => void
 }): ReactElement {
   const [isWhole, setWhole] = useState(false)
@@ -117,7 +117,7 @@ export function EntryList({
       </header>
       <div className="pad stack">
         <div className="chips line" role="group" aria-label="Kind">
-          {[undefined, ...(Object.keys(kinds) as Kind[])].map((each) => (
+          {[undefined, ...(Object.keys(kinds) as EntryKind[])].map((each) => (
             <button
               key={each ?? 'all'}
               type="button"

@@ -6,7 +6,7 @@ import { type SharedCursor, useCursorAt, useSharedCursor } from '../../../../lib
 import { dayAndTime } from '../../../../lib/format'
 import { severityVerdict } from '../../../../lib/severities'
 import { type Ends, holding, type Mark, marksOf, snapped, stopAfter, stopsOf } from '../rules/lanes'
-import { type Kind, kinds, zoomed } from '../rules/view'
+import { type EntryKind, kinds, zoomed } from '../rules/view'
 import { LogLane } from './log-lane'
 
 /** How near to an entry the pointer selects it, and from where on a movement marks a span: in pixels. */
@@ -114,9 +114,9 @@ function useAxis(entries: TimelineEntry[], ends: Ends, selected: number | null, 
   return { host, cursor, drag: drag && isDrag(drag) ? drag : null, on }
 }
 
-const drawn: Kind[] = ['health', 'operation', 'alert', 'event', 'restart']
+const drawn: EntryKind[] = ['health', 'operation', 'alert', 'event', 'restart']
 
-/** Drawn anew only with other entries, not as the cursor moves. */
+/** Drawn again only with other entries, not as the cursor moves. */
 const Tracks = memo(function Tracks({ entries, ends }: { entries: TimelineEntry[]; ends: Ends }): ReactElement {
   return (
     <>

@@ -1,6 +1,6 @@
 /** From entries to what is drawn on the lanes, and what held at a moment. */
 import type { TimelineEntry } from '../../../../api/types'
-import type { Kind } from './view'
+import type { EntryKind } from './view'
 
 /** The ends of the time axis, in milliseconds. */
 export type Ends = [number, number]
@@ -15,7 +15,7 @@ export interface Mark {
 export const endOf = ({ until }: TimelineEntry, ends: Ends): number => (until ? Date.parse(until) : ends[1])
 
 /** The marks of a lane, oldest first; what began before the axis begins with it. */
-export function marksOf(entries: TimelineEntry[], kind: Kind, ends: Ends): Mark[] {
+export function marksOf(entries: TimelineEntry[], kind: EntryKind, ends: Ends): Mark[] {
   const share = (at: number) => ((Math.min(Math.max(at, ends[0]), ends[1]) - ends[0]) / (ends[1] - ends[0])) * 100
   return entries
     .filter((entry) => entry.kind === kind && Date.parse(entry.at) <= ends[1] && endOf(entry, ends) >= ends[0])
@@ -28,7 +28,7 @@ export function marksOf(entries: TimelineEntry[], kind: Kind, ends: Ends): Mark[
 
 /** What went on at a moment: the health, operations that ran and alerts that were open. */
 export function holding(entries: TimelineEntry[], at: number, ends: Ends): TimelineEntry[] {
-  const lasting: Kind[] = ['health', 'operation', 'alert']
+  const lasting: EntryKind[] = ['health', 'operation', 'alert']
   return entries.filter(
     (entry) =>
       lasting.includes(entry.kind) && Date.parse(entry.at) <= at && (entry.until === null || endOf(entry, ends) > at),

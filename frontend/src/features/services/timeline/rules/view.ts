@@ -2,8 +2,8 @@
 import type { TimelineEntry } from '../../../../api/types'
 import { ranges, readTimeSpan, type TimeSpan } from '../../../../lib/time-span'
 
-export type Kind = TimelineEntry['kind']
-export const kinds: Record<Kind, string> = {
+export type EntryKind = TimelineEntry['kind']
+export const kinds: Record<EntryKind, string> = {
   health: 'Health',
   operation: 'Operations',
   alert: 'Alerts',
@@ -16,7 +16,7 @@ export interface TimelineView extends TimeSpan {
   /** The selected moment. */
   at?: string
   /** What the list is limited to. */
-  kind?: Kind
+  kind?: EntryKind
 }
 
 /** A link that names only a moment shows so much around it, in milliseconds. */
@@ -30,7 +30,7 @@ export function readTimelineView(search: Record<string, unknown>): TimelineView 
   const { at, kind } = search
   const view: TimelineView = readTimeSpan(search)
   if (typeof at === 'string' && !Number.isNaN(Date.parse(at))) view.at = at
-  if (typeof kind === 'string' && Object.hasOwn(kinds, kind)) view.kind = kind as Kind
+  if (typeof kind === 'string' && Object.hasOwn(kinds, kind)) view.kind = kind as EntryKind
   return view
 }
 

@@ -21,7 +21,7 @@ const ownRepositoriesQuery = (org: string) =>
     staleTime: 300_000,
   })
 
-export function useLooksAfter(org: string, provider: string): boolean {
+export function useIsMaintainer(org: string, provider: string): boolean {
   const isOwner = useRole() === 'owner'
   const isOwn = useQuery(providersQuery).data?.some((each) => each.slug === provider && each.organization === org)
   const repositories = useQuery({ ...ownRepositoriesQuery(org), enabled: isOwner && isOwn === false })
