@@ -5,8 +5,10 @@ from __future__ import annotations
 from typing import Any
 from uuid import UUID
 
+import orjson
 from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework import serializers
+from rest_framework.renderers import JSONRenderer
 from rest_framework.response import Response
 
 from anywhere.lib.api.serializers import Out
@@ -23,6 +25,14 @@ class NumbersOut(serializers.ListField):
     def to_representation(self, data: Any) -> Any:
         """Return them."""
         return data
+
+
+class NumbersRenderer(JSONRenderer):
+    """JSON by orjson, which writes numbers several times as fast."""
+
+    def render(self, data: Any, *_: Any, **__: Any) -> bytes:
+        """Return the document; what orjson does not know is written as by the other addresses."""
+        return orjson.dumps(data, default=self.encoder_class().default)
 
 
 class SeriesOut(Out):
@@ -111,6 +121,7 @@ class ServiceMetrics(ApiView):
     """The metrics of a service."""
 
     is_compressed = True
+    renderer_classes = (NumbersRenderer,)
 
     @extend_schema(
         operation_id="services_metrics",

@@ -59,7 +59,7 @@ class Source:
         try:
             for query, of_package in queries:
                 self._check(query, of_package)
-            rows = self._send(" or ".join(parts), grid, TOGETHER_SECONDS, MOST_TOGETHER)
+            rows = self._send(_union(parts), grid, TOGETHER_SECONDS, MOST_TOGETHER)
             found: list[Rows] = [[] for _ in queries]
             for row in rows:
                 found[int(row["metric"].pop(LABEL))].append(row)
@@ -96,6 +96,12 @@ class Source:
             as_form=len(expression) > LONGEST_IN_URL,
         )  # fmt: skip
         return list(document["data"]["result"])
+
+
+def _union(parts: Sequence[str]) -> str:
+    """Return the series of all expressions. Each `or` copies them, so a tree takes less time than a chain."""
+    half = len(parts) // 2
+    return f"({_union(parts[:half])} or {_union(parts[half:])})" if half else parts[0]
 
 
 def _answered(rows: Rows, grid: Grid) -> Answered:

@@ -33,12 +33,15 @@ from tests.support.browser import chromium, seat, sign_in
 ROUNDS = int(os.environ.get("ANYWHERE_BENCH_PAIRS", "20"))
 GOAL, PAGE_SECONDS = 1.3, 1.5
 PANELS = ("cpu", "memory", "restarts", "disk", "primary", "commands", "memory-for-data", "clients")
-AT_ONCE = 6  # questions, as the portal asks them
+PLANS = ("small", "standard")  # of Valkey; each service is named as its plan
+AT_ONCE = 6  # requests of the peer, as a browser sends them; the portal joins its queries into one
 WARM_UP = 2  # rounds that do not count
 PROXY = "/api/v1/namespaces/monitoring/services/http:prometheus:9090/proxy"
 HOURS = 26
 EVERY = 30  # seconds
 DATA = "/prometheus/data"
+Pod = dict[str, Any]
+Series = tuple[str, str, Mapping[str, str], float, float]  # kind, name, labels, first value, growth for each value
 
 
 def measure() -> Iterator[Result]:
@@ -56,10 +59,18 @@ def measure() -> Iterator[Result]:
 def _measure(portal: Any, client: Any, space: str) -> Iterator[Result]:
     (cluster,) = client.get("/api/v1/organizations/home/clusters/").json()["results"]
     wait_for(client, client.post(f"/api/v1/clusters/{cluster['id']}/monitoring/", json={}))
-    service = install(client, "valkey", "cache", space, values={"metrics": {"enabled": True}})
-    _write_history(space)
+    values = {"metrics": {"enabled": True}}
+    services = {plan: install(client, "valkey", plan, space, plan=plan, values=values) for plan in PLANS}
+    pods = json.loads(kubectl("-n", space, "get", "pods", "--field-selector=status.phase=Running", "-o", "json"))
+    _write_history([one for pod in pods["items"] for one in _series_of(pod)])
+    for plan, service in services.items():
+        own = [pod for pod in pods["items"] if pod["metadata"]["name"].startswith(plan)]
+        yield from _compare(client, service, _queries(space, plan, own), f"plan {plan}")
+    yield _page(portal, services[PLANS[-1]])
+
+
+def _compare(client: Any, service: str, asked: list[str], what: str) -> Iterator[Result]:
     address = kubectl("-n", "monitoring", "get", "pod", "prometheus-0", "-o", "jsonpath={.status.podIP}")
-    asked = _queries(client, service, space)
     access = direct_access()
     plain = {"Accept-Encoding": "identity"}  # as the portal asks; to compress takes Prometheus longer
     signed = {**plain, "Authorization": f"Bearer {access.token}"} if access.token else plain
@@ -80,8 +91,7 @@ def _measure(portal: Any, client: Any, space: str) -> Iterator[Result]:
         met = name != "median" or mine <= GOAL * peer
         goal = f"≤ {GOAL}×" if name == "median" else "none"
         note = f"peer: through the API server; by the address of the pod: {inside:.3f} s, ratio {mine / inside:.1f}"
-        yield Result(f"Metrics of 24 h in {len(PANELS)} panels, {name}", mine, peer, "s", goal, met, note)
-    yield _page(portal, service)
+        yield Result(f"Metrics of 24 h in {len(PANELS)} panels, {what}, {name}", mine, peer, "s", goal, met, note)
 
 
 def _portal(client: Any, service: str, end: int) -> float:
@@ -115,32 +125,43 @@ def _span(end: int) -> dict[str, int]:
     return {"from": end - 86_400, "to": end}
 
 
-def _queries(client: Any, service: str, space: str) -> list[str]:
+def _queries(space: str, name: str, pods: list[Pod]) -> list[str]:
     """Return what the portal asks for these panels."""
     board = yaml.safe_load((ROOT / "helm-charts/valkey/monitoring/dashboard.yaml").read_text())["panels"]
-    panels = common_panels(space, Members("cache-[0-9]+", ("data-cache-0",)), 300) + package_panels(
-        board, space, "cache"
-    )
+    claims = tuple(claim for pod in pods for claim in _claims(pod))
+    members = Members("|".join(pod["metadata"]["name"] for pod in pods), claims)
+    panels = common_panels(space, members, 300) + package_panels(board, space, name)
     return [query.expression for panel in panels if panel.id in PANELS for query in panel.queries]
 
 
-def _write_history(space: str) -> None:
+def _claims(pod: Pod) -> list[str]:
+    volumes = pod["spec"].get("volumes", [])
+    return [volume["persistentVolumeClaim"]["claimName"] for volume in volumes if "persistentVolumeClaim" in volume]
+
+
+def _series_of(pod: Pod) -> Iterator[Series]:
+    """Return the series that the panels read of a pod: of each container, of its volume and of its server."""
+    space, name = pod["metadata"]["namespace"], pod["metadata"]["name"]
+    labels = {"namespace": space, "pod": name}
+    for one in pod["spec"]["containers"]:
+        container = {**labels, "container": one["name"]}
+        yield "counter", "container_cpu_usage_seconds_total", container, 0.0, 1.5
+        yield "gauge", "container_memory_working_set_bytes", container, 5e7, 1e3
+        yield "gauge", "container_start_time_seconds", container, 1.7e9, 0.0
+    for claim in _claims(pod):
+        volume = {"namespace": space, "persistentvolumeclaim": claim}
+        yield "gauge", "kubelet_volume_stats_used_bytes", volume, 1e8, 1e4
+        yield "gauge", "kubelet_volume_stats_capacity_bytes", volume, 1e10, 0.0
+        yield "gauge", "redis_instance_info", {**labels, "role": "master" if name.endswith("-0") else "slave"}, 1.0, 0.0
+        yield "counter", "redis_commands_processed_total", labels, 0.0, 90.0
+        yield "gauge", "redis_memory_used_bytes", labels, 1e6, 100.0
+        yield "gauge", "redis_memory_max_bytes", labels, 1e8, 0.0
+        yield "gauge", "redis_connected_clients", labels, 5.0, 0.0
+
+
+def _write_history(series: list[Series]) -> None:
     """Write a day of values into Prometheus, as its own tool does from a file."""
-    pod, volume = {"namespace": space, "pod": "cache-0"}, {"namespace": space, "persistentvolumeclaim": "data-cache-0"}
-    container = {**pod, "container": "valkey"}
     end = int(time.time()) // EVERY * EVERY - 3 * 3600  # younger ones are in its head, which takes none from files
-    series: list[tuple[str, str, Mapping[str, str], float, float]] = [
-        ("counter", "container_cpu_usage_seconds_total", container, 0.0, 1.5),
-        ("gauge", "container_memory_working_set_bytes", container, 5e7, 1e3),
-        ("gauge", "container_start_time_seconds", container, 1.7e9, 0.0),
-        ("gauge", "kubelet_volume_stats_used_bytes", volume, 1e8, 1e4),
-        ("gauge", "kubelet_volume_stats_capacity_bytes", volume, 1e10, 0.0),
-        ("gauge", "redis_instance_info", {**pod, "role": "master"}, 1.0, 0.0),
-        ("counter", "redis_commands_processed_total", pod, 0.0, 90.0),
-        ("gauge", "redis_memory_used_bytes", pod, 1e6, 100.0),
-        ("gauge", "redis_memory_max_bytes", pod, 1e8, 0.0),
-        ("gauge", "redis_connected_clients", pod, 5.0, 0.0),
-    ]
     lines = []
     for kind, name, labels, first, step in series:
         shown = ",".join(f"{label}={json.dumps(value)}" for label, value in labels.items())

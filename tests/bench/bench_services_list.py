@@ -11,7 +11,7 @@ import django
 
 from tests.bench.result import Result, percentile
 
-ROWS, ORGANIZATIONS, PAGES = 10_000, 20, 60
+ROWS, PAGES = 10_000, 60
 LIMIT_MS = 30.0
 
 
@@ -34,12 +34,12 @@ def _measure() -> Iterator[Result]:
     from tests.support import factories
 
     alice = factories.user()
-    organizations = [factories.organization(owner=alice) for _ in range(ORGANIZATIONS)]
-    _fill(organizations, 10)
+    organization = factories.organization(owner=alice)
+    _fill(organization, 10)
     client = factories.client(alice)
-    address = f"/api/v1/organizations/{organizations[0].slug}/services/summaries/?limit=50&sort=severity"
+    address = f"/api/v1/organizations/{organization.slug}/services/summaries/?limit=50&sort=severity"
     few = _queries(client, address)
-    _fill(organizations, ROWS)
+    _fill(organization, ROWS)
     many = _queries(client, address)
     ours, peer = [], []
     bare = _bare_view()
@@ -50,7 +50,7 @@ def _measure() -> Iterator[Result]:
     yield Result("G6 list of services, p95", p95, percentile(peer, 0.95), "ms", f"≤ {LIMIT_MS:.0f} ms", p95 <= LIMIT_MS,
                  "peer: bare ModelViewSet of 10 columns")  # fmt: skip
     sent = len(client.get(address, headers={"Accept-Encoding": "gzip"}).content) / 1024
-    whole = len(client.get(f"/api/v1/organizations/{organizations[0].slug}/services/?limit=50").content) / 1024
+    whole = len(client.get(f"/api/v1/organizations/{organization.slug}/services/?limit=50").content) / 1024
     yield Result("G6 size of a page as it is sent", sent, whole, "KiB", "≤ 10 KiB", sent <= 10,
                  "peer: the whole documents, not compressed")  # fmt: skip
     yield Result("G6 queries of a page", many, few, "queries", "the same at 10 and 10 000 rows", many == few)
@@ -73,7 +73,7 @@ def _queries(client: Any, address: str) -> int:
     return len(captured)
 
 
-def _fill(organizations: list[Any], count: int) -> None:
+def _fill(organization: Any, count: int) -> None:
     from django.db import connection
 
     from anywhere.clusters.models import Cluster
@@ -84,20 +84,16 @@ def _fill(organizations: list[Any], count: int) -> None:
 
     package = Package.objects.filter(name="bench").first() or factories.package("bench")
     version = package.versions.first()
-    clusters = {o.pk: Cluster.objects.filter(organization=o).first() for o in organizations}
-    for organization in organizations:
-        if clusters[organization.pk] is None:
-            clusters[organization.pk] = Cluster.objects.create(
-                organization=organization, name="c", state="registered", server="https://c.example"
-            )
+    cluster, _ = Cluster.objects.get_or_create(
+        organization=organization, name="c", state="registered", server="https://c.example"
+    )
     services, operations = [], []
     for number in range(count):
-        organization = organizations[number % len(organizations)]
         operation = Operation(id=uuid.uuid4(), organization=organization, kind="install", state="succeeded",
                               subject_type="service", subject_name="s")  # fmt: skip
         operations.append(operation)
-        where = {"organization": organization, "cluster": clusters[organization.pk], "namespace": "n"}
-        verdict = ("healthy", "progressing", "degraded", "failed")[number // len(organizations) % 4]
+        where = {"organization": organization, "cluster": cluster, "namespace": "n"}
+        verdict = ("healthy", "progressing", "degraded", "failed")[number % 4]
         what = {"package": package, "version": version, "operation": operation, "verdict": verdict}
         services.append(Service(name=f"s-{uuid.uuid4().hex[:12]}", **where, **what))
     Operation.objects.bulk_create(operations, batch_size=2000)

@@ -23,7 +23,7 @@ from anywhere.kubernetes.gateway import (
     Ref,
 )
 from anywhere.kubernetes.kinds import resource_of
-from anywhere.kubernetes.responses import Answer, check_status, decode, error_of
+from anywhere.kubernetes.responses import Answer, check_status, decode, decode_numbers, error_of
 from anywhere.kubernetes.transport import FORM, Transport
 from anywhere.lib import helm_yaml, redact, tracing
 
@@ -251,8 +251,10 @@ class KubernetesClient:
         headers = {"Accept": "application/json", "Accept-Encoding": "identity", **self._headers()}
         call = Call(seconds, self.cancelled, max_bytes)
         if as_form:
-            return decode(self._post_form(target, headers | {"Content-Type": FORM}, dict(query), call).body)
-        return decode(self._send("GET", target + ("?" + urlencode(query) if query else ""), headers, None, call).body)
+            answer = self._post_form(target, headers | {"Content-Type": FORM}, dict(query), call)
+        else:
+            answer = self._send("GET", target + ("?" + urlencode(query) if query else ""), headers, None, call)
+        return decode_numbers(answer.body)
 
     def _post_form(self, target: str, headers: Mapping[str, str], form: dict[str, str], call: Call) -> Answer:
         """Return the answer to a query that is sent as a form; one that is cut off is requested again.

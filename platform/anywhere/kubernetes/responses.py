@@ -7,6 +7,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, NoReturn
 
+import orjson
+
 from anywhere.kubernetes.errors import (
     BadResponse,
     Conflict,
@@ -47,6 +49,14 @@ def decode(body: bytes) -> Any:
         return json.loads(body, parse_constant=_refuse_constant)
     except (ValueError, RecursionError) as exc:
         raise BadResponse(f"The server's answer is not JSON: {_excerpt(body)}") from exc
+
+
+def decode_numbers(body: bytes) -> Any:
+    """Return the same of a body with thousands of numbers, in less than half of the time; none has over 64 bits."""
+    try:
+        return orjson.loads(body)
+    except ValueError:
+        return decode(body)
 
 
 def _reason_and_message(answer: Answer) -> tuple[str, str]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -33,9 +33,14 @@ class Grid:
         """Return all times."""
         return list(range(self.start, self.end + 1, self.step))
 
-    def align(self, points: Iterable[Sequence[Any]]) -> Values:
+    def align(self, points: Sequence[Sequence[Any]]) -> Values:
         """Return a value for each time of [time, "value"] pairs, None where there is none or no finite number."""
-        values: Values = [None] * ((self.end - self.start) // self.step + 1)
+        count = (self.end - self.start) // self.step + 1
+        if len(points) == count and (points[0][0], points[-1][0]) == (self.start, self.end):  # the usual case: no gap
+            numbers = [float(text) for _, text in points]
+            if math.isfinite(sum(numbers)):
+                return [*numbers]
+        values: Values = [None] * count
         for moment, text in points:
             place, value = round((float(moment) - self.start) / self.step), float(text)
             if 0 <= place < len(values) and math.isfinite(value):

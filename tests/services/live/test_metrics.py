@@ -227,7 +227,7 @@ def test_a_real_prometheus_is_asked_once_and_each_query_alone_when_it_refuses(th
     sent = []
 
     def answer(path, query):
-        parts = query["query"].split(" or label_replace(")
+        parts = query["query"].split("label_replace(")[1:] or [""]
         sent.append(len(parts))
         if len(parts) > 1 and not is_taken:
             raise Invalid("many-to-many matching not allowed")

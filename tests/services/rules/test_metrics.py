@@ -30,6 +30,10 @@ def test_gaps_are_null():
     grid = Grid(300, 450, 30)
     points = [[300, "1"], [330.2, "2.5"], [420, "NaN"], [450, "+Inf"], [480, "7"], [270, "7"]]
     assert grid.align(points) == [1.0, 2.5, None, None, None, None]
+    whole = [[at, str(at)] for at in grid.times]
+    assert grid.align(whole) == grid.times
+    assert grid.align([*whole[:-1], [grid.end, "-Inf"]]) == [*grid.times[:-1], None]
+    assert grid.align([[at + grid.step, text] for at, text in whole]) == [None, *grid.times[:-1]]
 
 
 def workload(kind, name, *pods):
