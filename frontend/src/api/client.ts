@@ -39,6 +39,8 @@ export interface CallOptions {
   idempotencyKey?: string
   /** The generation of the service as it was seen: the request is refused when somebody has changed it since. */
   seen?: number | null
+  /** The same for what has no generation: the ETag of its address. */
+  tag?: string
 }
 
 /** A fresh key for one intent of the user. */
@@ -128,6 +130,9 @@ function keep(url: string, tag: string | null, answer: unknown): void {
   if (kept.size > mostKept) kept.delete(kept.keys().next().value ?? '')
 }
 
+/** The ETag of the last answer of a GET. */
+export const lastTag = (path: string): string | undefined => kept.get(apiUrl(path))?.tag
+
 /** Forgets every answer: who comes next is somebody else. */
 export function forgetAnswers(): void {
   kept.clear()
@@ -139,6 +144,7 @@ async function callOnce<T>(method: string, path: string, options: CallOptions = 
   if (method !== 'GET') headers['X-CSRFToken'] = csrfToken()
   if (options.idempotencyKey) headers['Idempotency-Key'] = options.idempotencyKey
   if (typeof options.seen === 'number') headers['If-Match'] = `"${options.seen}"`
+  if (options.tag) headers['If-Match'] = options.tag
   const url = apiUrl(path, options.query)
   const before = method === 'GET' ? kept.get(url) : undefined
   if (before) headers['If-None-Match'] = before.tag

@@ -70,10 +70,21 @@ class Client:
             self.fetch(refused.problem)
         return self._call(method, path, body, params, seen)
 
+    def edit(self, path: str, changed: Callable[[Any], Any]) -> Any:
+        """Return the JSON of a PUT of what `changed` makes of the document, unless that was changed meanwhile."""
+        found = self._send("GET", path, None, None, {})
+        body = changed(self._read(found))
+        return self._read(self._send("PUT", path, body, None, {"If-Match": found.headers.get("ETag", "*")}))
+
     def _call(self, method: str, path: str, body: Any, params: dict[str, Any] | None, seen: int | None) -> Any:
         headers = {"Idempotency-Key": str(uuid.uuid4())} if method in ("POST", "PATCH") else {}
         if seen is not None:
             headers["If-Match"] = f'"{seen}"'
+        return self._read(self._send(method, path, body, params, headers))
+
+    def _send(
+        self, method: str, path: str, body: Any, params: dict[str, Any] | None, headers: dict[str, str]
+    ) -> httpx.Response:
         for attempt in itertools.count():
             in_time = attempt < 2 or time.monotonic() < self.retry_until
             try:
@@ -84,7 +95,7 @@ class Client:
                     raise errors.server_unreachable(self.config.server, exc, code) from None
             else:
                 if answer.status_code not in UNAVAILABLE or not in_time:
-                    return self._read(answer)
+                    return answer
             time.sleep(min(0.5 * (attempt + 1), 3))
         raise AssertionError("unreachable")
 

@@ -39,8 +39,10 @@ def correct(
     if not file and not card:
         _print(package, client.get(address))
         return
-    corrections = read(file) if file else client.get(address)["corrections"]
-    found = client.call("PUT", address, {**corrections, **card})
+    if file:
+        found = client.call("PUT", address, {**read(file), **card})
+    else:
+        found = client.edit(address, lambda shown: {**shown["corrections"], **card})
     if output.options.json:
         output.document(found)
     else:

@@ -11,6 +11,7 @@ import pytest
 
 from anywhere.cli.client import Client
 from anywhere.cli.config import Config
+from anywhere.cli.errors import CliError
 from catalog.errors import version_exists
 from tests.catalog.archives import CHART, DEPLOYMENT, VALUES
 from tests.support.issuer import running_issuer
@@ -90,7 +91,7 @@ def test_a_ci_job_publishes_without_a_stored_secret(aw, provider, folder, tmp_pa
     assert "3.0.0 (edge)" in aw.run("catalog", "show", "shop")
 
 
-def test_a_publisher_corrects_a_chart_from_a_file_before_it_is_listed(aw, provider, folder, tmp_path):
+def test_a_publisher_corrects_a_chart_from_a_file_before_it_is_listed(aw, portal, provider, folder, tmp_path):
     (folder / "Chart.yaml").write_text(CHART.replace("name: web", "name: window"))
     corrections_file = tmp_path / "corrections.yaml"
     corrections_file.write_text("title: Shop window\nfields: [{path: no.such}]\n")
@@ -106,3 +107,13 @@ def test_a_publisher_corrects_a_chart_from_a_file_before_it_is_listed(aw, provid
     aw.run("catalog", "correct", "window", "--summary", "Shows goods.")
     assert "label: Tag" in aw.run("catalog", "correct", "window")
     assert "Shows goods." in aw.run("catalog", "show", "window")
+
+    def slowly(shown):
+        aw.run("catalog", "correct", "window", "--title", "Showcase")
+        return shown["corrections"]
+
+    client = Client(Config(server=portal.address, token=portal.token()))
+    with pytest.raises(CliError) as refused:
+        client.edit("catalog/packages/window/versions/1.0.0/corrections/", slowly)
+    assert refused.value.problem["code"] == "request.changed_meanwhile"
+    assert "Showcase" in aw.run("catalog", "correct", "window")

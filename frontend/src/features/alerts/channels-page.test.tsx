@@ -88,6 +88,7 @@ test('a failing channel says why, and a test shows its result', async () => {
 
 test('a change keeps the secret that nobody typed; quiet hours follow the time zone of who sets them', async () => {
   portal([chat])
+  answer('get', 'channels/k1/', chat)
   const calls = answer('patch', 'channels/k1/', chat)
   const { user } = renderAt('/o/tern/alerts/channels')
   await user.click(await screen.findByRole('button', { name: 'More for Chat' }))
@@ -115,6 +116,7 @@ test('a change keeps the secret that nobody typed; quiet hours follow the time z
 test('what the portal refuses is said at its field', async () => {
   portal([chat])
   const detail = { 'settings.url': ['This address is not allowed.'] }
+  answer('get', 'channels/k1/', chat)
   answer('patch', 'channels/k1/', problem('request.invalid', 'Invalid', 'Correct it.', detail), 400)
   const { user } = renderAt('/o/tern/alerts/channels')
   await user.click(await screen.findByRole('button', { name: 'More for Chat' }))

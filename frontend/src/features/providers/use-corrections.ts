@@ -11,6 +11,7 @@ import { trimmed } from './rules/corrections'
 const asJson = (corrections: Corrections) => JSON.parse(JSON.stringify(trimmed(corrections)))
 
 export function useCorrections(place: Place, start: Corrected) {
+  const [opened, setOpened] = useState(start)
   const [saved, setSaved] = useState<Corrections>(start.corrections)
   const [steps, setSteps] = useState<Corrections[]>([start.corrections])
   const corrections = steps.at(-1) ?? {}
@@ -40,7 +41,7 @@ export function useCorrections(place: Place, start: Corrected) {
       setSteps((before) => before.slice(0, -1))
     },
     save: async () => {
-      if (isChanged) await save.mutateAsync(trimmed(corrections))
+      if (isChanged) setOpened(await save.mutateAsync({ opened, body: trimmed(corrections) }))
       setSaved(corrections)
     },
     isSaving: save.isPending,

@@ -2,6 +2,7 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Channel, ChannelKind, Page } from '../../../api/types'
+import { saveForm } from '../../../lib/save-form'
 
 export const channelsQuery = (org: string) =>
   queryOptions({
@@ -31,9 +32,14 @@ export function useChannels(org: string) {
       mutationFn: (draft: ChannelDraft) => api.post<Channel>(`organizations/${org}/channels/`, draft),
       ...done,
     }),
+    edit: useMutation({
+      mutationFn: (form: { opened: Channel; body: ChannelDraft }) =>
+        saveForm('patch', `channels/${form.opened.id}/`, form),
+      ...done,
+    }),
     change: useMutation({
-      mutationFn: ({ id, ...change }: Partial<ChannelDraft> & { id: string; enabled?: boolean }) =>
-        api.patch<Channel>(`channels/${id}/`, change),
+      mutationFn: ({ id, enabled }: { id: string; enabled: boolean }) =>
+        api.patch<Channel>(`channels/${id}/`, { enabled }),
       ...done,
     }),
     remove: useMutation({ mutationFn: (id: string) => api.delete<void>(`channels/${id}/`), ...done }),

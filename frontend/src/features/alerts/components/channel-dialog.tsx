@@ -88,13 +88,14 @@ function ChannelFields({
   /** Gets the signing secret that was generated for a new channel. */
   onSecret: (secret: string) => void
 }): ReactElement {
-  const { add, change } = useChannels(org)
+  const { add, edit } = useChannels(org)
+  const [opened] = useState(channel)
   const first = offered.find((each) => each.available)?.kind ?? 'webhook'
   const [form, setForm] = useState<ChannelForm>(() => formOf(channel, first))
   const [wrong, setWrong] = useState<Record<string, string[]>>({})
   const element = useRef<HTMLFormElement>(null)
   const secretsSet = channel?.secrets_set ?? []
-  const failed = add.error ?? change.error
+  const failed = add.error ?? edit.error
   const problem = failed ? asProblem(failed) : null
   // The portal names a field of the settings with its path.
   const refused = Object.fromEntries(
@@ -113,7 +114,7 @@ function ChannelFields({
     const found = formErrors(form, secretsSet)
     setWrong(found)
     if (Object.keys(found).length > 0) return
-    if (channel) change.mutate({ id: channel.id, ...draftOf(form) }, { onSuccess: onClose })
+    if (opened) edit.mutate({ opened, body: draftOf(form) }, { onSuccess: onClose })
     else
       add.mutate(
         { kind: form.kind, ...draftOf(form) },
@@ -153,7 +154,7 @@ function ChannelFields({
       />
       <ChannelRoute org={org} form={form} errors={errors} change={update} />
       {problem && !isAtField ? <ProblemPanel problem={problem} alert /> : null}
-      <FormFooter busy={add.isPending || change.isPending} onCancel={onClose}>
+      <FormFooter busy={add.isPending || edit.isPending} onCancel={onClose}>
         {channel ? 'Save' : 'Add channel'}
       </FormFooter>
     </form>

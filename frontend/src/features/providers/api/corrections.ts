@@ -2,6 +2,7 @@
 import { keepPreviousData, queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Corrected, Corrections } from '../../../api/types'
+import { saveForm } from '../../../lib/save-form'
 
 export interface Place {
   provider: string
@@ -37,7 +38,8 @@ export function useCorrect(place: Place) {
     await queryClient.invalidateQueries({ queryKey: ['packages'] })
   }
   const save = useMutation({
-    mutationFn: (corrections: Corrections) => api.put<Corrected>(`${addressOf(place)}corrections/`, corrections),
+    mutationFn: (form: { opened: Corrected; body: Corrections }) =>
+      saveForm('put', `${addressOf(place)}corrections/`, { ...form, fields: ['corrections'] }),
     onSuccess: async (corrected) => {
       queryClient.setQueryData(keyOf(place), corrected)
       await refresh()

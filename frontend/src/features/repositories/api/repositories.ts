@@ -3,6 +3,7 @@ import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query
 import { api } from '../../../api/client'
 import type { Operation, Page, Repository, RepositoryReport, Suggestion } from '../../../api/types'
 import { operationEnd } from '../../../lib/operation-end'
+import { saveForm } from '../../../lib/save-form'
 
 export const repositoriesQuery = (org: string) =>
   queryOptions({
@@ -46,8 +47,8 @@ export function useRepositories(org: string) {
       onSuccess: changed,
     }),
     change: useMutation({
-      mutationFn: ({ id, ...draft }: RepositoryDraft & { id: string }) =>
-        api.patch<Repository>(`repositories/${id}/`, draft),
+      mutationFn: (form: { opened: Repository; body: RepositoryDraft }) =>
+        saveForm('patch', `repositories/${form.opened.id}/`, form),
       onSuccess: changed,
     }),
     /** Ends with the operation, so that its result can be shown. */

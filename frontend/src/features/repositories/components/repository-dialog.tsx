@@ -164,6 +164,7 @@ export function RepositoryDialog({
   onClose: () => void
 }): ReactElement {
   const { add, change } = useRepositories(org)
+  const [opened] = useState(row)
   const { is_staff: mayShare } = useMe()
   const [form, setForm] = useState<RepositoryForm>(row ? formOf(row) : emptyForm)
   const element = useRef<HTMLFormElement>(null)
@@ -178,7 +179,7 @@ export function RepositoryDialog({
   const submit = (event: FormEvent) => {
     event.preventDefault()
     const draft = draftOf(form, row, mayShare)
-    if (row) change.mutate({ id: row.id, ...draft }, { onSuccess: onClose })
+    if (opened) change.mutate({ opened, body: draft }, { onSuccess: onClose })
     else add.mutate(draft, { onSuccess: onClose })
   }
   return (

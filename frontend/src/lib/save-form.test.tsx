@@ -1,0 +1,26 @@
+import { HttpResponse, http } from 'msw'
+import { answer, server } from '../test/server'
+import { editTexts, saveForm } from './save-form'
+
+const opened = { name: 'Chat', quiet_hours: null, last_error: '' }
+const form = { opened, body: { name: 'Pager', quiet_hours: null } }
+
+function portalHas(document: object) {
+  server.use(http.get('*/api/v1/channels/k1/', () => HttpResponse.json(document, { headers: { ETag: 'W/"now"' } })))
+  return answer('patch', 'channels/k1/', document)
+}
+
+test('a form is saved with the current ETag when only something outside of it has changed', async () => {
+  const calls = portalHas({ ...opened, last_error: 'No route.' })
+  await saveForm('patch', 'channels/k1/', form)
+  expect(calls.map((call) => [call.headers.get('If-Match'), call.body])).toEqual([['W/"now"', form.body]])
+})
+
+test('it is not sent when somebody has changed one of its fields', async () => {
+  const calls = portalHas({ ...opened, quiet_hours: { from: '22:00', to: '07:00' } })
+  await expect(saveForm('patch', 'channels/k1/', form)).rejects.toMatchObject({
+    code: 'request.changed_meanwhile',
+    detail: editTexts.changed(['quiet_hours']),
+  })
+  expect(calls).toEqual([])
+})
