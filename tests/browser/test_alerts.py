@@ -13,7 +13,7 @@ from playwright.sync_api import expect
 
 from tests.support.browser import Seat, wait_for
 from tests.support.portal import EMAIL
-from tests.support.wording import said
+from tests.support.wording import area_text
 
 PATIENT = 60_000
 LONG = 180_000  # a cause has to last before it is an alert, and its end before it is resolved
@@ -74,12 +74,12 @@ def test_a_failure_is_told_shown_acknowledged_and_resolved(
     expect(page.get_by_role("group", name="signing secret")).to_contain_text("whsec_", timeout=PATIENT)
     page.get_by_role("dialog").get_by_role("button", name="Close").last.click()
     page.get_by_role("button", name="Test On call").click()
-    expect(page.get_by_text(said("alerts", "alertTexts.testDelivered"))).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_text(area_text("alerts", "alertTexts.testDelivered"))).to_be_visible(timeout=PATIENT)
     assert len(receiver.messages) == 1
 
     page.get_by_role("navigation", name="Alerts").get_by_role("link", name="Alerts").click()
     expect(page.get_by_role("button", name="Test On call")).to_have_count(0, timeout=PATIENT)
-    expect(all_well).to_contain_text(said("alerts", "alertTexts.sentTo", ["On call"]), timeout=PATIENT)
+    expect(all_well).to_contain_text(area_text("alerts", "alertTexts.sentTo", ["On call"]), timeout=PATIENT)
     api.behave(cluster, fail="crash_loop")
     api.install(org, "valkey", "sessions", cluster)
     critical = page.get_by_role("region", name="Critical")
@@ -92,11 +92,11 @@ def test_a_failure_is_told_shown_acknowledged_and_resolved(
     expect(delivered.first).to_be_visible(timeout=PATIENT)
     wait_for(lambda: title in json.dumps(receiver.messages), "the webhook hears of it")
     critical.get_by_role("button", name=f"Acknowledge {title}").click()
-    expect(critical).to_contain_text(said("alerts", "alertTexts.acknowledged", EMAIL), timeout=PATIENT)
+    expect(critical).to_contain_text(area_text("alerts", "alertTexts.acknowledged", EMAIL), timeout=PATIENT)
 
     api.behave(cluster, fail=None)
     expect(page.get_by_role("region", name="Resolved")).to_contain_text(title, timeout=LONG)
     expect(critical).to_have_count(0)
-    expect(all_well).to_contain_text(said("alerts", "alertTexts.sentTo", ["On call"]))
+    expect(all_well).to_contain_text(area_text("alerts", "alertTexts.sentTo", ["On call"]))
     wait_for(lambda: "resolved" in json.dumps(receiver.messages[-1]), "the webhook hears of its end")
     assert seat.troubles == []

@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 
 from practice.consoles import GREETING, NOT_RUN
 from tests.support.browser import Seat
-from tests.support.wording import ANY, like, said
+from tests.support.wording import ANY, area_text, like
 
 PATIENT = 60_000
 
@@ -50,11 +50,11 @@ def test_a_console_is_typed_into_left_by_keyboard_and_opened_again(
 
     console.locator(".xterm-screen").click()
     page.keyboard.type("exit 3\n")
-    expect(console.get_by_text(said("services/console", "consoleTexts.exitCode", 3))).to_be_visible()
+    expect(console.get_by_text(area_text("services/console", "consoleTexts.exitCode", 3))).to_be_visible()
     console.get_by_role("button", name="Connect again").click()
-    expect(console.get_by_text(like(said("services/console", "consoleTexts.connected", ANY)))).to_be_visible(
+    expect(console.get_by_text(like(area_text("services/console", "consoleTexts.connected", ANY)))).to_be_visible(
         timeout=PATIENT
     )
     console.get_by_role("button", name="Close").click()
-    expect(console.get_by_text(said("services/console", "consoleTexts.closed"))).to_be_visible()
+    expect(console.get_by_text(area_text("services/console", "consoleTexts.closed"))).to_be_visible()
     assert seat.troubles == []

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from tests.catalog.archives import CHART, chart
 from tests.support.browser import Seat
-from tests.support.wording import said
+from tests.support.wording import area_text
 
 ACCESS = """\
 apiVersion: v1
@@ -37,7 +37,7 @@ def test_what_a_publisher_corrects_is_what_others_install_and_connect_to(api: An
     upload.get_by_label("Archive of a chart").set_input_files(given)
     upload.get_by_role("link", name="Check what people see").click()
     connect = page.get_by_role("region", name="Connect page")
-    expect(connect.get_by_text(said("providers", "originTexts.rules"))).to_have_count(2, timeout=WAIT)
+    expect(connect.get_by_text(area_text("providers", "originTexts.rules"))).to_have_count(2, timeout=WAIT)
 
     page.get_by_role("button", name="Change the field Password").click()
     page.get_by_role("menuitem", name="Change label and help").click()
@@ -48,11 +48,11 @@ def test_what_a_publisher_corrects_is_what_others_install_and_connect_to(api: An
     connect.get_by_role("button", name="Change the login").click()
     connect.get_by_label("User name").fill("keeper")
     connect.get_by_label("Key of the password").fill("backup-password")
-    expect(connect.get_by_text(said("providers", "originTexts.publisher"))).to_be_visible(timeout=WAIT)
+    expect(connect.get_by_text(area_text("providers", "originTexts.publisher"))).to_be_visible(timeout=WAIT)
     assert seat.violations("light") == seat.violations("dark") == []
     page.get_by_role("button", name="Publish").click()
     page.get_by_role("dialog").get_by_role("button", name="Publish").click()
-    expect(page.get_by_text(said("providers", "providerTexts.published", "window", "1.0.0")).first).to_be_visible(
+    expect(page.get_by_text(area_text("providers", "providerTexts.published", "window", "1.0.0")).first).to_be_visible(
         timeout=WAIT
     )
     api.call("POST", "catalog/packages/window/organizations/", {"organization": buyer})
@@ -71,5 +71,5 @@ def test_what_a_publisher_corrects_is_what_others_install_and_connect_to(api: An
     expect(credentials.get_by_text("keeper")).to_be_visible(timeout=WAIT)
     credentials.get_by_role("button", name="Show").click()
     expect(credentials.get_by_text("second-canary")).to_be_visible(timeout=WAIT)
-    expect(page.get_by_text(said("services", "serviceTexts.foundAutomatically"))).to_have_count(0)
+    expect(page.get_by_text(area_text("services", "serviceTexts.foundAutomatically"))).to_have_count(0)
     assert seat.troubles == []

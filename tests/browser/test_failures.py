@@ -16,7 +16,7 @@ from anywhere.launcher.places import ROOT
 from services.errors import service_name_taken
 from services.operations.failures import revision_applied
 from tests.support.browser import Seat, wait_for
-from tests.support.wording import ANY, exported, like, operation_title, said, shared
+from tests.support.wording import ANY, area_text, exported, like, operation_title, shared
 
 pytestmark = pytest.mark.smoke
 
@@ -40,7 +40,7 @@ def test_a_wrong_password_is_refused_in_words(sit: Callable[..., Seat]) -> None:
     page.get_by_label("Email").fill("stranger@example.com")
     page.get_by_role("button", name="Sign in").click()
     expect(page.get_by_label("Password")).to_have_attribute("aria-invalid", "true")
-    expect(page.get_by_text(said("auth", "authTexts.noPassword"))).to_be_visible()
+    expect(page.get_by_text(area_text("auth", "authTexts.noPassword"))).to_be_visible()
     page.get_by_label("Password").fill("not-the-password")
     page.get_by_role("button", name="Sign in").click()
     refusal = invalid_credentials()
@@ -53,7 +53,7 @@ def test_a_failed_install_names_its_cause_and_a_retry_mends_it(
 ) -> None:
     seat = sit()
     page = seat.open(f"/o/{org}/clusters/{cluster}")
-    broken = page.get_by_role("radio", name=said("clusters", "clusterTexts.imagesFail"))
+    broken = page.get_by_role("radio", name=area_text("clusters", "clusterTexts.imagesFail"))
     broken.click()
     expect(broken).to_be_checked(timeout=PATIENT)
     failed = api.install(org, "valkey", "sessions", cluster)
@@ -67,7 +67,7 @@ def test_a_failed_install_names_its_cause_and_a_retry_mends_it(
     assert [way["action"] for way in error["next"]] == ["change", "retry", "uninstall"]
     ways = page.locator(".ways > li")
     expect(ways).to_contain_text([way["title"] for way in error["next"]])
-    message = page.locator("details", has_text=said("operations", "operationTexts.clusterMessage"))
+    message = page.locator("details", has_text=area_text("operations", "operationTexts.clusterMessage"))
     expect(message).to_contain_text("Pod sessions-0")
 
     api.behave(cluster, fail=None)
@@ -92,7 +92,7 @@ def test_a_wrong_value_is_shown_at_its_field(sit: Callable[..., Seat], org: str,
     expect(wrong.locator(".help")).to_contain_text(exported("lib/form/texts", "formTexts.mustBe", rule))
     install = page.get_by_role("button", name="Install", exact=True)
     expect(install).to_be_disabled()
-    expect(page.locator("#why-not")).to_have_text(said("install", "installTexts.invalidValues"))
+    expect(page.locator("#why-not")).to_have_text(area_text("install", "installTexts.invalidValues"))
     field.fill("a_name")
     expect(wrong).to_have_count(0)
     expect(install).to_be_enabled(timeout=PATIENT)

@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support.browser import Seat
 from tests.support.portal import EMAIL, PASSWORD
-from tests.support.wording import operation_title, said
+from tests.support.wording import area_text, operation_title
 
 PATIENT = 60_000
 FOCUSED = "() => (document.activeElement.getAttribute('aria-label') || document.activeElement.innerText || '').trim()"
@@ -56,7 +56,9 @@ def test_installing(sit: Callable[..., Seat], org: str) -> None:
     expect(page.get_by_label("Service name")).to_be_focused()
     page.keyboard.press("Control+a")
     page.keyboard.type("typed")
-    expect(page.get_by_text(said("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_text(area_text("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(
+        timeout=PATIENT
+    )
     expect(page.get_by_role("button", name="Install", exact=True)).to_be_enabled(timeout=PATIENT)
     tab_to(page, "Install")
     page.keyboard.press("Enter")
@@ -76,7 +78,7 @@ def test_the_palette_finds_a_place_and_goes_there(sit: Callable[..., Seat], org:
     )
     page.keyboard.press("Enter")
     expect(page.get_by_role("heading", level=1)).to_have_text(
-        said("install", "installTexts.title", "Apache Kafka"), timeout=PATIENT
+        area_text("install", "installTexts.title", "Apache Kafka"), timeout=PATIENT
     )
 
 

@@ -11,7 +11,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser import Seat
-from tests.support.wording import exported, said, verdict_word
+from tests.support.wording import area_text, exported, verdict_word
 
 PATIENT = 60_000
 MOST_BYTES = 20_000  # a minute, of a page that nobody touches while nothing happens
@@ -100,7 +100,7 @@ def test_several_services_are_uninstalled_with_one_question(sit: Callable[..., S
     dialog = page.get_by_role("dialog", name=f"{title}?")
     expect(dialog.get_by_role("listitem")).to_have_text([re.compile("^cache-one"), re.compile("^cache-two")])
     dialog.get_by_role("button", name=title).click()
-    expect(dialog.get_by_text(said("services", "serviceTexts.started", 2, 0))).to_be_visible(timeout=PATIENT)
+    expect(dialog.get_by_text(area_text("services", "serviceTexts.started", 2, 0))).to_be_visible(timeout=PATIENT)
     dialog.get_by_role("button", name="Done").click()
     expect(page.get_by_role("link", name="cache-one")).to_have_count(0, timeout=PATIENT)
     assert seat.troubles == []

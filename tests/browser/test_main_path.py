@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 
 from services.rules.changes import restart_text
 from tests.support.browser import Seat
-from tests.support.wording import exported, operation_title, said, verdict_word
+from tests.support.wording import area_text, exported, operation_title, verdict_word
 
 pytestmark = pytest.mark.smoke
 
@@ -39,13 +39,15 @@ def ends(page: Page, title: str) -> None:
 
 
 def _practises(page: Page) -> None:
-    expect(page.get_by_role("heading", level=1)).to_have_text(said("home", "homeTexts.firstCluster"), timeout=PATIENT)
+    expect(page.get_by_role("heading", level=1)).to_have_text(
+        area_text("home", "homeTexts.firstCluster"), timeout=PATIENT
+    )
     page.get_by_role("button", name="Create a practice cluster").click()
     page.wait_for_url("**/operations/*")
     ends(page, operation_title("register", "practice"))
     page.get_by_role("link", name="Open the cluster").click()
     expect(page.get_by_role("main").get_by_role("note")).to_contain_text(
-        said("clusters", "clusterTexts.practice"), timeout=PATIENT
+        area_text("clusters", "clusterTexts.practice"), timeout=PATIENT
     )
 
 
@@ -56,18 +58,20 @@ def _finds_the_package_despite_a_typing_error(page: Page, org: str) -> None:
     assert page.url.endswith(f"/o/{org}/catalogue?q=postgrse")
     page.get_by_role("main").get_by_role("link", name=re.compile("PostgreSQL")).click()
     expect(page.get_by_role("heading", level=1)).to_have_text("PostgreSQL", timeout=PATIENT)
-    expect(page.get_by_text(f"practice {said('package', 'packageTexts.fits')}")).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_text(f"practice {area_text('package', 'packageTexts.fits')}")).to_be_visible(timeout=PATIENT)
     page.get_by_role("link", name="Install PostgreSQL").click()
 
 
 def _installs(page: Page) -> None:
     page.get_by_label("Service name").fill("orders-db")
-    expect(page.get_by_text(said("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_text(area_text("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(
+        timeout=PATIENT
+    )
     expect(page.get_by_label("Namespace")).to_have_value("orders-db")
     page.get_by_role("radio", name=re.compile("^practice")).wait_for()
     page.get_by_role("button", name="Install", exact=True).click()
     page.wait_for_url("**/operations/*")
-    expect(page.get_by_text(said("operations", "operationTexts.live"), exact=True)).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_text(area_text("operations", "operationTexts.live"), exact=True)).to_be_visible(timeout=PATIENT)
     expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("install", "orders-db", "running"))
     ends(page, operation_title("install", "orders-db"))
 
@@ -140,7 +144,7 @@ def _uninstalls(page: Page) -> None:
     dialog.get_by_role("button", name="Uninstall", exact=True).click()
     ends(page, operation_title("uninstall", "orders-db"))
     page.get_by_role("main").get_by_role("link", name="orders-db").first.click()
-    kept = said("services", "serviceTexts.dataKept", "practice", "orders-db")
+    kept = area_text("services", "serviceTexts.dataKept", "practice", "orders-db")
     expect(page.locator("section.note.v-suspended")).to_contain_text(kept, timeout=PATIENT)
 
 

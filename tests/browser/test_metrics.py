@@ -9,7 +9,7 @@ from typing import Any
 from playwright.sync_api import expect
 
 from tests.support.browser import Seat, wait_for
-from tests.support.wording import ANY, like, said
+from tests.support.wording import ANY, area_text, like
 
 PATIENT = 60_000
 INK = """
@@ -32,7 +32,7 @@ def test_metrics_are_plotted_read_by_keyboard_and_shown_as_a_table(sit: Callable
     expect(page.get_by_role("region", name="Current usage")).to_contain_text("data-sessions-0", timeout=PATIENT)
     page.get_by_role("navigation", name="Service").get_by_role("link", name="Metrics").click()
     memory = page.get_by_role("region", name="Memory", exact=True)
-    summary = like(said("services/metrics", "metricTexts.range", ANY, ANY))
+    summary = like(area_text("services/metrics", "metricTexts.range", ANY, ANY))
     expect(memory).to_contain_text(summary, timeout=PATIENT)
     expect(page.get_by_text(api.call("GET", f"services/{service}/metrics/")["detail"])).to_be_visible()
     assert memory.locator("canvas").evaluate(INK) > 2, "axes and lines have been drawn"

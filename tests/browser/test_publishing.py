@@ -14,7 +14,7 @@ from tests.catalog.archives import CHART, DEPLOYMENT, VALUES, chart
 from tests.support.browser import Seat
 from tests.support.issuer import running_issuer
 from tests.support.portal import Portal
-from tests.support.wording import said
+from tests.support.wording import area_text
 
 BOUTIQUE = CHART.replace("name: web", "name: boutique")
 
@@ -55,7 +55,7 @@ def test_a_provider_publishes_and_sees_the_installs_of_others(
     upload.get_by_role("button", name="List it").wait_for()
     assert api.call("GET", "catalog/packages/boutique/")["version"] == "1.0.0"
     upload.get_by_role("button", name="List it").click()
-    upload.get_by_text(said("providers", "providerTexts.listed")).wait_for()
+    upload.get_by_text(area_text("providers", "providerTexts.listed")).wait_for()
     assert api.call("GET", "catalog/packages/boutique/")["version"] == "2.0.0"
     assert seat.troubles == []
     for scheme in ("light", "dark"):

@@ -7,7 +7,7 @@ from typing import Any
 
 from tests.browser.test_rollout import publish
 from tests.support.browser import Seat
-from tests.support.wording import ANY, exported, like, said
+from tests.support.wording import ANY, area_text, exported, like
 
 
 def test_a_rollout_is_started_and_updates_are_chosen(api: Any, sit: Callable[..., Seat]) -> None:
@@ -21,17 +21,17 @@ def test_a_rollout_is_started_and_updates_are_chosen(api: Any, sit: Callable[...
 
     seat = sit()
     page = seat.open("/p/staged/rollouts")
-    page.get_by_text(said("providers", "providerTexts.noRollout")).wait_for()
+    page.get_by_text(area_text("providers", "providerTexts.noRollout")).wait_for()
     page.get_by_role("button", name="Roll out a version").click()
     page.get_by_role("button", name="Roll out", exact=True).click()
     rollout = page.get_by_role("region", name="Shop 2.0.0")
-    rollout.get_by_text(said("providers", "providerTexts.running")).wait_for()
+    rollout.get_by_text(area_text("providers", "providerTexts.running")).wait_for()
     for scheme in ("light", "dark"):
         assert seat.violations(scheme) == []
 
     seat = sit(width=360)
     page = seat.open(f"/o/{org}/services/{service}")
-    page.get_by_text(said("services", "serviceTexts.toldOfUpdates")).wait_for()
+    page.get_by_text(area_text("services", "serviceTexts.toldOfUpdates")).wait_for()
     page.get_by_role("button", name="Change how updates are installed").click()
     page.get_by_label("Install updates by themselves").check()
     page.get_by_label("Only in some hours of the week").check()

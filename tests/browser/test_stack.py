@@ -13,7 +13,7 @@ from services.rules.stacks import progress_message
 from tests.support import stacks
 from tests.support.browser import Seat
 from tests.support.portal import Portal
-from tests.support.wording import ANY, like, operation_title, said, shared
+from tests.support.wording import ANY, area_text, like, operation_title, shared
 
 
 @pytest.fixture(scope="module")
@@ -29,9 +29,9 @@ def test_one_click_installs_three_services_and_one_removes_them(sit: Callable[..
     seat = sit()
     page = seat.open(f"/o/{org}/catalogue?q=shop")
     card = page.get_by_role("link", name="Shop stack")
-    assert said("catalog", "catalogTexts.members", 3) in (card.text_content() or "")
+    assert area_text("catalog", "catalogTexts.members", 3) in (card.text_content() or "")
     card.click()
-    page.get_by_role("heading", name=said("package", "packageTexts.members")).wait_for()
+    page.get_by_role("heading", name=area_text("package", "packageTexts.members")).wait_for()
     page.get_by_role("link", name="Install Shop stack").click()
     page.get_by_label("Stack name").fill("corner")
     page.get_by_text("corner-shop", exact=True).wait_for()
@@ -46,7 +46,7 @@ def test_one_click_installs_three_services_and_one_removes_them(sit: Callable[..
     page.get_by_role("link", name="Open the stack").click()
     page.get_by_text(shared("allHealthy", 3)).wait_for()
     page.get_by_role("link", name="corner-db").click()
-    page.get_by_role("heading", name=said("services", "serviceTexts.usedBy")).wait_for()
+    page.get_by_role("heading", name=area_text("services", "serviceTexts.usedBy")).wait_for()
     page.get_by_role("link", name="corner", exact=True).click()
     page.get_by_role("button", name="Uninstall the stack").click()
     page.get_by_role("button", name="Uninstall", exact=True).click()

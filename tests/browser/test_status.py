@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from tests.support.browser import Seat
-from tests.support.wording import said
+from tests.support.wording import area_text
 
 
 def test_an_administrator_finds_the_state_of_the_portal_and_it_stays_current(sit: Callable[..., Seat]) -> None:
     seat = sit()
     page = seat.open("/")
     page.get_by_role("button", name="You:").click()
-    page.get_by_role("menuitem", name=said("status", "statusTexts.title")).click()
-    page.get_by_role("heading", name=said("status", "statusTexts.title"), level=1).wait_for()
+    page.get_by_role("menuitem", name=area_text("status", "statusTexts.title")).click()
+    page.get_by_role("heading", name=area_text("status", "statusTexts.title"), level=1).wait_for()
     processes = page.get_by_role("region", name="Processes")
     for kind in ("web@", "events@", "worker@", "watcher@", "beat"):
         processes.get_by_text(kind).first.wait_for()

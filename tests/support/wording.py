@@ -40,8 +40,8 @@ def exported(module: str, name: str, *parameters: object) -> str:
     return str(answer["text"])
 
 
-def said(area: str, name: str, *parameters: object) -> str:
-    """Return a sentence of an area's `rules/texts.ts`: `said("services", "serviceTexts.started", 2, 0)`."""
+def area_text(area: str, name: str, *parameters: object) -> str:
+    """Return a sentence of an area's `rules/texts.ts`: `area_text("services", "serviceTexts.started", 2, 0)`."""
     return exported(f"features/{area}/rules/texts", name, *parameters)
 
 
@@ -63,7 +63,7 @@ def verdict_word(verdict: str) -> str:
 
 def reachable_since() -> re.Pattern[str]:
     """Return what the page of a cluster says while the cluster answers."""
-    return like(f"{said('clusters', 'clusterTexts.reachable')} {shared('since', ANY)}")
+    return like(f"{area_text('clusters', 'clusterTexts.reachable')} {shared('since', ANY)}")
 
 
 def like(sentence: str) -> re.Pattern[str]:

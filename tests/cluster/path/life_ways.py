@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 
 from tests.cluster.path.chaos import Api
 from tests.support.command_line import CommandLine
-from tests.support.wording import operation_title, said
+from tests.support.wording import area_text, operation_title
 
 MINUTE = 60_000
 SECONDS = 420
@@ -33,7 +33,7 @@ class Browser:
         if values:
             self._type(values)
         page.get_by_role("radio", name=re.compile("^real")).check(timeout=MINUTE)
-        expect(page.get_by_text(said("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(
+        expect(page.get_by_text(area_text("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(
             timeout=MINUTE
         )
         page.get_by_role("button", name="Install", exact=True).click(timeout=MINUTE)

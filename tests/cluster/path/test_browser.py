@@ -14,7 +14,7 @@ from playwright.sync_api import Page, expect
 from services.operations.apply_desired_state import STEPS
 from tests.support.browser import chromium, seat, sign_in
 from tests.support.portal import Portal
-from tests.support.wording import operation_title, reachable_since, said
+from tests.support.wording import area_text, operation_title, reachable_since
 
 pytestmark = [pytest.mark.cluster, pytest.mark.browser]
 MINUTE = 60_000
@@ -59,10 +59,12 @@ def _install(page: Page, name: str) -> None:
     page.get_by_label("Service name").fill(name)
     page.get_by_role("radio", name=re.compile("^Small")).check()
     page.get_by_role("radio", name=re.compile(f"^{name}")).check(timeout=MINUTE)
-    expect(page.get_by_text(said("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(timeout=MINUTE)
+    expect(page.get_by_text(area_text("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(
+        timeout=MINUTE
+    )
     page.get_by_role("button", name="Install", exact=True).click()
     page.wait_for_url("**/operations/*")
-    expect(page.get_by_text(said("operations", "operationTexts.live"), exact=True)).to_be_visible(timeout=MINUTE)
+    expect(page.get_by_text(area_text("operations", "operationTexts.live"), exact=True)).to_be_visible(timeout=MINUTE)
     waiting = page.locator(".steps > li.now", has_text=dict(STEPS)["settle"])
     expect(waiting).to_contain_text("0 of 1", timeout=MINUTE)
     expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("install", name), timeout=4 * MINUTE)

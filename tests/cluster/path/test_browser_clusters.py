@@ -16,7 +16,7 @@ from anywhere.clusters.rules.access import only_namespace
 from tests.cluster.path.joining import account_of, run, signed_in_by_program
 from tests.support.browser import chromium, seat, sign_in
 from tests.support.portal import Portal
-from tests.support.wording import operation_title, reachable_since, said, verdict_word
+from tests.support.wording import area_text, operation_title, reachable_since, verdict_word
 
 pytestmark = [pytest.mark.cluster, pytest.mark.browser]
 MINUTE = 60_000
@@ -67,7 +67,7 @@ def test_the_shown_command_turns_the_dialog_into_the_clusters_page(
         dialog = page.get_by_role("dialog")
         dialog.get_by_label("Name", exact=True).fill("cloud")
         dialog.get_by_role("button", name="Get the command").click()
-        expect(dialog.get_by_text(said("clusters", "clusterTexts.waiting"))).to_be_visible(timeout=MINUTE)
+        expect(dialog.get_by_text(area_text("clusters", "clusterTexts.waiting"))).to_be_visible(timeout=MINUTE)
         expect(dialog.get_by_text("anywhere-system").first).to_be_visible()
         page.context.grant_permissions(["clipboard-read", "clipboard-write"])
         dialog.get_by_role("button", name="Copy the command").click()
@@ -111,7 +111,7 @@ def test_a_credential_is_replaced_after_the_account_was_deleted(
         cluster = page.url
         kubectl("-n", "anywhere-system", "delete", "serviceaccount", account)
         page.get_by_role("button", name="Check now").click()
-        silent = said("clusters", "clusterTexts.silent", "home")
+        silent = area_text("clusters", "clusterTexts.silent", "home")
         expect(page.locator("section.note.v-unknown b")).to_contain_text(silent, timeout=2 * MINUTE)
 
         choose(page, "Replace credential")
@@ -146,7 +146,7 @@ def test_a_namespaces_administrator_connects_it_and_installs_there_only(
         register(page, source, "team")
         main = page.get_by_role("main")
         expect(
-            main.locator("section.note b", has_text=said("clusters", "clusterTexts.restricted", space))
+            main.locator("section.note b", has_text=area_text("clusters", "clusterTexts.restricted", space))
         ).to_be_visible()
         expect(main).to_contain_text(only_namespace(space))
 

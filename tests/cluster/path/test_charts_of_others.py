@@ -21,7 +21,7 @@ from tests.support.browser import Seat, chromium, seat, sign_in
 from tests.support.chart_repository import HttpRepository, served
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
-from tests.support.wording import operation_title, said, shared
+from tests.support.wording import area_text, operation_title, shared
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.browser]
 MINUTE = 60_000
@@ -54,7 +54,7 @@ def repositories(desk: Seat) -> Iterator[dict[str, HttpRepository]]:
             dialog.get_by_label("Name", exact=True).fill(name)
             dialog.get_by_role("button", name="Add repository").click()
             row = page.get_by_role("row", name=re.compile(name))
-            expect(row).to_contain_text(said("repositories", "repositoryTexts.refreshed"), timeout=MINUTE)
+            expect(row).to_contain_text(area_text("repositories", "repositoryTexts.refreshed"), timeout=MINUTE)
         yield found
 
 
@@ -94,7 +94,9 @@ def install(page: Page, chart: Chart, name: str, grant: Callable[[str], None]) -
     page.get_by_role("button", name="Edit", exact=True).click()
     page.get_by_label("Values as YAML").fill(CASES[chart.reference].values)
     page.get_by_role("radio", name=re.compile("^real")).check(timeout=MINUTE)
-    expect(page.get_by_text(said("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(timeout=MINUTE)
+    expect(page.get_by_text(area_text("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(
+        timeout=MINUTE
+    )
     button = page.get_by_role("button", name="Install", exact=True)
     missing = page.get_by_role("group", name="manifest")
     verdicts = "|".join(re.escape(shared(verdict)) for verdict in ("fits", "fitsWithRisk", "doesNotFit"))
