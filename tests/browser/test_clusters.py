@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable
 from typing import Any
 
@@ -10,6 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser import Seat
+from tests.support.wording import ANY, area_text, exported, like, operation_title
 
 PATIENT = 60_000
 
@@ -55,7 +55,8 @@ def test_a_cluster_is_renamed_and_found_under_its_new_name(sit: Callable[..., Se
     page = seat.open(f"/o/{org}/services/{operation['subject']['id']}")
     expect(page.get_by_role("main").get_by_role("link", name="rehearsal")).to_be_visible(timeout=PATIENT)
     page = seat.open(f"/o/{org}/activity")
-    expect(page.get_by_role("main")).to_contain_text(re.compile("Rename.*rehearsal"), timeout=PATIENT)
+    renamed = exported("features/activity/rules/sentence", "actionText", "cluster.rename")
+    expect(page.get_by_role("main")).to_contain_text(like(f"{renamed}{ANY}rehearsal"), timeout=PATIENT)
     assert seat.faults() == []
 
 
@@ -73,7 +74,7 @@ def test_a_cluster_with_services_is_removed_only_once_its_name_is_typed(
     expect(remove).to_be_disabled()
     dialog.get_by_label("Type leaving to confirm").fill("leaving")
     remove.click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("leaving is removed", timeout=PATIENT)
+    expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("remove", "leaving"), timeout=PATIENT)
     assert cluster not in [each["id"] for each in api.call("GET", f"organizations/{org}/clusters/")["results"]]
     assert seat.troubles == []
 
@@ -91,7 +92,7 @@ def test_in_a_hand_menus_fit_a_finger_and_the_foot_of_a_dialog_covers_no_field(
 
     page = seat.open(f"/o/{org}/clusters/new")
     field, foot = page.get_by_label("Name", exact=True), page.locator(".aw-modal-foot")
-    page.get_by_text("Only one namespace").click()
+    page.get_by_text(area_text("clusters", "clusterTexts.oneNamespace")).click()
     field.focus()
     expect(field).to_be_in_viewport(ratio=1, timeout=PATIENT)
     assert foot.evaluate("foot => foot.offsetWidth === foot.closest('.mantine-Modal-content').clientWidth")

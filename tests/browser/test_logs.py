@@ -11,6 +11,7 @@ from playwright.sync_api import expect
 
 from practice.images import log_lines
 from tests.support.browser import Seat
+from tests.support.wording import ANY, area_text, like
 
 PATIENT = 60_000
 
@@ -21,6 +22,11 @@ def org(api: Any) -> str:
     return str(api.organization("logs"))
 
 
+def log_text(name: str, *parameters: object) -> str:
+    """Return a text of the log viewer."""
+    return area_text("services/logs", f"logTexts.{name}", *parameters)
+
+
 def test_logs_of_several_pods_are_followed_searched_and_paused(sit: Callable[..., Seat], api: Any, org: str) -> None:
     started = api.finished(api.install(org, "kafka", "clicks", api.practice(org, "rehearsal"), "standard"))
     seat = sit(height=600)
@@ -29,20 +35,22 @@ def test_logs_of_several_pods_are_followed_searched_and_paused(sit: Callable[...
     log = page.get_by_role("log", name="Log lines")
     expect(log.get_by_title("clicks-controller-0/kafka").first).to_be_visible(timeout=PATIENT)
     state = page.get_by_role("region", name="Logs").locator("b[role=status]")
-    expect(state).to_have_text("Live")
+    expect(state).to_have_text(log_text("live"))
 
     page.keyboard.press("/")
     page.keyboard.type("coordinator")
-    expect(page.get_by_text(re.compile(r"^\d+ match(es)?$"))).to_be_visible(timeout=PATIENT)
+    matches = "|".join(re.escape(log_text("matches", found)) for found in (1, 2))
+    expect(page.get_by_text(re.compile(rf"^\d+ ({matches})$"))).to_be_visible(timeout=PATIENT)
     page.get_by_role("searchbox", name="Search the log").fill("")
 
     log.hover()
     page.mouse.wheel(0, -200)
-    expect(state).to_have_text("Paused", timeout=PATIENT)
-    newest = page.get_by_role("button", name=re.compile("new lines? – jump to newest"))
+    expect(state).to_have_text(log_text("paused"), timeout=PATIENT)
+    new_lines = "|".join(like(log_text("newLines", lines, ANY)).pattern for lines in (1, 2))
+    newest = page.get_by_role("button", name=re.compile(new_lines))
     expect(newest).to_be_visible(timeout=PATIENT)
     newest.click()
-    expect(state).to_have_text("Live", timeout=PATIENT)
+    expect(state).to_have_text(log_text("live"), timeout=PATIENT)
     left = "box => box.scrollHeight - box.scrollTop - box.clientHeight"
     assert log.evaluate(left) <= 24, "the newest line is in view"
     assert seat.troubles == []

@@ -18,14 +18,17 @@ def test_a_crash_appears_by_itself_and_its_moment_has_a_link(sit: Callable[..., 
     org = api.organization("timeline")
     cluster = api.practice(org, "rehearsal")
     api.behave(cluster, fail="crash_loop")
-    service = api.install(org, "valkey", "sessions", cluster)["subject"]["id"]
+    install = api.install(org, "valkey", "sessions", cluster)
+    service = install["subject"]["id"]
     seat = sit()
     page = seat.open(f"/o/{org}/services/{service}/timeline")
     happened = page.get_by_role("region", name="What happened")
     expect(happened).to_contain_text(
         exported("features/services/timeline/rules/view", "kinds.restart"), timeout=PATIENT
     )
-    expect(happened.get_by_role("link", name=re.compile("^Install Valkey"))).to_be_visible()
+    assert install["kind"] == "install"
+    assert "Valkey" in install["summary"]
+    expect(happened.get_by_role("link", name=install["summary"], exact=True)).to_be_visible()
 
     page.get_by_role("button", name="1 h", exact=True).click()
     expect(page).to_have_url(re.compile(r"range=1h$"))

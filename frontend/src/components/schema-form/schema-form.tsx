@@ -11,6 +11,7 @@ import { type FormGroup, fieldsOf, groupSummary, groupsOf, isShown, type Schema 
 import { flatData, flatSchema, keyOf, pathOf } from '../../lib/form/flat'
 import { noEvalValidator } from '../../lib/form/no-eval'
 import type { SecretValues } from '../../lib/form/secrets'
+import { formTexts } from '../../lib/form/texts'
 import type { ReportUnreadable } from '../../lib/form/unreadable'
 import { errorsAt, type FieldErrors } from '../../lib/form/validate'
 import { getPath, mergeValues, sameJson, setPath, unsetPath } from '../../lib/form/values'
@@ -91,7 +92,7 @@ function Group({
         {group.name}
         <span className="end">
           {bad ? (
-            <b className="danger-text">has errors</b>
+            <b className="danger-text">{formTexts.hasErrors}</b>
           ) : (
             groupSummary(group, merged, changed) || secretText(group, mode)
           )}

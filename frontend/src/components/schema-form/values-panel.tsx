@@ -4,6 +4,7 @@ import type { Json, Values } from '../../api/types'
 import { diffLines } from '../../lib/form/diff-lines'
 import { dotsAt, hideSecrets, showSecrets } from '../../lib/form/masks'
 import { replaceSecrets, type SecretValues, takeSecrets, withSecrets } from '../../lib/form/secrets'
+import { formTexts } from '../../lib/form/texts'
 import { type ReportUnreadable, useReport } from '../../lib/form/unreadable'
 import type { FieldErrors } from '../../lib/form/validate'
 import { leafPaths, mergeValues, prune, sameJson } from '../../lib/form/values'
@@ -107,7 +108,7 @@ export function ValuesPanel({
       <header>
         <h2 id="values-head">Values</h2>
         <span className="faint small">
-          {changed === 0 ? 'package defaults' : `${changed} ${changed === 1 ? 'differs' : 'differ'} from the defaults`}
+          {changed === 0 ? formTexts.defaults : `${changed} ${changed === 1 ? 'differs' : 'differ'} from the defaults`}
         </span>
         <span className="end">
           <CopyButton

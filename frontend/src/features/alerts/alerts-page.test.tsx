@@ -106,7 +106,7 @@ test('the alert of a package rule leads to the metrics of that time', async () =
 test('an alert of an Alertmanager says so, and leads to its rule', async () => {
   portal([{ ...failed, source: 'alertmanager', service: null, cluster: null, link: 'http://prometheus:9090/graph' }])
   renderAt('/o/tern/alerts')
-  expect(await screen.findByText(/from Alertmanager/)).toBeInTheDocument()
+  expect(await screen.findByText((text) => text.includes(alertTexts.fromAlertmanager))).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Open its rule' })).toHaveAttribute('href', 'http://prometheus:9090/graph')
 })
 

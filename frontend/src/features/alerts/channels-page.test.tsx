@@ -143,7 +143,7 @@ test('a channel is deleted after a question', async () => {
 test('the receiver for an Alertmanager has the address of this organization', async () => {
   portal([chat])
   const { user } = renderAt('/o/tern/alerts/channels')
-  await user.click(await screen.findByText('Show the alerts of your Alertmanager here'))
+  await user.click(await screen.findByText(alertTexts.showAlertmanager))
   const address = `${window.location.origin}/api/v1/organizations/tern/alerts/received/`
   expect(screen.getByRole('group', { name: 'receiver' })).toHaveTextContent(`url: ${address}`)
   await user.click(screen.getByRole('button', { name: 'Copy receiver' }))

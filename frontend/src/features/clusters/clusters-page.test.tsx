@@ -153,7 +153,7 @@ describe('connecting', () => {
     await user.click(within(dialog).getByRole('radio', { name: /Upload a kubeconfig/ }))
     await user.click(within(dialog).getByRole('textbox', { name: 'Kubeconfig' }))
     await user.paste('x')
-    await user.click(within(dialog).getByText('Only one namespace'))
+    await user.click(within(dialog).getByText(clusterTexts.oneNamespace))
     await user.type(within(dialog).getByRole('textbox', { name: 'Namespace' }), 'team')
     await waitFor(() => expect(inspections.at(-1)?.body).toEqual({ kubeconfig: 'x', namespace: 'team' }), {
       timeout: 3000,

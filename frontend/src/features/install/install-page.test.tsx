@@ -428,7 +428,7 @@ test('a fold opened by a wrong value stays open when it is mended', async () => 
   const fold = screen.getByText('Network').closest('details')
   await waitFor(() => expect(fold).toHaveAttribute('open'))
   await user.selectOptions(screen.getByLabelText('Reachable from'), 'NodePort')
-  expect(screen.queryByText('has errors')).not.toBeInTheDocument()
+  expect(screen.queryByText(formTexts.hasErrors)).not.toBeInTheDocument()
   expect(fold).toHaveAttribute('open')
 })
 
@@ -778,7 +778,7 @@ test("the plan's values are the base of the form", async () => {
   expect(await screen.findByLabelText('Disk')).toHaveValue('5')
   await user.click(screen.getByRole('radio', { name: /Standard/ }))
   expect(screen.getByLabelText('Disk')).toHaveValue('50')
-  expect(within(screen.getByRole('complementary')).getByText('package defaults')).toBeInTheDocument()
+  expect(within(screen.getByRole('complementary')).getByText(formTexts.defaults)).toBeInTheDocument()
 })
 
 test("the server's refusal lands on its field", async () => {
@@ -856,10 +856,10 @@ test('a stack is installed by its name, a plan and a cluster; a member may be le
   await waitFor(async () => expect(await installButton()).toBeEnabled())
   expect(screen.getByLabelText('Stack name')).toHaveValue('postgresql-1')
   const spark = screen.getByText('postgresql-1-spark').closest('li') as HTMLElement
-  expect(spark).toHaveTextContent('bound to Kafka, Cache')
+  expect(spark).toHaveTextContent(installTexts.boundTo(['Kafka', 'Cache']))
   expect(await violations()).toEqual([])
   await user.click(screen.getByRole('checkbox', { name: 'Install Cache' }))
-  expect(spark).toHaveTextContent('bound to Kafka')
+  expect(spark).toHaveTextContent(installTexts.boundTo(['Kafka']))
   expect(spark).not.toHaveTextContent('Cache')
   await waitFor(() => expect(preflights.at(-1)?.body).toMatchObject({ package: 'data-stack', without: ['cache'] }))
   await waitFor(async () => expect(await installButton()).toBeEnabled())

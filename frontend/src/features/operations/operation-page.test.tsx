@@ -340,7 +340,7 @@ test('one that is not there says so', async () => {
     404,
   )
   renderAt('/o/tern/operations/o1')
-  expect(await screen.findByText('Not found')).toBeInTheDocument()
+  expect(await screen.findByText(sharedTexts.notFound)).toBeInTheDocument()
 })
 
 describe('the list of operations', () => {

@@ -90,7 +90,7 @@ const echo = (call: Call) => {
 test('a publisher sees form and Connect page as people will', async () => {
   answer('get', `${place}corrections/`, seen)
   renderAt('/p/acme/packages/shop/versions/2.0.0')
-  await screen.findByText('Install form')
+  await screen.findByText(providerTexts.installForm)
   expect(await screen.findByLabelText('User')).toHaveValue('admin')
   expect(screen.getAllByText(originTexts.rules)).toHaveLength(2)
   expect(screen.getByText('{release}-shop:80')).toBeInTheDocument()

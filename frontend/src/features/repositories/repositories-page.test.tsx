@@ -83,7 +83,7 @@ test('a refresh shows what it found, and what is not offered has its reason', as
   const message = reportLines({ ...report, added: 2 }).join(', ')
   expect(message.match(/\d+/g)).toEqual(['12', '80', '2', '1'])
   expect(await screen.findByText(repositoryTexts.found(message), { exact: false })).toBeInTheDocument()
-  await user.click(screen.getByText('1 not offered'))
+  await user.click(screen.getByText(repositoryTexts.notOffered(1)))
   expect(screen.getByText('Its version is not a semantic version.')).toBeInTheDocument()
   expect(await violations()).toEqual([])
 })

@@ -163,7 +163,7 @@ function Acts({ service, org }: { service: Service; org: string }): ReactElement
 /** "installed", unless its install has not ended well: then it was only asked for. */
 function since(service: Service): string {
   const install = service.operation?.kind === 'install' || service.operation?.kind === 'install_stack'
-  return install && service.operation?.state !== 'succeeded' ? 'asked for' : 'installed'
+  return install && service.operation?.state !== 'succeeded' ? serviceTexts.askedFor : serviceTexts.installed
 }
 
 /** The health of the service, which every tab shows. */

@@ -182,8 +182,9 @@ describe('the overview', () => {
     })
     renderAt('/o/tern/services/s1')
     expect(await screen.findByText(`orders ${operationVerbs.install.undone}`)).toBeInTheDocument()
-    expect(screen.getByText(/asked for/, { selector: 'p' })).toHaveTextContent(/asked for 1 Nov by mira@tern\.example/)
-    expect(screen.queryByText(/· installed/)).not.toBeInTheDocument()
+    const origin = screen.getByText((text) => text.includes(serviceTexts.askedFor), { selector: 'p' })
+    expect(origin).toHaveTextContent(`${serviceTexts.askedFor} 1 Nov by mira@tern.example`)
+    expect(screen.queryByText((text) => text.includes(`· ${serviceTexts.installed}`))).not.toBeInTheDocument()
   })
   test('keeps its error while it is tried anew', async () => {
     answer('get', 'services/s1/', problem('portal.broken', 'Unexpected response from Anywhere', ''), 500)

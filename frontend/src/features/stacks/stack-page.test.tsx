@@ -106,7 +106,7 @@ test('during its install it leads to the operation, and services that are not th
     ],
   })
   renderAt('/o/tern/stacks/k1')
-  expect(await screen.findByText('Installing data')).toBeInTheDocument()
+  expect(await screen.findByText(`${operationVerbs.install_stack.doing} data`)).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'View operation' })).toHaveAttribute('href', '/o/tern/operations/o1')
   expect(screen.getAllByText(stackTexts.planned)).toHaveLength(2)
   expect(screen.queryByRole('link', { name: 'data-kafka' })).not.toBeInTheDocument()

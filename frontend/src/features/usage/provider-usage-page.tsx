@@ -10,12 +10,13 @@ import { providerUsageQuery } from './api/usage'
 import { MonthChoice } from './components/month-choice'
 import { PricesCard } from './components/prices-card'
 import { type Column, UsageTable } from './components/usage-table'
+import { usageTexts } from './rules/texts'
 import { monthName } from './rules/usage'
 
 const columns: Column<ProviderMonthUsage['lines'][number]>[] = [
   { title: 'Organization', cell: (line) => line.organization },
   { title: 'Package', cell: (line) => line.package },
-  { title: 'Plan', cell: (line) => line.plan || 'kept data' },
+  { title: 'Plan', cell: (line) => line.plan || usageTexts.keptData },
 ]
 
 export function ProviderUsagePage(): ReactElement {

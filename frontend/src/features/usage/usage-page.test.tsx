@@ -48,7 +48,7 @@ test('a provider sees organizations and sets a price', async () => {
   answer('get', 'providers/acme/packages/web/', { name: 'web', plans: [{ name: 'small', title: 'Small' }] })
   const sent = answer('post', 'providers/acme/packages/web/prices/', {}, 201)
   const { user } = renderAt('/p/acme/usage')
-  expect(await screen.findByText('kept data')).toBeVisible()
+  expect(await screen.findByText(usageTexts.keptData)).toBeVisible()
   await user.click(await screen.findByRole('button', { name: 'Set a price' }))
   await user.type(await screen.findByLabelText('An hour of the plan'), '0,25')
   await user.click(screen.getByRole('button', { name: 'Set the price' }))

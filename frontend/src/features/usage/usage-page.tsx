@@ -33,7 +33,7 @@ const columns = (org: string): Column<Line>[] => [
     ),
   },
   { title: 'Package', cell: (line) => line.package },
-  { title: 'Plan', cell: (line) => line.plan || 'kept data' },
+  { title: 'Plan', cell: (line) => line.plan || usageTexts.keptData },
 ]
 
 export function UsagePage(): ReactElement {

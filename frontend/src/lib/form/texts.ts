@@ -35,4 +35,6 @@ export const formTexts = {
     if (longest !== undefined) parts.push(`has at most ${longest} characters`)
     return `This ${listed(parts)}.`
   },
+  defaults: 'package defaults',
+  hasErrors: 'has errors',
 }

@@ -3,6 +3,7 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { CodeBlock } from '../../../components/code-block'
 import { Icon } from '../../../components/icon'
+import { alertTexts } from '../rules/texts'
 
 function configuration(server: string, org: string): string {
   return `receivers:
@@ -21,7 +22,7 @@ export function AlertmanagerCard({ org }: { org: string }): ReactElement {
     <details className="more">
       <summary>
         <Icon name="right" className="chev" />
-        Show the alerts of your Alertmanager here
+        {alertTexts.showAlertmanager}
       </summary>
       <div className="stack">
         <p>

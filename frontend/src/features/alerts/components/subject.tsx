@@ -44,7 +44,7 @@ export function Subject({ alert, org }: { alert: Alert; org: string }): ReactEle
         </>
       )}
       {alert.source === 'package' && ` · ${alertTexts.fromPackage}`}
-      {alert.source === 'alertmanager' && ' · from Alertmanager'}
+      {alert.source === 'alertmanager' && ` · ${alertTexts.fromAlertmanager}`}
       {alert.link && (
         <>
           {' · '}

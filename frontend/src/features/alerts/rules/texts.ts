@@ -18,4 +18,6 @@ export const alertTexts = {
     `quiet from ${from} to ${to} (${zone}${person ? `, for ${person}` : ''})`,
   testDelivered: 'Test delivered',
   acknowledged: (by?: string | null) => `Acknowledged${by ? ` by ${by}` : ''}`,
+  fromAlertmanager: 'from Alertmanager',
+  showAlertmanager: 'Show the alerts of your Alertmanager here',
 }

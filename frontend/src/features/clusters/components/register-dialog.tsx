@@ -12,6 +12,7 @@ import { useInspection } from '../api/inspect-kubeconfig'
 import { useAskJoin } from '../api/join-cluster'
 import { useRegisterCluster } from '../api/register-cluster'
 import { suggestName } from '../rules/kubeconfig'
+import { clusterTexts } from '../rules/texts'
 import { AgentFields, agentBody, noAgentOptions } from './agent-fields'
 import { JoinActions, JoinWaiting } from './join-waiting'
 import { KubeconfigField, previewOf } from './kubeconfig-field'
@@ -177,7 +178,8 @@ export function RegisterDialog({ org, onClose }: { org: string; onClose: () => v
           <details className="more">
             <summary>
               <Icon name="right" className="chev" />
-              Only one namespace<span className="end">{namespace || 'no, the whole cluster'}</span>
+              {clusterTexts.oneNamespace}
+              <span className="end">{namespace || 'no, the whole cluster'}</span>
             </summary>
             <div className="field">
               <label htmlFor="only-namespace">Namespace</label>

@@ -52,4 +52,5 @@ export const clusterTexts = {
   imagesFail: 'Images cannot be downloaded',
   noStorage: 'No storage class',
   wasReady: 'Was ready',
+  oneNamespace: 'Only one namespace',
 }

@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react'
 import { HookTimeoutField } from '../../../components/hook-timeout-field'
 import { Icon } from '../../../components/icon'
+import { formTexts } from '../../../lib/form/texts'
 import { hookTimeoutError } from '../../../lib/hook-timeout'
 
 export function HooksFold({
@@ -17,7 +18,9 @@ export function HooksFold({
       <summary>
         <Icon name="right" className="chev" />
         Hooks
-        <span className="end">{hookTimeoutError(timeout) ? <b className="danger-text">has errors</b> : summary}</span>
+        <span className="end">
+          {hookTimeoutError(timeout) ? <b className="danger-text">{formTexts.hasErrors}</b> : summary}
+        </span>
       </summary>
       <div className="fields">
         <HookTimeoutField

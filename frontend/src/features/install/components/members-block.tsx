@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import type { Package } from '../../../api/types'
 import { Tile } from '../../../components/tile'
 import { bytes, cores } from '../../../lib/format'
+import { installTexts } from '../rules/texts'
 
 export function MembersBlock({
   item,
@@ -49,7 +50,7 @@ export function MembersBlock({
                           ? `${cores(asks.cpu)}, ${bytes(asks.memory)} ` +
                             `memory${asks.storage > 0 ? `, ${bytes(asks.storage)} disk` : ''}`
                           : '',
-                        bound.length ? `bound to ${bound.join(', ')}` : '',
+                        bound.length ? installTexts.boundTo(bound) : '',
                       ]
                         .filter(Boolean)
                         .join('; ')}

@@ -16,4 +16,5 @@ export const installTexts = {
   title: (title: string) => `Install ${title}`,
   nameAvailable: 'Available.',
   notChecked: 'Not checked yet',
+  boundTo: (members: string[]) => `bound to ${members.join(', ')}`,
 }

@@ -11,6 +11,7 @@ import type { SecretValues } from '../../../lib/form/secrets'
 import type { ReportUnreadable } from '../../../lib/form/unreadable'
 import { mergeValues } from '../../../lib/form/values'
 import { fieldErrors, moved, shownFields, withAsked, withTexts } from '../rules/corrections'
+import { providerTexts } from '../rules/texts'
 
 const SchemaForm = lazy(() =>
   import('../../../components/schema-form/schema-form').then((module) => ({ default: module.SchemaForm })),
@@ -115,7 +116,7 @@ export function FormCorrections({
   return (
     <section className="card" aria-labelledby="form">
       <header>
-        <h2 id="form">Install form</h2>
+        <h2 id="form">{providerTexts.installForm}</h2>
         <span className="faint small">what you enter becomes the default</span>
       </header>
       <div className="pad form-pad">

@@ -20,6 +20,7 @@ export const providerTexts = {
   listed: 'is listed.',
   published: (title: string, version: string) => `${title} ${version} is published.`,
   whoMayCorrect: 'Only owners of the organization can correct this and publish it.',
+  installForm: 'Install form',
 }
 
 /** What the services of a rollout are called by their state, in the order in which they are told. */

@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react'
 import type { RepositoryReport } from '../../../api/types'
 import { Icon } from '../../../components/icon'
+import { repositoryTexts } from '../rules/texts'
 
 export function Refusals({ report }: { report: RepositoryReport }): ReactElement | null {
   if (report.refusals.length === 0) return null
@@ -9,7 +10,7 @@ export function Refusals({ report }: { report: RepositoryReport }): ReactElement
     <details className="small">
       <summary>
         <Icon name="right" className="chev" />
-        {report.refused} not offered
+        {repositoryTexts.notOffered(report.refused)}
       </summary>
       <ul className="break">
         {report.refusals.map((each) => (

@@ -2,6 +2,7 @@
 import type { Repository, RepositoryReport } from '../../../api/types'
 import { count } from '../../../lib/format'
 import type { RepositoryDraft } from '../api/repositories'
+import { repositoryTexts } from './texts'
 
 export interface RepositoryForm {
   url: string
@@ -94,6 +95,6 @@ export function reportLines(report: RepositoryReport): string[] {
     report.added > 0 && `${report.added} new`,
     report.changed > 0 && `${report.changed} with another archive than before, installed services keep theirs`,
     report.gone > 0 && `${report.gone} gone`,
-    report.refused > 0 && `${report.refused} not offered`,
+    report.refused > 0 && repositoryTexts.notOffered(report.refused),
   ].filter((part): part is string => Boolean(part))
 }

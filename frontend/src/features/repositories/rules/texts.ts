@@ -5,4 +5,5 @@ export const repositoryTexts = {
   found: (message: string) => `Found: ${message}.`,
   refreshed: 'Refreshed',
   wellKnown: 'Well-known repositories',
+  notOffered: (versions: number) => `${versions} not offered`,
 }

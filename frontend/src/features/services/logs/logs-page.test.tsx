@@ -128,7 +128,7 @@ test('a linked line is read from shortly before it, and marked', async () => {
   renderAt(`${address}?at=2026-12-23T15:40:02.000000000Z`)
   expect((await screen.findByText('linked')).closest('[data-linked]')).not.toBeNull()
   expect(asked[0]?.url.searchParams.get('since')).toBe('2026-12-23T15:39:02Z')
-  expect(screen.getByRole('button', { name: 'Jump to newest' })).toBeInTheDocument()
+  expect(screen.getByRole('button', { name: logTexts.toNewest })).toBeInTheDocument()
 })
 
 test.each([
@@ -170,5 +170,5 @@ test('a cluster that is away is told, and its lines stay', async () => {
   renderAt(address)
   expect(await screen.findByText('still here')).toBeInTheDocument()
   expect(await screen.findByText('The cluster cannot be reached.')).toBeInTheDocument()
-  expect(screen.getByText('Not live')).toBeInTheDocument()
+  expect(screen.getByText(logTexts.notLive)).toBeInTheDocument()
 })

@@ -66,6 +66,8 @@ export const serviceTexts = {
   ownMachine: 'On your machine',
   worksInside: 'inside the cluster',
   selected: (services: number) => `${count(services, 'service')} selected`,
+  askedFor: 'asked for',
+  installed: 'installed',
 }
 
 /** What a plan does to an object. */

@@ -85,7 +85,7 @@ test('everything is in one list, newest first, with links and what is not kept',
   expect(
     screen.getByText(`${timelineTexts.kept('365 days', '90 days')} The portal stores no logs.`),
   ).toBeInTheDocument()
-  expect(screen.getByText(/^Times in \w+/)).toBeInTheDocument()
+  expect(screen.getByText(timelineTexts.zone(Intl.DateTimeFormat().resolvedOptions().timeZone))).toBeInTheDocument()
   expect(await violations()).toEqual([])
 })
 

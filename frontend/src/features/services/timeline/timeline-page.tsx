@@ -32,7 +32,7 @@ function Limits({ timeline, logs }: { timeline: Timeline; logs: string }): React
         <i className="hatched" aria-hidden="true" />
         {timelineTexts.notCounted}
       </p>
-      <p>Times in {Intl.DateTimeFormat().resolvedOptions().timeZone}.</p>
+      <p>{timelineTexts.zone(Intl.DateTimeFormat().resolvedOptions().timeZone)}</p>
     </div>
   )
 }

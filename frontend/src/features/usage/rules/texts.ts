@@ -2,4 +2,5 @@
 
 export const usageTexts = {
   empty: (month: string) => `Nothing was used in ${month}`,
+  keptData: 'kept data',
 }

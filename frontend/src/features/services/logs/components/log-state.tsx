@@ -5,7 +5,7 @@ import { Button } from '../../../../components/button'
 import { VerdictIcon } from '../../../../components/icon'
 import { ProblemPanel } from '../../../../components/problem-panel'
 import { Empty, Loading, Skeleton } from '../../../../components/states'
-import { emptyTexts, shortPod } from '../rules/texts'
+import { emptyTexts, logTexts, shortPod } from '../rules/texts'
 import type { LogStream } from '../use-log-stream'
 
 /** Lines that are there come within this time after the containers are known. */
@@ -96,7 +96,7 @@ export function LogNotes({
   if (line === 'lost')
     return (
       <div className="strip" role="status">
-        Not live, trying again
+        {logTexts.retrying}
       </div>
     )
   if (silent.length === 0) return null

@@ -4,16 +4,17 @@ import type { LogContainer } from '../../../../api/types'
 import { Button } from '../../../../components/button'
 import { Icon } from '../../../../components/icon'
 import { type LogBuffer, maxLines } from '../rules/buffer'
+import { logTexts } from '../rules/texts'
 import type { LogStream } from '../use-log-stream'
 
 const number = (count: number): string => count.toLocaleString('en-GB')
 
 function stateWord({ line, refusal, problem }: LogStream, isFollowing: boolean): string {
-  if (refusal || problem) return 'Not live'
-  if (line === 'ended') return 'Complete'
-  if (line === 'connecting') return 'Connecting'
-  if (line === 'lost') return 'Not live'
-  return isFollowing ? 'Live' : 'Paused'
+  if (refusal || problem) return logTexts.notLive
+  if (line === 'ended') return logTexts.complete
+  if (line === 'connecting') return logTexts.connecting
+  if (line === 'lost') return logTexts.notLive
+  return isFollowing ? logTexts.live : logTexts.paused
 }
 
 export function LogStatus({
@@ -78,14 +79,11 @@ export function ToNewest({
 }): ReactElement {
   const [read] = useState(buffer.last)
   const count = counts ? buffer.last - read : 0
-  const text =
-    count === 0
-      ? 'Jump'
-      : `${number(count)}${buffer.isFull ? ' or more' : ''} new ${count === 1 ? 'line' : 'lines'} – jump`
+  const text = count === 0 ? logTexts.toNewest : logTexts.newLines(count, number(count), buffer.isFull)
   return (
     <Button small className="to-newest" onClick={onClick}>
       <Icon name="down" />
-      {text} to newest
+      {text}
     </Button>
   )
 }

@@ -7,7 +7,7 @@ import { Icon, VerdictIcon } from '../../../../components/icon'
 import { SearchField } from '../../../../components/search-field'
 import { joinValues, valuesOf } from '../../../../lib/service-filters'
 import { levels } from '../rules/messages'
-import { shortPod } from '../rules/texts'
+import { logTexts, shortPod } from '../rules/texts'
 import type { LogView } from '../rules/view'
 
 const levelLabels = { error: 'Error', warning: 'Warning', info: 'Info', debug: 'Debug' }
@@ -50,7 +50,7 @@ export function LogSearch({
         <>
           <span className="small dim num" role="status">
             {place > 0 ? `${place.toLocaleString('en-GB')} of ` : ''}
-            {matches.toLocaleString('en-GB')} {matches === 1 ? 'match' : 'matches'}
+            {matches.toLocaleString('en-GB')} {logTexts.matches(matches)}
           </span>
           <button
             type="button"

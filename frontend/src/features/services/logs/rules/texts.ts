@@ -11,6 +11,16 @@ export const logTexts = {
     `${skipped.toLocaleString('en-GB')} ${agreeing(skipped, 'line', 'lines')} left out here: ` +
     'the log was written faster than it can be sent.',
   rotated: (gaps: string[]) => `Lines of ${gaps.join(', ')} may be missing here: the node rotated the log.`,
+  live: 'Live',
+  paused: 'Paused',
+  notLive: 'Not live',
+  retrying: 'Not live, trying again',
+  complete: 'Complete',
+  connecting: 'Connecting',
+  toNewest: 'Jump to newest',
+  newLines: (lines: number, figure: string, orMore = false) =>
+    `${figure}${orMore ? ' or more' : ''} new ${agreeing(lines, 'line', 'lines')} – jump to newest`,
+  matches: (matches: number) => agreeing(matches, 'match', 'matches'),
 }
 
 /** "orders-broker-1" of the service orders is "broker-1"; a name that would be a number alone stays. */

@@ -10,4 +10,5 @@ export const timelineTexts = {
     'longer than the hour that clusters keep their events.',
   notCounted: 'Hatched beside Logs: no lines of this time could be counted.',
   wrongOrder: 'The begin has to be before the end, and before now.',
+  zone: (zone: string) => `Times in ${zone}.`,
 }
