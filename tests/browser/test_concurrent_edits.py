@@ -42,12 +42,13 @@ def refusal(*fields: str) -> str:
 def test_a_channel_keeps_the_change_of_somebody_else(sit: Callable[..., Seat], api: Any, org: str) -> None:
     body = {"kind": "webhook", "name": "Pager", "settings": {"url": f"http://127.0.0.1:{free_ports()}/alerts"}}
     address = f"channels/{api.call('POST', f'organizations/{org}/channels/', body)['id']}/"
-    page = sit().open(f"/o/{org}/alerts/channels")
+    page = sit(height=600).open(f"/o/{org}/alerts/channels")
     dialog = edit(page, "Pager")
     dialog.get_by_label("Name", exact=True).fill("On call")
     api.call("PATCH", address, {"severities": ["critical"]})
     dialog.get_by_role("button", name="Save").click()
     expect(dialog.get_by_role("alert")).to_contain_text(refusal("severities"), timeout=WAIT)
+    expect(dialog.get_by_role("alert")).to_be_in_viewport(ratio=1)
     assert api.call("GET", address)["name"] == "Pager"
 
     page.reload()

@@ -8,6 +8,11 @@ import { CopyButton } from './copy-button'
 import { Icon, VerdictIcon } from './icon'
 import { PageHeading } from './page'
 
+/** The refusal of a long dialog would lie below its foot, where nobody sees it. */
+function revealInDialog(panel: HTMLElement | null): void {
+  if (panel?.closest('[role="dialog"]')) panel.scrollIntoView({ block: 'center' })
+}
+
 /** `page`: the problem is all there is to see, so its title is the page's. */
 export function ProblemPanel({
   problem: thrown,
@@ -35,7 +40,7 @@ export function ProblemPanel({
     .filter(Boolean)
     .join('\n')
   return (
-    <section className="card problem" role={alert ? 'alert' : undefined}>
+    <section className="card problem" role={alert ? 'alert' : undefined} ref={alert ? revealInDialog : undefined}>
       <div className="pad stack" style={{ '--gap': 'var(--aw-3)' }}>
         <div className="row top-row">
           <VerdictIcon verdict={missing ? 'unknown' : 'failed'} />

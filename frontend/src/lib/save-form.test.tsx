@@ -24,3 +24,9 @@ test('it is not sent when somebody has changed one of its fields', async () => {
   })
   expect(calls).toEqual([])
 })
+
+test('it is sent again when the answer to its own change was lost', async () => {
+  const calls = portalHas({ ...opened, name: 'Pager' })
+  await saveForm('patch', 'channels/k1/', form)
+  expect(calls).toHaveLength(1)
+})

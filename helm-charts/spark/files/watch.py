@@ -46,8 +46,8 @@ def cores(app):
 
 def current_timeout():
     """Return the seconds to wait."""
-    is_recent = BEGUN.exists() and time.time() - BEGUN.stat().st_mtime < 3600
-    return LONG_TIMEOUT if is_recent else TIMEOUT
+    lately = BEGUN.exists() and time.time() - BEGUN.stat().st_mtime < 3600
+    return LONG_TIMEOUT if lately else TIMEOUT
 
 
 def main():

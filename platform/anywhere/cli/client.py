@@ -62,19 +62,31 @@ class Client:
         `seen` is the generation of the service that the request goes by: it is refused when there is a newer one.
         A chart that is still in its repository is fetched, and the request made again.
         """
+        return self._fetching(lambda: self._call(method, path, body, params, seen))
+
+    def edit(self, path: str, changed: Callable[[Any], Any]) -> Any:
+        """Return the JSON of a PUT of what `changed` makes of the document; of a newer one, if there is one by then."""
+
+        def once() -> Any:
+            found = self._send("GET", path, None, None, {})
+            body = changed(self._read(found))
+            return self._read(self._send("PUT", path, body, None, {"If-Match": found.headers.get("ETag", "*")}))
+
         try:
-            return self._call(method, path, body, params, seen)
+            return self._fetching(once)
+        except CliError as refused:
+            if refused.problem.get("code") != "request.changed_meanwhile":
+                raise
+        return once()
+
+    def _fetching(self, ask: Callable[[], Any]) -> Any:
+        try:
+            return ask()
         except CliError as refused:
             if self.fetch is None or refused.problem.get("code") != "package.not_fetched":
                 raise
             self.fetch(refused.problem)
-        return self._call(method, path, body, params, seen)
-
-    def edit(self, path: str, changed: Callable[[Any], Any]) -> Any:
-        """Return the JSON of a PUT of what `changed` makes of the document, unless that was changed meanwhile."""
-        found = self._send("GET", path, None, None, {})
-        body = changed(self._read(found))
-        return self._read(self._send("PUT", path, body, None, {"If-Match": found.headers.get("ETag", "*")}))
+        return ask()
 
     def _call(self, method: str, path: str, body: Any, params: dict[str, Any] | None, seen: int | None) -> Any:
         headers = {"Idempotency-Key": str(uuid.uuid4())} if method in ("POST", "PATCH") else {}

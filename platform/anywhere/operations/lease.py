@@ -125,15 +125,19 @@ def _time_left(operation: Operation, whole: timedelta) -> timedelta:
     noted = [moment for moment in (operation.lease_expires_at, operation.next_attempt_at) if moment is not None]
     rested = now - max(noted) if noted else timedelta()
     left: timedelta = operation.deadline_at - now + (rested if rested > CLOCK_JUMP else timedelta())
-    given = operation.deadline_at - (operation.started_at or now)
-    return min(left, max(given, whole))
+    return min(left, whole + timedelta(seconds=seconds_added(operation)))
+
+
+def seconds_added(operation: Operation) -> float:
+    """Return by how much the operation has extended its deadline."""
+    return float(sum((operation.memory.get("allowed") or {}).values()))
 
 
 def correct_times_after_clock_change() -> int:
     """Correct the leases after the database's clock was set or the portal was down for long; return how many.
 
     A lease that ends too far in the future would block other workers. One that ended long ago may belong to a live
-    worker, whose next heartbeat renews it; the time that seems to have passed is not taken from its deadline.
+    worker, whose next heartbeat renews it; deadlines move with the clock.
     """
     lease = timedelta(seconds=settings.OPERATION_LEASE_SECONDS)
     heartbeat = timedelta(seconds=settings.OPERATION_HEARTBEAT_SECONDS) + GRACE
@@ -141,8 +145,10 @@ def correct_times_after_clock_change() -> int:
     resting, taken = held.filter(lease_owner=""), held.exclude(lease_owner="")
     passed = ExpressionWrapper(F("deadline_at") + (Now() - F("lease_expires_at")), output_field=DateTimeField())
     return (
-        resting.filter(lease_expires_at__gt=Now() + GRACE).update(lease_expires_at=Now())
-        + taken.filter(lease_expires_at__gt=Now() + lease + GRACE).update(lease_expires_at=Now() + lease)
+        resting.filter(lease_expires_at__gt=Now() + GRACE).update(lease_expires_at=Now(), deadline_at=passed)
+        + taken.filter(lease_expires_at__gt=Now() + lease + GRACE).update(
+            lease_expires_at=Now() + lease, deadline_at=passed + lease
+        )
         + taken.filter(lease_expires_at__lt=Now() - CLOCK_JUMP).update(
             lease_expires_at=Now() + heartbeat, deadline_at=passed
         )

@@ -19,7 +19,7 @@ from anywhere.lib.times import format_time
 from anywhere.operations import ended, errors, event_writer, pubsub
 from anywhere.operations.clock import Clock
 from anywhere.operations.errors import Cancelled, CheckAgain, LeaseLost, OperationFailed, WaitFor
-from anywhere.operations.lease import Heartbeat, of_epoch
+from anywhere.operations.lease import Heartbeat, of_epoch, seconds_added
 from anywhere.operations.models import Operation, OperationEvent, State
 from anywhere.operations.rules.steps import step as step_of
 
@@ -138,8 +138,7 @@ class Run:
             self._write(memory=self.operation.memory, deadline_at=Now() + left)
 
     def _total_seconds(self) -> float:
-        allowed: dict[str, float] = self.checkpoint.get("allowed") or {}
-        return self.handler.deadline_seconds + sum(allowed.values())
+        return self.handler.deadline_seconds + seconds_added(self.operation)
 
     # steps and events
 

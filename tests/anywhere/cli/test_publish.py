@@ -11,7 +11,6 @@ import pytest
 
 from anywhere.cli.client import Client
 from anywhere.cli.config import Config
-from anywhere.cli.errors import CliError
 from catalog.errors import version_exists
 from tests.catalog.archives import CHART, DEPLOYMENT, VALUES
 from tests.support.issuer import running_issuer
@@ -109,11 +108,10 @@ def test_a_publisher_corrects_a_chart_from_a_file_before_it_is_listed(aw, portal
     assert "Shows goods." in aw.run("catalog", "show", "window")
 
     def slowly(shown):
-        aw.run("catalog", "correct", "window", "--title", "Showcase")
-        return shown["corrections"]
+        if shown["title"] != "Showcase":
+            aw.run("catalog", "correct", "window", "--title", "Showcase")
+        return {**shown["corrections"], "summary": "Shows more."}
 
     client = Client(Config(server=portal.address, token=portal.token()))
-    with pytest.raises(CliError) as refused:
-        client.edit("catalog/packages/window/versions/1.0.0/corrections/", slowly)
-    assert refused.value.problem["code"] == "request.changed_meanwhile"
-    assert "Showcase" in aw.run("catalog", "correct", "window")
+    both = client.edit("catalog/packages/window/versions/1.0.0/corrections/", slowly)
+    assert (both["title"], both["summary"]) == ("Showcase", "Shows more.")

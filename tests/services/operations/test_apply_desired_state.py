@@ -22,7 +22,16 @@ from services.actions import service_requests
 from services.errors import CannotScale, ChangeRefused, ClusterNotConnected, cluster_not_connected
 from services.models import Revision, Service, Sighting
 from services.operations import failures, recovery
-from tests.services.operations.conftest import Killed, World, due, finish, let_pass, work, work_until_killed
+from tests.services.operations.conftest import (
+    Killed,
+    World,
+    due,
+    finish,
+    let_pass,
+    set_database_clock,
+    work,
+    work_until_killed,
+)
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -199,9 +208,11 @@ def test_a_strangers_revision_is_waited_for_equally_long_when_the_clock_is_set(w
     world.cell.begin("db", "Upgrade", updated=timezone.now().isoformat())
     assert work(operation) == "verifying"
     monkeypatch.setattr(recovery, "datetime", Set)
+    set_database_clock(hours)
+    assert work(operation) == "verifying"
     let_pass(operation, recovery.FOREIGN_HELM_SECONDS - 60)
     assert work(operation) == "verifying"
-    let_pass(operation, 61)
+    let_pass(operation, 75)
     assert finish(operation).error["code"] == "release.busy"
 
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import time
-
 import pytest
 
 from anywhere.clusters.rules import grants
@@ -12,7 +10,7 @@ from anywhere.operations.models import OperationEvent
 from services.operations import binding_copies, preflight, rights
 from services.operations.preflight import CheckedRelease
 from services.rules import preflight_findings
-from tests.services.operations.conftest import due, finish, let_pass, work
+from tests.services.operations.conftest import due, finish, let_pass, set_database_clock, work
 
 pytestmark = pytest.mark.django_db(transaction=True)
 GADGETS = grants.MissingRights(
@@ -79,14 +77,16 @@ def test_waiting_for_rights_can_be_cancelled(world, lacking):
 
 
 @pytest.mark.parametrize("hours", [2, -2])
-def test_it_waits_until_the_limit_whatever_the_time_of_day(world, lacking, monkeypatch, hours):
+def test_it_waits_until_the_limit_whatever_the_time_of_day(world, lacking, hours):
     _, operation = world.install()
     assert work(operation) == "waiting"
-    now = time.time
-    monkeypatch.setattr(time, "time", lambda: now() + hours * 3600)
-    let_pass(operation, rights.LIMIT_SECONDS - 60)
+    let_pass(operation, rights.LIMIT_SECONDS / 2)
     assert work(operation) == "waiting"
-    let_pass(operation, 61)
+    set_database_clock(hours)
+    assert work(operation) == "waiting"
+    let_pass(operation, rights.LIMIT_SECONDS / 2 - 60)
+    assert work(operation) == "waiting"
+    let_pass(operation, 75)
     ended = finish(operation)
     assert (ended.state, ended.error["code"]) == ("failed", "preflight.forbidden")
     assert ended.error["next"][0]["manifest"] == MANIFEST

@@ -532,7 +532,7 @@ test('another cluster than that with the kept data can be picked', async () => {
   await user.click(await screen.findByRole('radio', { name: /prod-eu/ }))
   await waitFor(() => expect(screen.getByLabelText('Namespace')).toHaveValue('db'))
   await user.click(await installButton())
-  await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c1', namespace: 'db' }))
+  await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c1', namespace: 'db', plan: 'small' }))
 })
 
 test('a service whose values cannot be had is installed again under its name', async () => {

@@ -122,10 +122,15 @@ export function useInstallForm({
     ...(typed ? { name: typed } : {}),
     ...(space ? { namespace: space } : {}),
   }
-  // Kept data is asked for without a cluster: each one may suggest another name.
-  const kept = useQuery(nameCheckQuery(org, asked)).data?.kept
+  // Names are free or taken on a cluster: the one that is chosen, by the user or for them.
+  const [chosen, setChosen] = useState(draft.cluster)
+  const names = useQuery(nameCheckQuery(org, { ...asked, ...(chosen ? { cluster: chosen } : {}) }))
+  // The cluster with kept data is asked for without a cluster: each one may suggest another name.
+  const keptOn = useQuery(nameCheckQuery(org, asked)).data?.kept?.cluster
+  const kept = names.data?.kept
+  const keptPlan = kept && (!chosen || kept.cluster === chosen) ? kept.plan : null
 
-  const plan = choosePlan(draft.plan ?? kept?.plan, item.plans)
+  const plan = choosePlan(draft.plan ?? keptPlan, item.plans)
   const planValues = form.plans.find((each) => each.name === plan?.name)?.values ?? plan?.values ?? {}
   const base = useMemo(() => mergeValues(form.values, planValues), [form, planValues])
   const values = useMemo(() => prune(base, draft.values), [base, draft.values])
@@ -135,9 +140,6 @@ export function useInstallForm({
     .filter((each) => each.optional && draft.without.includes(each.name))
     .map((each) => each.name)
 
-  // Names are free or taken on a cluster: the one that is chosen, by the user or for them.
-  const [chosen, setChosen] = useState(draft.cluster)
-  const names = useQuery(nameCheckQuery(org, { ...asked, ...(chosen ? { cluster: chosen } : {}) }))
   const name = draft.name ?? names.data?.suggested ?? ''
   const namespace = draft.namespace ?? names.data?.namespace.suggested ?? ''
   const isKeptElsewhere = names.data?.kept?.namespace === namespace && namespace !== name
@@ -164,7 +166,7 @@ export function useInstallForm({
   const check = useQuery(preflight)
   const checking = check.isFetching || JSON.stringify(question) !== JSON.stringify(debounced)
   const clusters = check.data?.clusters
-  const picked = pickedCluster(draft.cluster, kept?.cluster, clusters ?? [])
+  const picked = pickedCluster(draft.cluster, keptOn, clusters ?? [])
   const taken = clusters ? chooseCluster(picked, clusters) : null
   const fitting = taken && canInstallOn(taken) ? taken : null
   // While nobody picked one, the one that did fit is meant still, and so is an only one: what can be chosen there

@@ -83,22 +83,17 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
   const isDraft = start.state === 'checked' && !state.list.isSuccess
   const problem = state.problem ? asProblem(state.problem) : null
   const blocked = unreadable ?? (seen.unfit.length > 0 && state.isChanged ? seen.unfit[0]?.detail : null)
-  const save = () =>
+  const isSaved = () =>
     state.save().then(
+      () => true,
       () => {
-        toast('The corrections are saved.')
-        return true
+        window.scrollTo({ top: 0 }) // the panel there says why
+        return false
       },
-      () => false, // the panel above says why
     )
+  const save = async () => (await isSaved()) && toast('The corrections are saved.')
   const publish = async () => {
-    if (
-      !(await state.save().then(
-        () => true,
-        () => false,
-      ))
-    )
-      return setPublishing(false)
+    if (!(await isSaved())) return setPublishing(false)
     await state.list.mutateAsync().then(
       () => toast(providerTexts.published(seen.title, place.version)),
       () => {},

@@ -39,7 +39,7 @@ export function useCorrect(place: Place) {
   }
   const save = useMutation({
     mutationFn: (form: { opened: Corrected; body: Corrections }) =>
-      saveForm('put', `${addressOf(place)}corrections/`, { ...form, fields: ['corrections'] }),
+      saveForm('put', `${addressOf(place)}corrections/`, { ...form, wanted: { corrections: form.body } }),
     onSuccess: async (corrected) => {
       queryClient.setQueryData(keyOf(place), corrected)
       await refresh()
