@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react'
 import type { PackageCard } from '../api/types'
 
-const badges: Record<PackageCard['badges'][number], { label: string; variant: string; title: string }> = {
+export const badges: Record<PackageCard['badges'][number], { label: string; variant: string; title: string }> = {
   curated: { label: 'Curated', variant: 'brand', title: 'It comes with this portal, which tests it.' },
   verified: {
     label: 'Verified publisher',

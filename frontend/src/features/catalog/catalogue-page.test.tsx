@@ -1,8 +1,10 @@
 import { screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { badges } from '../../components/badges'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, type Call, listOf, problem } from '../../test/server'
+import { catalogTexts } from './rules/texts'
 
 const card = (name: string, title: string, category: string) => ({
   kind: 'package',
@@ -134,7 +136,7 @@ test('packages of one name are one card, which leads to their publishers', async
   expect(search()).toEqual({ name: 'postgresql' })
   const other = await screen.findByRole('link', { name: /Acme/ })
   expect(other).toHaveAttribute('href', '/o/tern/catalogue/acme%2Fpostgresql')
-  expect(other).toHaveTextContent('DeprecatedUse postgresql')
+  expect(other).toHaveTextContent(badges.deprecated.label + catalogTexts.successor('postgresql'))
   expect(await violations()).toEqual([])
 })
 

@@ -772,6 +772,13 @@ test('a taken name is said as one types', async () => {
   expect(await installButton()).toBeDisabled()
 })
 
+test('a check of the name that fails is not shown as going on', async () => {
+  portal()
+  answer('post', 'organizations/tern/services/names/', problem('request.invalid', 'Invalid', ''), 400)
+  renderAt(`${address}?name=orders`)
+  expect(await screen.findByText(installTexts.nameNotChecked)).toBeInTheDocument()
+})
+
 test("the plan's values are the base of the form", async () => {
   portal()
   const { user } = renderAt(address)

@@ -142,6 +142,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
               version={version}
               check={state.nameCheck}
               checking={state.nameChecking}
+              hasCheckFailed={state.hasNameCheckFailed}
               cluster={checked?.cluster.id ?? null}
               options={state.options}
               errors={state.ownErrors}

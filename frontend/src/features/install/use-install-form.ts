@@ -61,6 +61,7 @@ export interface InstallFormState {
   checkError: string | null
   nameCheck: NameCheck | undefined
   nameChecking: boolean
+  hasNameCheckFailed: boolean
   options: ClusterOptions | null
   bindable: Bindable[] | null
   fieldErrors: FieldErrors
@@ -193,7 +194,7 @@ export function useInstallForm({
     if (unreadable) return unreadable
     if (!valid) return installTexts.invalidValues
     if (hookTimeoutError(draft.hookTimeout)) return 'The hook timeout is invalid. Correct it first.'
-    if (name === '') return draft.name === '' ? 'Enter a name.' : 'A name is being suggested…'
+    if (name === '') return draft.name === '' || names.isError ? 'Enter a name.' : 'A name is being suggested…'
     if (!nameFree) return names.data?.name.reason ?? 'This name cannot be used.'
     if (names.data?.namespace.reason) return names.data.namespace.reason
     if (check.error && !clusters) return 'Your clusters could not be checked.'
@@ -250,6 +251,7 @@ export function useInstallForm({
     checking,
     checkError: check.error ? `${asProblem(check.error).title}.` : null,
     nameCheck: names.data,
+    hasNameCheckFailed: names.isError,
     nameChecking: names.isFetching || draft.name !== typed,
     options,
     bindable,

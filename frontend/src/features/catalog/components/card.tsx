@@ -54,7 +54,7 @@ function Facts({ item, below, from }: { item: PackageCard; below: 2 | 3; from: s
       <p>{item.summary}</p>
       <footer>
         <Badges of={item.badges} />
-        {item.successor && <span>Use {item.successor}</span>}
+        {item.successor && <span>{catalogTexts.successor(item.successor)}</span>}
         {item.kind === 'stack' && (
           <span className="tiles">
             <b>{catalogTexts.members(item.members.length)}</b>

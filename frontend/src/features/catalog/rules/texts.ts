@@ -2,6 +2,7 @@
 import { count } from '../../../lib/format'
 
 export const catalogTexts = {
+  successor: (successor: string) => `Use ${successor}`,
   others: 'Others',
   members: (members: number) => count(members, 'service'),
 }

@@ -11,6 +11,7 @@ export interface NameBlockProps {
   version: string
   check: NameCheck | undefined
   checking: boolean
+  hasCheckFailed: boolean
   /** The id of the chosen cluster. */
   cluster: string | null
   options: ClusterOptions | null
@@ -20,8 +21,9 @@ export interface NameBlockProps {
   onVersion: (version: string) => void
 }
 
-function nameHelp({ name, check, checking }: NameBlockProps): { text: string; good: boolean } {
+function nameHelp({ name, check, checking, hasCheckFailed }: NameBlockProps): { text: string; good: boolean } {
   if (name === '') return { text: 'Enter a name.', good: false }
+  if (hasCheckFailed && !checking) return { text: installTexts.nameNotChecked, good: true }
   if (!check || checking) return { text: 'Checking…', good: true }
   if (!check.name.available) return { text: check.name.reason ?? 'This name is taken.', good: false }
   return { text: installTexts.nameAvailable, good: true }

@@ -15,6 +15,7 @@ export const installTexts = {
     'so choose the plan it had. To start empty, choose another name.',
   title: (title: string) => `Install ${title}`,
   nameAvailable: 'Available.',
+  nameNotChecked: 'The name could not be checked, nor whether data is kept under it. Reload the page to retry.',
   notChecked: 'Not checked yet',
   boundTo: (members: string[]) => `bound to ${members.join(', ')}`,
 }

@@ -5,6 +5,7 @@ import { renderAt } from '../../../test/render'
 import { answer, problem } from '../../../test/server'
 import { service } from '../../../test/service'
 import { timelineTexts } from './rules/texts'
+import { kinds } from './rules/view'
 
 const address = '/o/tern/services/s1/timeline'
 const minute = 60_000
@@ -77,10 +78,10 @@ test('everything is in one list, newest first, with links and what is not kept',
     expect.stringContaining('orders has failed'),
     expect.stringContaining('It crashes.'),
     expect.stringContaining('40 errors in the logs'),
-    expect.stringContaining('BackOff 12 times'),
+    expect.stringContaining(`BackOff ${timelineTexts.times(12)}`),
     expect.stringContaining('Upgrade to 2.0'),
   ])
-  expect(rows[4]).toHaveTextContent('for 11 min · by mira@tern.example')
+  expect(rows[4]).toHaveTextContent(`${timelineTexts.lasted('11 min')} · ${timelineTexts.by('mira@tern.example')}`)
   expect(within(list).getByRole('link', { name: 'Upgrade to 2.0' })).toHaveAttribute('href', '/o/tern/operations/o1')
   expect(
     screen.getByText(`${timelineTexts.kept('365 days', '90 days')} The portal stores no logs.`),
@@ -95,7 +96,7 @@ test('a moment chosen by keyboard is in the address, and leads to logs, metrics 
   const lanes = await screen.findByRole('slider', { name: 'Moment' })
   lanes.focus()
   await user.keyboard('{Home}')
-  expect(lanes).toHaveAttribute('aria-valuetext', expect.stringContaining('Operations: Upgrade to 2.0'))
+  expect(lanes).toHaveAttribute('aria-valuetext', expect.stringContaining(`${kinds.operation}: Upgrade to 2.0`))
   await user.keyboard('{Enter}')
   const moment = await screen.findByRole('region', { name: /^At / })
   expect(search()).toMatchObject({ at: at(30).replace('.000', '') })

@@ -41,8 +41,9 @@ function Title({ entry, org }: { entry: TimelineEntry; org: string }): ReactElem
 
 function remarksOf(entry: TimelineEntry): string {
   const lasted = entry.until ? secondsBetween(entry.at, entry.until, 0) : 0
-  const length = lasted >= 1 ? `${entry.kind === 'event' ? 'within' : 'for'} ${duration(lasted)}` : ''
-  return [kinds[entry.kind], length, entry.by ? `by ${entry.by}` : '', entry.objects.join(', ')]
+  const worded = entry.kind === 'event' ? timelineTexts.within : timelineTexts.lasted
+  const length = lasted >= 1 ? worded(duration(lasted)) : ''
+  return [kinds[entry.kind], length, entry.by ? timelineTexts.by(entry.by) : '', entry.objects.join(', ')]
     .filter(Boolean)
     .join(' · ')
 }
@@ -76,7 +77,7 @@ function Row({
         {entry.count > 1 && entry.kind !== 'log' && (
           <>
             {' '}
-            <span className="tag num">{entry.count} times</span>
+            <span className="tag num">{timelineTexts.times(entry.count)}</span>
           </>
         )}
         {entry.detail && entry.detail !== entry.title && (

@@ -6,6 +6,7 @@ import { type SharedCursor, useCursorAt, useSharedCursor } from '../../../../lib
 import { dayAndTime } from '../../../../lib/format'
 import { severityVerdict } from '../../../../lib/severities'
 import { type Ends, holding, type Mark, marksOf, snapped, stopAfter, stopsOf } from '../rules/lanes'
+import { timelineTexts } from '../rules/texts'
 import { type EntryKind, kinds, zoomed } from '../rules/view'
 import { LogLane } from './log-lane'
 
@@ -20,7 +21,7 @@ function Piece({ mark: { entry, left, width } }: { mark: Mark }): ReactElement {
     <i
       className={`piece ${entry.kind}${verdict ? ` v-${verdict}` : ''}`}
       style={{ '--left': `${left}%`, width: `${width}%` }}
-      title={entry.count > 1 ? `${entry.title}, ${entry.count} times` : entry.title}
+      title={entry.count > 1 ? `${entry.title}, ${timelineTexts.times(entry.count)}` : entry.title}
     >
       {entry.kind === 'health' && verdict && width > 4 && <VerdictIcon verdict={verdict} />}
     </i>

@@ -2,6 +2,10 @@
 import { listed } from '../../../../lib/format'
 
 export const timelineTexts = {
+  times: (times: number) => `${times} times`,
+  lasted: (length: string) => `for ${length}`,
+  within: (length: string) => `within ${length}`,
+  by: (person: string) => `by ${person}`,
   empty: 'Nothing happened in this time',
   cut: (kinds: string[]) =>
     `There is more than is shown of: ${listed(kinds)}. Only the newest are here; choose a shorter time.`,
