@@ -106,7 +106,7 @@ def _shape(expression: str, subject: _Subject) -> Shape:
         return Shape(size * 0.45, size * 0.7)
     if "kubelet_volume_stats" in expression:
         size = requested.get("storage") or 1024.0**3
-        return Shape(size, size) if "capacity" in expression else Shape(size * 0.2, size * 0.24)
+        return Shape(size * 0.2, size * 0.24) if re.search("available|used", expression) else Shape(size, size)
     return series.shape_of(expression)
 
 

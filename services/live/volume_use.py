@@ -13,8 +13,8 @@ from anywhere.lib.log_context import ContextPool
 
 SECONDS = 4.0  # for all volumes together
 MAX_CONNECTIONS = 6
-_ROW = re.compile(r" (?P<size>\d{1,18}) +(?P<used>\d{1,18}) +-?\d+ +\d+% +/")
-Fill = tuple[float, float]  # bytes used, and the size of the file system
+_ROW = re.compile(r" (?P<size>\d{1,18}) +\d+ +(?P<available>-?\d{1,18}) +\d+% +/")
+Fill = tuple[float, float]  # bytes used or reserved, and the size of the file system
 
 
 def measure(kubernetes: KubernetesGateway, pods: Objects, claims: Sequence[str]) -> dict[str, Fill]:
@@ -35,7 +35,8 @@ def _fill(kubernetes: KubernetesGateway, pods: Objects, claim: str, ends: float)
         except GatewayError:
             continue  # the image of another container may have df
         if row := _ROW.search(ran.output):
-            return float(row["used"]) * 1024, float(row["size"]) * 1024
+            size = float(row["size"]) * 1024
+            return size - max(0.0, float(row["available"]) * 1024), size
     return None
 
 

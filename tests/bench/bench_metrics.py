@@ -150,7 +150,7 @@ def _series_of(pod: Pod) -> Iterator[Series]:
         yield "gauge", "container_start_time_seconds", container, 1.7e9, 0.0
     for claim in _claims(pod):
         volume = {"namespace": space, "persistentvolumeclaim": claim}
-        yield "gauge", "kubelet_volume_stats_used_bytes", volume, 1e8, 1e4
+        yield "gauge", "kubelet_volume_stats_available_bytes", volume, 9e9, -1e4
         yield "gauge", "kubelet_volume_stats_capacity_bytes", volume, 1e10, 0.0
         yield "gauge", "redis_instance_info", {**labels, "role": "master" if name.endswith("-0") else "slave"}, 1.0, 0.0
         yield "counter", "redis_commands_processed_total", labels, 0.0, 90.0

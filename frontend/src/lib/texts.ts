@@ -54,6 +54,7 @@ export const operationVerbs = {
   uninstall_stack: { doing: 'Uninstalling', done: 'is uninstalled', undone: 'was not uninstalled', noun: 'Uninstall' },
   uninstall: { doing: 'Uninstalling', done: 'is uninstalled', undone: 'was not uninstalled', noun: 'Uninstall' },
   delete_volume: { doing: 'Deleting', done: 'is deleted', undone: 'was not deleted', noun: 'Delete volume' },
+  adopt: { doing: 'Adopting', done: 'is adopted', undone: 'was not adopted', noun: 'Adopt' },
   register: { doing: 'Connecting', done: 'is connected', undone: 'was not connected', noun: 'Connect' },
   remove: { doing: 'Removing', done: 'is removed', undone: 'was not removed', noun: 'Remove' },
   refresh: { doing: 'Checking', done: 'is checked', undone: 'could not be checked', noun: 'Check' },

@@ -83,7 +83,7 @@ def list_clusters() -> None:
         for c in found
     ]  # fmt: skip
     output.table(("NAME", "STATE", "VERSION", "NODES", "SERVICES", ""), rows,
-                 "No clusters yet. Connect one: anywhere clusters add NAME --kubeconfig FILE")  # fmt: skip
+                 "No clusters yet. Connect one: anywhere clusters join NAME --run")  # fmt: skip
 
 
 def _reach(cluster: dict[str, Any]) -> str:

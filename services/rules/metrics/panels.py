@@ -66,8 +66,9 @@ def common_panels(namespace: str, members: Members, step: int) -> list[Panel]:
     if members.claims:
         volumes = f'namespace="{namespace}", persistentvolumeclaim=~"{any_of(members.claims)}"'
         name = "{{persistentvolumeclaim}}"
-        used = f"max by (persistentvolumeclaim) (kubelet_volume_stats_used_bytes{{{volumes}}})"
         size = f"max by (persistentvolumeclaim) (kubelet_volume_stats_capacity_bytes{{{volumes}}})"
+        # What the file system reserves counts as used, as in the packages' alerts: the service cannot write there.
+        used = f"{size} - min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{{{volumes}}})"
         queries = (Query(name, used), Query(SIZE_OF + name, size, is_limit=True))
         found.append(Panel("disk", "Disk", "line", "bytes", "Used on each volume.", queries))
     return found

@@ -40,7 +40,9 @@ class Named:
     def _connect(self) -> socket.socket:
         name = self.host
         pods = {pod.metadata.name: pod.status.pod_ip for pod in self.release.pods()}
-        self.host = pods.get(name.split(".")[0]) or name
+        if not (address := name if name in pods.values() else pods.get(name.split(".")[0])):
+            raise socket.gaierror(f"{name} has no address")  # as the cluster's DNS answers; no other one is asked
+        self.host = address
         try:
             return super()._connect()
         finally:

@@ -111,7 +111,10 @@ def test_without_monitoring_there_is_what_is_used_now(there):
     assert found["now"]["volumes"] == [{"name": "data-db-0", "used": None, "capacity": 2.0**31}]
 
 
-DF = "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb1 {} 1048576 900000 54% /var/my data\n"
+def df(blocks):
+    """Return what df prints when a GiB is not available, a part of which is only reserved."""
+    row = f"/dev/sdb1 {blocks} 900000 {blocks - 2**20} 54% /var/my data"
+    return f"Filesystem 1024-blocks Used Available Capacity Mounted on\n{row}\n"
 
 
 def with_volume(there, *answers):
@@ -139,9 +142,9 @@ def with_volume(there, *answers):
 @pytest.mark.parametrize(
     ("answers", "used", "capacity"),
     [
-        ([DF.format(2_000_000)], 2**30, 2**31),
-        ([DF.format(2**26)], 2**30, 2**36),  # a folder on the disk of the node
-        ([Invalid("no df", code="command.not_started"), DF.format(2_000_000)], 2**30, 2**31),
+        ([df(2_000_000)], 2**30, 2**31),
+        ([df(2**26)], 2**30, 2**36),  # a folder on the disk of the node
+        ([Invalid("no df", code="command.not_started"), df(2_000_000)], 2**30, 2**31),
         ([Forbidden("is forbidden"), "df: no such file"], None, 2**31),
     ],
 )
@@ -154,13 +157,13 @@ def test_without_monitoring_a_container_tells_how_full_its_volume_is(there, answ
 
 def test_a_volume_is_measured_once_for_all_who_look(there, settings):
     settings.CACHES = {"default": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}}
-    made, ran = with_volume(there, DF.format(2_000_000))
+    made, ran = with_volume(there, df(2_000_000))
     assert read(made)["now"] == read(made, "cpu")["now"] and len(ran) == 1
 
 
 def test_no_command_runs_while_prometheus_has_values(there):
     def answer(path, query):
-        value = 2**36 if "capacity_bytes" in query["query"] else 2**35
+        value = 2**35 if "available_bytes" in query["query"] else 2**36
         return matrix({"metric": {"persistentvolumeclaim": "data-db-0"}, "values": [[int(query["end"]), str(value)]]})
 
     made, ran = with_volume(prometheus(there, answer))

@@ -157,6 +157,17 @@ test('shows the steps, and what comes over the line', async () => {
   expect(await violations()).toEqual([])
 })
 
+test('an adoption ends with the service that it has made', async () => {
+  const subject = { type: 'none', id: 'c1', name: 'orders-db' }
+  const ended = { kind: 'adopt', state: 'succeeded', finished_at: '2026-11-21T14:01:00Z', result: { service: 's1' } }
+  answer('get', 'operations/o1/', { ...operation, ...ended, subject })
+  answer('get', 'services/s1/', { ...service, health: { ...service.health, reason: '3 pods ready.' } })
+  stream([])
+  renderAt('/o/tern/operations/o1')
+  expect(await screen.findByRole('link', { name: 'Open the service' })).toHaveAttribute('href', '/o/tern/services/s1')
+  expect(await screen.findByText('3 pods ready.')).toBeInTheDocument()
+})
+
 test('what was installed with a web page is opened from here', async () => {
   answer('get', 'operations/o1/', { ...operation, state: 'succeeded', finished_at: '2026-11-21T14:01:00Z' })
   answer('get', 'services/s1/', service)

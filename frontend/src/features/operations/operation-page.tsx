@@ -28,6 +28,7 @@ import { Cause, ClusterOutput } from './components/cause'
 import { OperationFacts } from './components/facts'
 import { Log } from './components/log'
 import { Steps } from './components/steps'
+import { subjectOf } from './rules/subject'
 import { operationTexts } from './rules/texts'
 
 function Cancel({ operation }: { operation: Operation }): ReactElement | null {
@@ -110,7 +111,7 @@ function Installed({ service, org }: { service: string; org: string }): ReactEle
 }
 
 function Done({ operation, org }: { operation: Operation; org: string }): ReactElement | null {
-  const { type, id } = operation.subject
+  const { type, id } = subjectOf(operation)
   if (operation.state !== 'succeeded' || id === null) return null
   if (type === 'service' && operation.kind === 'install') return <Installed service={id} org={org} />
   if (type === 'service' && operation.kind === 'uninstall')

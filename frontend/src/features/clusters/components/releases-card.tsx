@@ -34,8 +34,9 @@ function AdoptDialog({
       onConfirm={() => follow(adopt.mutateAsync({ name: release.name, namespace: release.namespace }))}
     >
       <p>
-        It becomes a service of your organization, with its present chart and values. Nothing restarts. Use Anywhere for
-        its next changes, not helm.
+        The release in the namespace {release.namespace} becomes a service of your organization, with its present chart
+        and values. A chart that your catalogue lacks is added to it. Nothing restarts. Use Anywhere for its next
+        changes, not helm.
       </p>
     </ConfirmDialog>
   )

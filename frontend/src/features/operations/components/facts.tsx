@@ -8,6 +8,7 @@ import { Verdict } from '../../../components/verdict'
 import { doingSentence, isActive, isFinal, operationWord } from '../../../lib/operations'
 import { clusterQuery, serviceQuery, stackQuery } from '../../../lib/subjects'
 import { sharedTexts } from '../../../lib/texts'
+import { subjectOf } from '../rules/subject'
 import { timeSentence } from '../rules/timeline'
 import { workloadSentence } from '../rules/workloads'
 
@@ -76,10 +77,11 @@ function StackSeen({ id }: { id: string }): ReactElement {
 
 export function OperationFacts({ operation }: { operation: Operation }): ReactElement {
   const now = useNow()
-  const isService = operation.subject.type === 'service' && operation.subject.id !== null
-  const isStack = operation.subject.type === 'stack' && operation.subject.id !== null
-  const { data: stack } = useQuery({ ...stackQuery(operation.subject.id ?? ''), enabled: isStack })
-  const { data: service } = useQuery({ ...serviceQuery(operation.subject.id ?? ''), enabled: isService })
+  const subject = subjectOf(operation)
+  const isService = subject.type === 'service' && subject.id !== null
+  const isStack = subject.type === 'stack' && subject.id !== null
+  const { data: stack } = useQuery({ ...stackQuery(subject.id ?? ''), enabled: isStack })
+  const { data: service } = useQuery({ ...serviceQuery(subject.id ?? ''), enabled: isService })
   const working = workloadSentence(operation.workloads)
   const over = isFinal(operation.state)
   const seen =
@@ -99,7 +101,7 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
               `${service.desired.plan ? `, ${sizeWord(service.desired.plan)} plan` : ''}`
             : stack
               ? `${stack.package.title}, ${sizeWord(stack.plan)} plan`
-              : operation.subject.name}
+              : subject.name}
         </p>
       </div>
       <div>
@@ -117,15 +119,15 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
             <TextWithTimes text={seen.text} />
           </p>
         </div>
-      ) : operation.subject.type === 'stack' ? (
-        <StackSeen id={operation.subject.id ?? ''} />
-      ) : operation.subject.type === 'volume' ? (
+      ) : subject.type === 'stack' ? (
+        <StackSeen id={subject.id ?? ''} />
+      ) : subject.type === 'volume' ? (
         <div className="seen v-suspended">
           <h2>Current state</h2>
           <p className="small">A volume whose service is uninstalled.</p>
         </div>
       ) : (
-        <ClusterSeen id={operation.subject.id ?? ''} removing={operation.kind === 'remove'} over={over} />
+        <ClusterSeen id={subject.id ?? ''} removing={operation.kind === 'remove'} over={over} />
       )}
     </section>
   )

@@ -45,10 +45,13 @@ function CursorLine({ cursor, ends }: { cursor: SharedCursor; ends: Ends }): Rea
 /** Round times under the lanes. */
 function Axis({ ends: [from, to] }: { ends: Ends }): ReactElement {
   const shares = [0, 0.25, 0.5, 0.75, 1]
+  const isShort = to - from < shares.length * 60_000 // minutes alone would repeat
+  const label = (at: Date) =>
+    dayAndTime(at, Date.now()) + (isShort ? `:${String(at.getSeconds()).padStart(2, '0')}` : '')
   return (
     <div className="lane-axis num" aria-hidden="true">
       {shares.map((share) => (
-        <span key={share}>{dayAndTime(new Date(from + (to - from) * share), Date.now())}</span>
+        <span key={share}>{label(new Date(from + (to - from) * share))}</span>
       ))}
     </div>
   )
