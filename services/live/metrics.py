@@ -18,7 +18,7 @@ from anywhere.lib.log_context import ContextPool
 from catalog.monitoring import panels_of
 from services.live.answers import kept
 from services.live.prometheus import Answered, Source
-from services.live.usage import Usage, read_usage, volumes
+from services.live.usage import RESOURCES, Usage, active_pods, read_usage, usage_of, volumes
 from services.live.volume_use import Fill, measure
 from services.models import Service
 from services.rules.metrics.grid import Grid, Values
@@ -65,14 +65,14 @@ def _read(service: Service, grid: Grid, wanted: Collection[str]) -> dict[str, An
     panels = _panels(service, members, grid.step) if endpoint and members.pods else []
     panels = [panel for panel in panels if not wanted or panel.id in wanted or panel.id == "disk"]  # `now` has it, too
     others = neighbours(service) if panels else set()
-    usage, answers = Usage(None, None), list[list[Answered]]()
+    usage: Usage = usage_of(None, [])
     try:
         access = access_of(service.cluster)
         with open_cluster(access, cancelled=lambda: time.monotonic() > ends) as gateways:
             source = Source(gateways.kubernetes, endpoint, service, others, ends) if endpoint else None
-            usage, answers = _ask(gateways.kubernetes, source, service.namespace, members, panels, grid)
+            usage, answers = _ask(gateways.kubernetes, source, service, members, panels, grid)
             has_series = any(one.series for answered in answers for one in answered)
-            measured = {} if has_series else _measured(gateways.kubernetes, service, usage, members)
+            measured = {} if has_series else _measured(gateways.kubernetes, service, members)
     except (GatewayError, ClusterNotReady) as error:
         return _result("unreachable", error.detail, endpoint, [], _now(seen, usage, {}, {}))
     shown = [_shown(panel, answered, usage, grid) for panel, answered in zip(panels, answers, strict=True)]
@@ -98,12 +98,13 @@ def _panels(service: Service, members: Members, step: int) -> list[Panel]:
 
 
 def _ask(
-    kubernetes: KubernetesGateway, source: Source | None, namespace: str, members: Members, panels: Sequence[Panel],
+    kubernetes: KubernetesGateway, source: Source | None, service: Service, members: Members, panels: Sequence[Panel],
     grid: Grid,
 ) -> tuple[Usage, list[list[Answered]]]:  # fmt: skip
-    """Return what is used now, and for each panel the answers to its queries."""
+    """Return what is used now, which is the same for every range, and for each panel the answers to its queries."""
+    key = f"usage:{service.pk}:{service.generation}:{members}"
     with ContextPool(MAX_CONNECTIONS) as pool:
-        usage = pool.submit(read_usage, kubernetes, namespace, members)
+        usage = pool.submit(kept, key, CACHE_SECONDS, partial(read_usage, kubernetes, service.namespace, members))
         queries = [(query, panel.of_package) for panel in panels for query in panel.queries]
         found: Iterable[Answered] = ()
         if source and queries:
@@ -114,14 +115,16 @@ def _ask(
         return usage.result(), [list(islice(answers, len(panel.queries))) for panel in panels]
 
 
-def _measured(kubernetes: KubernetesGateway, service: Service, usage: Usage, members: Members) -> dict[str, Fill]:
+def _measured(kubernetes: KubernetesGateway, service: Service, members: Members) -> dict[str, Fill]:
     """Return how full the volumes are as their containers see it; those of a practice cluster run nothing."""
-    pods, claims = usage.pods, members.claims
-    if not pods or not claims or service.cluster.is_practice:
+    if not members.claims or service.cluster.is_practice:
         return {}
-    key = f"volumes:{service.pk}:{claims}"
-    found = kept(key, VOLUME_CACHE_SECONDS, lambda: {"state": "ready", "fills": measure(kubernetes, pods, claims)})
-    return dict(found["fills"])
+
+    def read() -> dict[str, Any]:
+        pods = active_pods(kubernetes, service.namespace, members)
+        return {"state": "ready" if pods else "unreachable", "fills": measure(kubernetes, pods or [], members.claims)}
+
+    return dict(kept(f"volumes:{service.pk}:{members.claims}", VOLUME_CACHE_SECONDS, read)["fills"])
 
 
 def _state(
@@ -164,9 +167,9 @@ def _shown(panel: Panel, answers: Sequence[Answered], usage: Usage, grid: Grid) 
         for query, answered in zip(panel.queries, answers, strict=True)
         for labels, values in answered.series
     ]
-    if series and panel.id in ("cpu", "memory"):
-        count = len(grid.times)
-        series += [{"label": name, "values": [value] * count, "limit": True} for name, value in usage.lines(panel.id)]
+    if series and panel.id in RESOURCES:
+        count, lines = len(grid.times), usage["lines"][panel.id]
+        series += [{"label": name, "values": [value] * count, "limit": True} for name, value in lines]
     problems = [one.problem or _short(one.error) for one in answers if one.problem or one.error]
     return {
         "id": panel.id, "title": panel.title, "help": panel.help, "kind": panel.kind, "unit": panel.unit,
@@ -184,13 +187,13 @@ def _now(
     """Return what is used now; where the cluster has no metrics of its own, the last values of the plots."""
     last = {name: _last_values(panel) for name, panel in panels.items() if name in ("cpu", "memory", "disk")}
     found: dict[str, Any] = {}
-    for resource in ("cpu", "memory"):
-        found[resource] = usage.amounts(resource)
+    for resource in RESOURCES:
+        found[resource] = dict(usage["amounts"][resource])
         if found[resource]["used"] is None and last.get(resource):
             found[resource]["used"] = sum(last[resource].values())
     sizes = _last_values(panels["disk"], of_limits=True) if "disk" in panels else {}
     plotted = {claim: (used, sizes.get(SIZE_OF + claim, 0.0)) for claim, used in last.get("disk", {}).items()}
-    return {**found, "restarts": usage.restarts(), "volumes": volumes(seen.get("claims") or [], plotted or measured)}
+    return {**found, "restarts": usage["restarts"], "volumes": volumes(seen.get("claims") or [], plotted or measured)}
 
 
 def _last_values(panel: Mapping[str, Any], *, of_limits: bool = False) -> dict[str, float]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 from anywhere.kubernetes import kinds
@@ -16,53 +15,55 @@ from services.live.volume_use import Fill
 from services.rules.metrics.members import Members
 
 RESOURCES = ("cpu", "memory")
+Usage = Mapping[str, Any]
 
 
-@dataclass(frozen=True)
-class Usage:
-    """The pods that run, and by resource what they use together; None where the cluster does not tell."""
-
-    pods: Objects | None
-    used: Mapping[str, float] | None
-
-    def amounts(self, resource: str) -> dict[str, float | None]:
-        """Return {used, requested, limit} of all pods together; there is no limit when one of them has none."""
-        found: dict[str, float | None] = {"used": (self.used or {}).get(resource), "requested": None, "limit": None}
-        if self.pods:
-            found["requested"] = _total(resource, [_requests(pod) for pod in self.pods])
-            found["limit"] = _total(resource, [pod_resources.limits(pod.get("spec") or {}) for pod in self.pods])
-        return found
-
-    def restarts(self) -> int | None:
-        """Return how often containers of these pods began again."""
-        if self.pods is None:
-            return None
-        statuses = [status for pod in self.pods for status in mappings_at(pod, "status", "containerStatuses")]
-        return sum(number_at(status, "restartCount") for status in statuses)
-
-    def lines(self, resource: str) -> list[tuple[str, float]]:
-        """Return (label, value) of each request and limit of a single pod, each value once."""
-        found: dict[tuple[str, float], str] = {}
-        for pod in self.pods or []:
-            limits = pod_resources.limits(pod.get("spec") or {})
-            for word, amounts in (("Requested", _requests(pod)), ("Limit", limits)):
-                if amounts.get(resource):
-                    found.setdefault((word, float(amounts[resource])), name_of(pod))
-        words = [word for word, _ in found]
-        return [
-            (f"{word} of {pod}" if words.count(word) > 1 else f"{word} for each pod", value)
-            for (word, value), pod in found.items()
-        ]
-
-
-def read_usage(kubernetes: KubernetesGateway, namespace: str, members: Members) -> Usage:
+def read_usage(kubernetes: KubernetesGateway, namespace: str, members: Members) -> dict[str, Any]:
     """Return the usage of a service's pods; what the cluster refuses or does not have is None."""
-    pods = _or_none(lambda: kubernetes.list(kinds.collection("Pod"), namespace))
     metrics = _or_none(lambda: kubernetes.list("metrics.k8s.io/v1beta1/pods", namespace))
-    if pods is not None:
-        pods = [pod for pod in pods if members.has_pod(name_of(pod)) and _is_active(pod)]
     own = [row for row in metrics or [] if members.has_pod(name_of(row))]
-    return Usage(pods, {name: _sum(own, name) for name in RESOURCES} if own else None)
+    return usage_of(active_pods(kubernetes, namespace, members), own)
+
+
+def active_pods(kubernetes: KubernetesGateway, namespace: str, members: Members) -> Objects | None:
+    """Return the service's pods that have not ended, None when the cluster does not tell."""
+    pods = _or_none(lambda: kubernetes.list(kinds.collection("Pod"), namespace))
+    return None if pods is None else [pod for pod in pods if members.has_pod(name_of(pod)) and _is_active(pod)]
+
+
+def usage_of(pods: Objects | None, metrics: Objects) -> dict[str, Any]:
+    """Return {state, amounts, lines, restarts}; `amounts` and `lines` are by resource."""
+    statuses = [status for pod in pods or [] for status in mappings_at(pod, "status", "containerStatuses")]
+    return {
+        "state": "unreachable" if pods is None else "ready",
+        "amounts": {name: _amounts(name, pods or [], metrics) for name in RESOURCES},
+        "lines": {name: _lines(name, pods or []) for name in RESOURCES},
+        "restarts": None if pods is None else sum(number_at(status, "restartCount") for status in statuses),
+    }
+
+
+def _amounts(resource: str, pods: Objects, metrics: Objects) -> dict[str, float | None]:
+    """Return {used, requested, limit} of all pods together; there is no limit when one of them has none."""
+    return {
+        "used": _sum(metrics, resource) if metrics else None,
+        "requested": _total(resource, [_requests(pod) for pod in pods]),
+        "limit": _total(resource, [pod_resources.limits(pod.get("spec") or {}) for pod in pods]),
+    }
+
+
+def _lines(resource: str, pods: Objects) -> list[tuple[str, float]]:
+    """Return (label, value) of each request and limit of a single pod, each value once."""
+    found: dict[tuple[str, float], str] = {}
+    for pod in pods:
+        limits = pod_resources.limits(pod.get("spec") or {})
+        for word, amounts in (("Requested", _requests(pod)), ("Limit", limits)):
+            if amounts.get(resource):
+                found.setdefault((word, float(amounts[resource])), name_of(pod))
+    words = [word for word, _ in found]
+    return [
+        (f"{word} of {pod}" if words.count(word) > 1 else f"{word} for each pod", value)
+        for (word, value), pod in found.items()
+    ]
 
 
 def volumes(claims: Sequence[Mapping[str, Any]], fills: Mapping[str, Fill]) -> list[dict[str, Any]]:
@@ -92,7 +93,7 @@ def _requests(pod: Object) -> pod_resources.Amounts:
 
 
 def _total(resource: str, each: Sequence[pod_resources.Amounts]) -> float | None:
-    return float(sum(one[resource] for one in each)) if all(one.get(resource) for one in each) else None
+    return float(sum(one[resource] for one in each)) if each and all(one.get(resource) for one in each) else None
 
 
 def _sum(rows: Objects, resource: str) -> float:

@@ -2,6 +2,7 @@
 
 From outside a cluster the way to it is the API server's proxy, for the portal and for everybody else: that is the peer
 of the goal. The time by the address of its pod, which only the cluster's own network reaches, is told beside it.
+The portal also tells what is used now, which it reads every 15 seconds only: most rounds go without, as the peer.
 
 On the cluster of $KUBECONFIG, with the package monitoring. Its history is made up, and written into its own blocks.
 """
@@ -30,7 +31,7 @@ from tests.bench.cluster import direct_access, install, kubectl, portal_on_clust
 from tests.bench.result import Result, percentile
 from tests.support.browser import chromium, seat, sign_in
 
-ROUNDS = int(os.environ.get("ANYWHERE_BENCH_PAIRS", "20"))
+ROUNDS = int(os.environ.get("ANYWHERE_BENCH_PAIRS", "30"))
 GOAL, PAGE_SECONDS = 1.3, 1.5
 PANELS = ("cpu", "memory", "restarts", "disk", "primary", "commands", "memory-for-data", "clients")
 PLANS = ("small", "standard")  # of Valkey; each service is named as its plan

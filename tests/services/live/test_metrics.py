@@ -155,6 +155,14 @@ def test_without_monitoring_a_container_tells_how_full_its_volume_is(there, answ
     assert found["now"]["volumes"] == [{"name": "data-db-0", "used": used, "capacity": capacity}]
 
 
+def test_what_is_used_now_is_read_once_for_all_ranges_and_panels(there, settings, monkeypatch):
+    settings.CACHES = {"default": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}}
+    made, _ = with_volume(there, df(2_000_000))
+    first = read(made)["now"]
+    monkeypatch.setattr(metrics, "read_usage", lambda *_: pytest.fail("read again"))
+    assert read(made, "cpu")["now"] == first
+
+
 def test_a_volume_is_measured_once_for_all_who_look(there, settings):
     settings.CACHES = {"default": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}}
     made, ran = with_volume(there, df(2_000_000))
