@@ -52,7 +52,7 @@ def decode(body: bytes) -> Any:
 
 
 def decode_numbers(body: bytes) -> Any:
-    """Return the same of a body with thousands of numbers, in less than half of the time; none has over 64 bits."""
+    """Return the same, faster, of a body with thousands of numbers of which none has over 64 bits."""
     try:
         return orjson.loads(body)
     except ValueError:
