@@ -9,7 +9,7 @@ from uuid import UUID
 
 from anywhere.alerts.selectors import covering_alerts
 from anywhere.clusters.models import Cluster
-from anywhere.clusters.observations import NODE_PREFIX, cluster_key, node_key, refresh_inventories_soon
+from anywhere.clusters.observations import FRESH, NODE_PREFIX, cluster_key, node_key, refresh_inventories_soon
 from services.models import Service
 
 NODE_LOST = "pod.node_lost"
@@ -27,11 +27,14 @@ def wider_causes(services: Collection[Row], now: datetime) -> dict[UUID, tuple[s
     if not services:
         return {}
     away = _nodes_away({row["cluster_id"] for row in services})
-    waiting = {row["id"]: row["cluster_id"] for row in services if _waits_for_inventory(row, away, now)}
-    refresh_inventories_soon(sorted(set(waiting.values())), now)
     clusters = {cluster for cluster, nodes in away.items() if nodes}
     node_alerts = covering_alerts(now).filter(key__startswith=NODE_PREFIX)
-    clusters.update(filter(None, node_alerts.values_list("cluster_id", flat=True)))
+    with_alert = set(filter(None, node_alerts.values_list("cluster_id", flat=True)))
+    fresh = Cluster.objects.filter(pk__in=clusters, inventory_at__gt=now - FRESH).values_list("pk", flat=True)
+    explained = clusters & {*with_alert, *fresh}  # an older inventory makes no alert that could cover a service
+    waiting = {row["id"]: row["cluster_id"] for row in services if _waits_for_inventory(row, explained, now)}
+    refresh_inventories_soon(sorted(set(waiting.values())), now)
+    clusters |= with_alert
     used = _nodes_used([row["id"] for row in services if row["cluster_id"] in clusters])
     return {
         row["id"]: _keys(row["cluster_id"], used.get(row["id"], set()), away.get(row["cluster_id"], set()))
@@ -60,8 +63,8 @@ def _nodes_used(ids: list[UUID]) -> dict[UUID, set[str]]:
     }
 
 
-def _waits_for_inventory(row: Row, nodes: Mapping[UUID, set[str]], now: datetime) -> bool:
-    """Return whether a lost node explains the failure, but the inventory does not know of it yet."""
-    if row["health_code"] != NODE_LOST or nodes.get(row["cluster_id"]):
+def _waits_for_inventory(row: Row, explained: Collection[UUID], now: datetime) -> bool:
+    """Return whether a lost node explains the failure, but no alert of its cluster names one yet."""
+    if row["health_code"] != NODE_LOST or row["cluster_id"] in explained:
         return False
     return row["health_since"] is not None and now - row["health_since"] <= NODE_KNOWN_AFTER

@@ -156,3 +156,14 @@ def test_a_lost_node_covers_no_rule_of_other_nodes_and_none_that_outlasts_it(wor
     assert list(codes.all()) == [NODE, "rule.Elsewhere"]
     run(world, 240, is_ready=True)
     assert list(codes.all()) == ["rule.Elsewhere", "rule.Outlasts"]
+
+
+def test_an_inventory_that_is_too_old_to_make_the_node_alert_does_not_end_the_wait_for_it(world, cluster):
+    for name in ("db", "cart"):
+        place(world, cluster, name)
+    world.wait(seconds=40)
+    nodes = [{"name": "worker-2", "ready": False}]
+    Cluster.objects.update(inventory={"nodes": nodes}, inventory_at=world.now - timedelta(seconds=30))
+    world.wait(seconds=10)
+    run(world)
+    assert list(Alert.objects.values_list("code", "affected_count")) == [(NODE, 2)]

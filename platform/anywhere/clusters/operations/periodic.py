@@ -77,12 +77,12 @@ def refresh_due_inventories(now: datetime | None = None) -> int:
             break
         claimed = Cluster.objects.filter(pk=cluster.pk, inventory_due_at=cluster.inventory_due_at)
         if claimed.update(inventory_due_at=moment + timedelta(seconds=inventory.EVERY_SECONDS)):
-            read += _refresh(cluster, moment)
+            read += _refresh(cluster, now)
     finish_interrupted_registrations(moment)
     return read
 
 
-def _refresh(cluster: Cluster, now: datetime) -> int:
+def _refresh(cluster: Cluster, now: datetime | None) -> int:
     try:
         with open_cluster(access_of(cluster)) as gateways:
             document = inventory.read(gateways.kubernetes, cluster.namespace)
