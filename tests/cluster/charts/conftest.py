@@ -3,8 +3,8 @@
 import os
 import secrets
 import shutil
-import subprocess
 from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -14,6 +14,7 @@ from anywhere.clusters.rules import access
 from tests.charts.chart import CHARTS, ROOT, find_helm
 from tests.cluster.charts.ledger import REPORTS
 from tests.cluster.charts.release import SLOW, Release
+from tests.support.power import turn
 
 
 @pytest.fixture(scope="session")
@@ -90,10 +91,4 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
 @pytest.fixture(scope="session")
 def power() -> Callable[[str, str], None]:
     """Cuts the power of a node, or pulls its cable, and brings it back: power("off" | "on" | "cut" | "heal", node)."""
-    tool = os.environ.get("ANYWHERE_CLUSTER_TOOL")
-    assert tool, "This test cuts the power of a node: set ANYWHERE_CLUSTER_TOOL (TOOL node off|on|cut|heal NAME)."
-
-    def switch(what: str, node: str) -> None:
-        subprocess.run([*tool.split(), "node", what, node], check=True, timeout=120, capture_output=True)
-
-    return switch
+    return partial(turn, "node")

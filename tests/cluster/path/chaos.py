@@ -10,8 +10,7 @@ import signal
 import subprocess
 import time
 import uuid
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -164,29 +163,6 @@ def _left(portal: Portal) -> list[str]:
     leftovers = [f"helm {pid} runs" for pid in helms(portal)]
     leftovers += [str(file) for file in (portal.home / "run").rglob("kubeconfig")]
     return leftovers + [f"{name} is not back" for name, pattern in PROCESSES.items() if not portal.find(pattern)]
-
-
-def cluster_tool() -> list[str]:
-    """Return the command that takes `api off|on` and `node off|on NAME`, from $ANYWHERE_CLUSTER_TOOL."""
-    tool = os.environ.get("ANYWHERE_CLUSTER_TOOL", "")
-    assert tool, "Set ANYWHERE_CLUSTER_TOOL to the command that cuts the cluster's power."
-    return tool.split()
-
-
-def turn(*arguments: str) -> None:
-    """Have the cluster tool do something, such as `api off`."""
-    subprocess.run([*cluster_tool(), *arguments], check=True, timeout=120, stdout=subprocess.DEVNULL)
-
-
-@contextmanager
-def off(kind: str, name: str = "") -> Iterator[None]:
-    """Switch the API server or a node off, and always on again."""
-    rest = [name] if name else []
-    turn(kind, "off", *rest)
-    try:
-        yield
-    finally:
-        turn(kind, "on", *rest)
 
 
 def eventually(claim: Callable[[], Any], what: str, seconds: float) -> Any:

@@ -12,8 +12,9 @@ import pytest
 from confluent_kafka import Consumer, KafkaError, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
-from tests.cluster.path.chaos import eventually, turn
+from tests.cluster.path.chaos import eventually
 from tests.support.command_line import CommandLine
+from tests.support.power import turn
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 Kubectl = Callable[..., str]

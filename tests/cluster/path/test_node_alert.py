@@ -9,11 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster.path.chaos import eventually, off
+from tests.cluster.path.chaos import eventually
 from tests.cluster.path.conftest import publish
 from tests.cluster.path.test_alerts import name  # noqa: F401  (a namespace without the portal that others share)
 from tests.cluster.path.test_health import SERVICE, chart
 from tests.cluster.path.told import Told, telling_portal
+from tests.support.power import off
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 SERVICES = 3

@@ -12,9 +12,10 @@ from typing import Any
 
 import pytest
 
-from tests.cluster.path.chaos import Api, assert_nothing_left, assert_one_release, eventually, off
+from tests.cluster.path.chaos import Api, assert_nothing_left, assert_one_release, eventually
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
+from tests.support.power import off
 
 pytestmark = pytest.mark.cluster
 SHOWN_WITHIN = 30.0

@@ -1,0 +1,44 @@
+"""Switching the nodes and the API server of the test cluster off and on, by the command in $ANYWHERE_CLUSTER_TOOL."""
+
+import json
+import os
+import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from kubernetes import client, config
+
+FALLBACK_METRIC = "1000"
+
+
+def turn(*arguments: str) -> None:
+    """Run the tool with `api off|on` or `node off|on|cut|heal NAME`."""
+    tool = os.environ.get("ANYWHERE_CLUSTER_TOOL", "")
+    assert tool, "Set ANYWHERE_CLUSTER_TOOL to a command that takes `api off|on` and `node off|on|cut|heal NAME`."
+    if arguments[:2] == ("node", "off"):
+        _keep_routes(arguments[2])
+    subprocess.run([*tool.split(), *arguments], check=True, timeout=120, stdout=subprocess.DEVNULL)
+
+
+@contextmanager
+def off(kind: str, name: str = "") -> Iterator[None]:
+    """Switch the API server or a node off, and always on again."""
+    rest = [name] if name else []
+    turn(kind, "off", *rest)
+    try:
+        yield
+    finally:
+        turn(kind, "on", *rest)
+
+
+def _keep_routes(node: str) -> None:
+    """Give each route of this host through a node a fallback that stays while the node is off.
+
+    A tool that removes the route to a node's pods sends what clients still address to them to the default gateway.
+    With the fallback these connections get no answer, as in a real network. It goes when the cluster's interface goes.
+    """
+    api = client.CoreV1Api(config.new_client_from_config(os.environ["KUBECONFIG"]))
+    address = next(one.address for one in api.read_node(node).status.addresses if one.type == "InternalIP")
+    routes = subprocess.run(["ip", "-json", "route", "show", "via", address], check=True, capture_output=True).stdout
+    for route in json.loads(routes):
+        subprocess.run(["ip", "route", "replace", route["dst"], "via", address, "metric", FALLBACK_METRIC], check=True)
