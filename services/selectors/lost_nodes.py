@@ -26,12 +26,14 @@ def wider_causes(services: Collection[Row], now: datetime) -> dict[UUID, tuple[s
     """
     if not services:
         return {}
-    away = _nodes_away({row["cluster_id"] for row in services})
+    inventories = Cluster.objects.filter(pk__in={row["cluster_id"] for row in services})
+    found = inventories.values_list("pk", "inventory__nodes", "inventory_at")
+    away = {id_: {str(node["name"]) for node in nodes or [] if not node["ready"]} for id_, nodes, _ in found}
     clusters = {cluster for cluster, nodes in away.items() if nodes}
     node_alerts = covering_alerts(now).filter(key__startswith=NODE_PREFIX)
     with_alert = set(filter(None, node_alerts.values_list("cluster_id", flat=True)))
-    fresh = Cluster.objects.filter(pk__in=clusters, inventory_at__gt=now - FRESH).values_list("pk", flat=True)
-    explained = clusters & {*with_alert, *fresh}  # an older inventory makes no alert that could cover a service
+    fresh = {id_ for id_, _, at in found if at and at > now - FRESH}
+    explained = clusters & (with_alert | fresh)  # an older inventory makes no alert that could cover a service
     waiting = {row["id"]: row["cluster_id"] for row in services if _waits_for_inventory(row, explained, now)}
     refresh_inventories_soon(sorted(set(waiting.values())), now)
     clusters |= with_alert
@@ -46,12 +48,6 @@ def wider_causes(services: Collection[Row], now: datetime) -> dict[UUID, tuple[s
 def _keys(cluster: UUID, used: set[str], away: set[str]) -> tuple[str, ...]:
     """Return the keys of the cluster and of the nodes in use, those that are away first."""
     return cluster_key(cluster), *(node_key(cluster, name) for name in [*sorted(used & away), *sorted(used - away)])
-
-
-def _nodes_away(clusters: Collection[UUID]) -> dict[UUID, set[str]]:
-    """Return the nodes that are away by cluster."""
-    found = Cluster.objects.filter(pk__in=clusters).values_list("pk", "inventory__nodes")
-    return {id_: {str(node["name"]) for node in nodes or [] if not node["ready"]} for id_, nodes in found}
 
 
 def _nodes_used(ids: list[UUID]) -> dict[UUID, set[str]]:

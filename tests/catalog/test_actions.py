@@ -25,11 +25,6 @@ from tests.support.helm_values import GOOD_FILES, as_json
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture(autouse=True)
-def _own_cache(settings, tmp_path):
-    settings.CHART_CACHE = tmp_path / "charts"
-
-
 @pytest.fixture
 def provider():
     return factories.provider(slug="team")

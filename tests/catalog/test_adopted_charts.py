@@ -13,11 +13,6 @@ from tests.support import factories
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture(autouse=True)
-def _own_cache(settings, tmp_path):
-    settings.CHART_CACHE = tmp_path / "charts"
-
-
 @pytest.fixture
 def alice():
     return factories.user("alice@example.com")

@@ -17,11 +17,6 @@ pytestmark = pytest.mark.django_db
 PACKAGES = "/api/v1/catalog/packages/"
 
 
-@pytest.fixture(autouse=True)
-def _own_cache(settings, tmp_path):
-    settings.CHART_CACHE = tmp_path / "charts"
-
-
 @pytest.fixture
 def alice():
     return factories.user("alice@example.com")

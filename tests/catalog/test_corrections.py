@@ -32,11 +32,6 @@ FILES = {
 SVG = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 1 1"><path d="M0 0h1v1z"/></svg>'
 
 
-@pytest.fixture(autouse=True)
-def _own_cache(settings, tmp_path):
-    settings.CHART_CACHE = tmp_path / "charts"
-
-
 @pytest.fixture
 def owner():
     return factories.user("owner@example.com")

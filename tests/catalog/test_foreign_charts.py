@@ -22,11 +22,6 @@ CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata:\n  a: 
 CLUSTER_ID = '{{ (lookup "v1" "Namespace" "" "kube-system").metadata.uid | quote }}'
 
 
-@pytest.fixture(autouse=True)
-def _own_cache(settings, tmp_path):
-    settings.CHART_CACHE = tmp_path / "charts"
-
-
 def publish(files: dict[str, str], metadata: str = "", is_held: bool = False) -> Version:
     return publish_archive(factories.provider(), chart(dict(files), metadata=CHART + metadata), is_held=is_held)
 

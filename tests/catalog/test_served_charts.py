@@ -20,8 +20,7 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(autouse=True)
-def _settings(settings, tmp_path):
-    settings.CHART_CACHE = tmp_path / "charts"
+def _settings(settings):
     settings.PUBLIC_URL = "https://portal.example.org"
 
 

@@ -28,8 +28,7 @@ def issuer():
 
 
 @pytest.fixture(autouse=True)
-def _portal(settings, tmp_path):
-    settings.CHART_CACHE = tmp_path / "charts"
+def _portal(settings):
     settings.PUBLIC_URL = "https://portal.example"
     settings.ALLOW_LOOPBACK_CLUSTERS = True
     cache.clear()

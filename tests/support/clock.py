@@ -1,10 +1,14 @@
-"""A clock for operations on which waiting takes no time."""
+"""Clocks for operations: one on which waiting takes no time, and that of the database being set."""
 
 from __future__ import annotations
 
 import threading
+from datetime import timedelta
+
+from django.db.models import F
 
 from anywhere.operations.clock import Clock
+from anywhere.operations.models import Operation
 
 
 class SkippingClock(Clock):
@@ -21,3 +25,9 @@ class SkippingClock(Clock):
         """Count the seconds, unless the event is set."""
         if not event.is_set():
             self.seconds += seconds
+
+
+def set_database_clock(hours: float) -> None:
+    """Have the database's clock be set forward: what was noted before seems that much earlier."""
+    moments = ("created_at", "started_at", "deadline_at", "next_attempt_at", "lease_expires_at")
+    Operation.objects.update(**{name: F(name) - timedelta(hours=hours) for name in moments})

@@ -42,13 +42,15 @@ export function age(seconds: number): string {
 }
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
-const two = (n: number) => String(n).padStart(2, '0')
+/** A part of a date or time with a leading zero. */
+export const twoDigits = (n: number) => String(n).padStart(2, '0')
 
 /** Today "14:02", this year "12 Nov", else "12 Nov 2025". */
 export function moment(at: string, now: number): string {
   const date = new Date(at)
   const today = new Date(now)
-  if (date.toDateString() === today.toDateString()) return `${two(date.getHours())}:${two(date.getMinutes())}`
+  if (date.toDateString() === today.toDateString())
+    return `${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}`
   const text = `${date.getDate()} ${months[date.getMonth()]}`
   return date.getFullYear() === today.getFullYear() ? text : `${text} ${date.getFullYear()}`
 }
@@ -61,12 +63,12 @@ export function instant(at: string, now: number): string {
 /** "14:02:09", for logs. */
 export function clock(at: string): string {
   const date = new Date(at)
-  return `${two(date.getHours())}:${two(date.getMinutes())}:${two(date.getSeconds())}`
+  return `${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}:${twoDigits(date.getSeconds())}`
 }
 
 /** Day and time of an instant: "14:02" today, else "12 Nov 14:02". */
 export function dayAndTime(date: Date, now: number): string {
-  const time = `${two(date.getHours())}:${two(date.getMinutes())}`
+  const time = `${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}`
   return date.toDateString() === new Date(now).toDateString() ? time : `${moment(date.toISOString(), now)} ${time}`
 }
 

@@ -1,7 +1,7 @@
 /** Until when a mute lasts, and what it is about. */
 
 import type { Mute, Service } from '../api/types'
-import { capital, listed } from './format'
+import { capital, listed, twoDigits } from './format'
 import { sharedTexts } from './texts'
 
 const hour = 3_600_000
@@ -14,13 +14,11 @@ export const muteLengths = [
 /** A mute ends after so many days at most. */
 export const longestMute = 90
 
-const two = (n: number) => String(n).padStart(2, '0')
-
 /** An instant as a field for date and time has it, in the zone of the browser. */
 export function toLocalField(ms: number): string {
   const date = new Date(ms)
-  const day = `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`
-  return `${day}T${two(date.getHours())}:${two(date.getMinutes())}`
+  const day = `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`
+  return `${day}T${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}`
 }
 
 /** Tomorrow at eight: when work goes on. */

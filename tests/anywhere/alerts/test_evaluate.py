@@ -207,7 +207,7 @@ def test_an_operation_that_waits_for_five_minutes_is_an_alert_until_it_leaves_th
 
 
 def give_credential(world, kind: str, **times) -> None:
-    """Give a new cluster the credential with which the portal reaches it."""
+    """Create a cluster and the credential with which the portal reaches it."""
     credential = Credential(cluster=factories.cluster(world.organization), purpose="portal", kind=kind, **times)
     credential.secret = {}
     credential.save()

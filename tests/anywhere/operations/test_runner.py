@@ -29,6 +29,7 @@ from anywhere.operations.errors import (
 from anywhere.operations.models import Operation, OperationEvent, State
 from anywhere.operations.run import Run
 from tests.support import factories
+from tests.support.clock import set_database_clock
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -384,12 +385,6 @@ def test_one_statement_asks_what_became_of_all_operations_of_a_process(kind, dja
     assert [one.lost.is_set() for one in heartbeats] == [False, True, False]
 
 
-def shift_clock(seconds: float) -> None:
-    """Have the database's clock be set: what was noted before is earlier or later than it was."""
-    moments = ("created_at", "started_at", "deadline_at", "next_attempt_at", "lease_expires_at")
-    Operation.objects.update(**{name: F(name) - timedelta(seconds=seconds) for name in moments})
-
-
 def test_a_worker_that_was_frozen_gives_the_operation_up_and_another_finishes_it(kind, monkeypatch, celery_sent):
     frozen = [0.0]
     now = time.monotonic
@@ -424,7 +419,7 @@ def test_a_clock_that_is_set_neither_fails_an_operation_nor_keeps_it_waiting(kin
     name = kind(work)
     tried, new = asked(name, a_service()), asked(kind(both_steps), a_service())
     assert runner.run(str(tried.pk)) == "verifying"
-    shift_clock(hours * 3600)
+    set_database_clock(hours)
     celery_sent.clear()
     lose_messages()
     sweeper.sweep()
@@ -445,7 +440,7 @@ def test_a_live_worker_keeps_its_operation_when_the_clock_is_set(kind, settings,
     thread = in_thread(runner.run, str(operation.pk))
     wait_until(lambda: Operation.objects.get(pk=operation.pk).state == "running")
     celery_sent.clear()
-    shift_clock(3600)
+    set_database_clock(1)
     assert (sweeper.sweep(), celery_sent) == (0, [])
     go_on.set()
     thread.join(10)
@@ -458,7 +453,7 @@ def test_a_dead_workers_operation_is_taken_up_soon_although_the_clock_was_set(ki
     settings.OPERATION_LEASE_SECONDS, settings.OPERATION_HEARTBEAT_SECONDS = 1, 0.2
     operation = asked(kind(both_steps, verifies=True), a_service())
     assert lease.acquire(str(operation.pk), "a worker that dies", 60) is not None
-    shift_clock(hours * 3600)
+    set_database_clock(hours)
     lose_messages()
     wait_until(lambda: sweeper.sweep() == 1, 12)
     assert runner.run(str(operation.pk)) == "succeeded"

@@ -10,9 +10,8 @@ from tests.support.chart_repository import HttpRepository, OciRegistry, served
 
 
 @pytest.fixture(autouse=True)
-def _places(settings, tmp_path):
+def _loopback(settings):
     settings.ALLOW_LOOPBACK_CLUSTERS = True
-    settings.CHART_CACHE = tmp_path / "charts"
 
 
 @pytest.fixture

@@ -16,7 +16,7 @@ from anywhere.accounts.models import Organization, User
 from anywhere.clusters.models import Cluster, Credential
 from anywhere.helm import gateway as h
 from anywhere.helm.gateway import Release, ReleaseRequest
-from anywhere.operations import lease, runner
+from anywhere.operations import runner
 from anywhere.operations.models import FINAL, Operation
 from catalog.actions import publish_archive
 from catalog.models import Version
@@ -233,13 +233,6 @@ def let_pass(operation: Operation, seconds: float) -> None:
     earlier = {name: F(name) - timedelta(seconds=seconds) for name in ("started_at", "deadline_at")}
     Operation.objects.filter(pk=operation.pk).update(**earlier)
     due(operation)
-
-
-def set_database_clock(hours: float) -> None:
-    """Have the database's clock be set forward: what was noted before seems that much earlier."""
-    moments = ("created_at", "started_at", "deadline_at", "next_attempt_at", "lease_expires_at")
-    Operation.objects.update(**{name: F(name) - timedelta(hours=hours) for name in moments})
-    lease.correct_times_after_clock_change()
 
 
 def finish(operation: Operation, attempts: int = 8) -> Operation:

@@ -16,6 +16,7 @@ from anywhere.helm.errors import HelmFailed, InvalidChart, ReleaseBusy
 from anywhere.kubernetes.errors import Forbidden, Invalid, QuotaExceeded, TimedOut, Unreachable
 from anywhere.operations import actions as operations
 from anywhere.operations import runner
+from anywhere.operations.lease import correct_times_after_clock_change
 from anywhere.operations.models import Operation, OperationEvent
 from catalog.models import Archive
 from services.actions import service_requests
@@ -28,10 +29,10 @@ from tests.services.operations.conftest import (
     due,
     finish,
     let_pass,
-    set_database_clock,
     work,
     work_until_killed,
 )
+from tests.support.clock import set_database_clock
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -209,6 +210,7 @@ def test_a_strangers_revision_is_waited_for_equally_long_when_the_clock_is_set(w
     assert work(operation) == "verifying"
     monkeypatch.setattr(recovery, "datetime", Set)
     set_database_clock(hours)
+    correct_times_after_clock_change()
     assert work(operation) == "verifying"
     let_pass(operation, recovery.FOREIGN_HELM_SECONDS - 60)
     assert work(operation) == "verifying"

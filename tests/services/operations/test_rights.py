@@ -6,11 +6,13 @@ import pytest
 
 from anywhere.clusters.rules import grants
 from anywhere.operations import actions as operations
+from anywhere.operations.lease import correct_times_after_clock_change
 from anywhere.operations.models import OperationEvent
 from services.operations import binding_copies, preflight, rights
 from services.operations.preflight import CheckedRelease
 from services.rules import preflight_findings
-from tests.services.operations.conftest import due, finish, let_pass, set_database_clock, work
+from tests.services.operations.conftest import due, finish, let_pass, work
+from tests.support.clock import set_database_clock
 
 pytestmark = pytest.mark.django_db(transaction=True)
 GADGETS = grants.MissingRights(
@@ -83,6 +85,7 @@ def test_it_waits_until_the_limit_whatever_the_time_of_day(world, lacking, hours
     let_pass(operation, rights.LIMIT_SECONDS / 2)
     assert work(operation) == "waiting"
     set_database_clock(hours)
+    correct_times_after_clock_change()
     assert work(operation) == "waiting"
     let_pass(operation, rights.LIMIT_SECONDS / 2 - 60)
     assert work(operation) == "waiting"

@@ -1,6 +1,6 @@
 /** A panel in one sentence, and as a table. */
 import type { MetricMark, MetricPanel } from '../../../../api/types'
-import { moment } from '../../../../lib/format'
+import { moment, twoDigits } from '../../../../lib/format'
 import type { PlotLine } from './lines'
 import { metricTexts } from './texts'
 import { formatValue } from './units'
@@ -40,7 +40,7 @@ export function summaryOf({ series }: Pick<MetricPanel, 'series'>): Summary | nu
 /** A time of the grid in words: "14:02" today, else with its day. */
 export function timeText(seconds: number, now: number): string {
   const date = new Date(seconds * 1000)
-  const time = `${String(date.getHours()).padStart(2, '0')}:${String(date.getMinutes()).padStart(2, '0')}`
+  const time = `${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}`
   return date.toDateString() === new Date(now).toDateString() ? time : `${moment(date.toISOString(), now)} ${time}`
 }
 

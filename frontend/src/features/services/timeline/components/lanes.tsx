@@ -3,7 +3,7 @@ import { type KeyboardEvent, memo, type PointerEvent, type ReactElement, useRef,
 import type { LogCounts, TimelineEntry } from '../../../../api/types'
 import { VerdictIcon } from '../../../../components/icon'
 import { type SharedCursor, useCursorAt, useSharedCursor } from '../../../../lib/cursor'
-import { dayAndTime } from '../../../../lib/format'
+import { dayAndTime, twoDigits } from '../../../../lib/format'
 import { severityVerdict } from '../../../../lib/severities'
 import { type Ends, holding, type Mark, marksOf, snapped, stopAfter, stopsOf } from '../rules/lanes'
 import { timelineTexts } from '../rules/texts'
@@ -46,8 +46,7 @@ function CursorLine({ cursor, ends }: { cursor: SharedCursor; ends: Ends }): Rea
 function Axis({ ends: [from, to] }: { ends: Ends }): ReactElement {
   const shares = [0, 0.25, 0.5, 0.75, 1]
   const isShort = to - from < shares.length * 60_000 // minutes alone would repeat
-  const label = (at: Date) =>
-    dayAndTime(at, Date.now()) + (isShort ? `:${String(at.getSeconds()).padStart(2, '0')}` : '')
+  const label = (at: Date) => dayAndTime(at, Date.now()) + (isShort ? `:${twoDigits(at.getSeconds())}` : '')
   return (
     <div className="lane-axis num" aria-hidden="true">
       {shares.map((share) => (
