@@ -6,6 +6,7 @@ import json
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
 
 import pytest
 import yaml
@@ -14,6 +15,7 @@ from tests.cluster.path.chaos import eventually
 from tests.cluster.path.joining import account_of
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
+from tests.support.relay import relay
 
 pytestmark = pytest.mark.cluster
 
@@ -62,6 +64,19 @@ def test_the_context_is_chosen_and_the_cluster_read_and_removed(
     assert json.loads(command.run("clusters", "remove", "home", "--json"))["state"] == "succeeded"
     eventually(lambda: not kubectl(*account, "--ignore-not-found"), "our account is gone", 30)
     assert command.json("clusters", "list") == []
+
+
+def test_a_kubeconfig_from_powershell_with_a_tunnel_and_two_credentials_is_taken(
+    command: CommandLine, kubeconfig: str, kubectl: Callable[..., str], tmp_path: Path
+) -> None:
+    source = yaml.safe_load(Path(kubeconfig).read_text())
+    server = urlsplit(source["clusters"][0]["cluster"]["server"])
+    source["users"][0]["user"].setdefault("token", kubectl("create", "token", "default").strip())
+    with relay([(server.hostname, server.port or 443)], "127.0.0.2") as port:
+        source["clusters"][0]["cluster"] |= {"server": f"https://127.0.0.2:{port}", "tls-server-name": server.hostname}
+        (file := tmp_path / "config").write_text(yaml.safe_dump(source), encoding="utf-16", newline="\r\n")
+        assert command.json("clusters", "add", "far", "--kubeconfig", str(file))["reachability"]["reachable"] is True
+        assert command.json("clusters", "remove", "far")["state"] == "succeeded"
 
 
 def test_a_kubeconfig_that_runs_a_program_is_refused_with_a_way_out(
