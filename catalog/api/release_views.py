@@ -17,21 +17,21 @@ from catalog.api.publish_authentication import PUBLISHERS
 class OneVersion(ApiView):
     """One version of a package."""
 
-    @extend_schema(operation_id="packages_show_version", responses=shapes.PublishedOut)
+    @extend_schema(operation_id="packages_show_version", responses=shapes.DescribedOut)
     def get(self, request: ApiRequest, name: str, version: str) -> Response:
         """Return the version as its publisher sees it."""
         package = access.get_own_package(request.user, name, to="view")
-        return self.show(shapes.PublishedOut, access.get_version(request.user, package, version))
+        return self.show(shapes.DescribedOut, access.get_version(request.user, package, version))
 
     @extend_schema(
-        operation_id="packages_describe_version", request=shapes.DescribeVersionIn, responses=shapes.PublishedOut
+        operation_id="packages_describe_version", request=shapes.DescribeVersionIn, responses=shapes.DescribedOut
     )
     def patch(self, request: ApiRequest, name: str, version: str) -> Response:
         """List, deprecate or withdraw a version, or write its release notes; an owner of its organization does it."""
         package = access.get_own_package(request.user, name, to="own")
         row = access.get_version(request.user, package, version)
         return self.show(
-            shapes.PublishedOut, releases.describe_version(row, request.user, self.read(shapes.DescribeVersionIn))
+            shapes.DescribedOut, releases.describe_version(row, request.user, self.read(shapes.DescribeVersionIn))
         )
 
 

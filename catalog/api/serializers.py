@@ -408,6 +408,12 @@ class PublishedOut(VersionOut):
     provider = serializers.CharField(source="package.provider.slug")
 
 
+class DescribedOut(PublishedOut):
+    """A version with all that its publisher says of it."""
+
+    release_notes = serializers.CharField(allow_blank=True)
+
+
 class DescribeVersionIn(In):
     """What a publisher says of a version. What is left out stays."""
 

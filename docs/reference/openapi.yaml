@@ -1077,7 +1077,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Published'
+                $ref: '#/components/schemas/Described'
           description: ''
         default:
           content:
@@ -1121,7 +1121,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Published'
+                $ref: '#/components/schemas/Described'
           description: ''
         default:
           content:
@@ -5372,7 +5372,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Published'
+                $ref: '#/components/schemas/Described'
           description: ''
         default:
           content:
@@ -5421,7 +5421,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Published'
+                $ref: '#/components/schemas/Described'
           description: ''
         default:
           content:
@@ -7168,6 +7168,34 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/services/{id}/channel/:
+    get:
+      operationId: services_channel
+      description: Return the name of the channel.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FollowedChannel'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     post:
       operationId: services_follow_channel
       description: 'Follow a channel of the package: its versions are offered as upgrades,
@@ -7186,9 +7214,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of the service or of its values as you saw them, or
-          the generation in quotes. When the service was changed since, the response
-          is 412 and lists the changes. Without the header no state is required.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -7520,6 +7547,34 @@ paths:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
   /api/v1/services/{id}/labels/:
+    get:
+      operationId: services_labels
+      description: Return the labels.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Labels'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
     patch:
       operationId: services_label
       description: Return the service with its labels; nothing is changed on the cluster.
@@ -7528,9 +7583,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of the service or of its values as you saw them, or
-          the generation in quotes. When the service was changed since, the response
-          is 412 and lists the changes. Without the header no state is required.
+        description: The ETag of this address, or for an action of the one above it.
+          With another one now, it is 412.
       - in: path
         name: id
         schema:
@@ -10860,6 +10914,50 @@ components:
           type: string
           maxLength: 20000
       additionalProperties: false
+    Described:
+      type: object
+      description: A version with all that its publisher says of it.
+      properties:
+        version:
+          type: string
+        app_version:
+          type: string
+        published_at:
+          type: string
+          format: date-time
+        digest:
+          type: string
+        state:
+          $ref: '#/components/schemas/VersionStateEnum'
+        reason:
+          type: string
+          description: Why it was deprecated or withdrawn.
+        successor:
+          type: string
+          description: The version or package to use in its place.
+        channels:
+          type: array
+          items:
+            type: string
+          readOnly: true
+        package:
+          type: string
+        provider:
+          type: string
+        release_notes:
+          type: string
+      required:
+      - app_version
+      - channels
+      - digest
+      - package
+      - provider
+      - published_at
+      - reason
+      - release_notes
+      - state
+      - successor
+      - version
     Desired:
       type: object
       description: What was asked for.
@@ -11223,6 +11321,14 @@ components:
       required:
       - channel
       additionalProperties: false
+    FollowedChannel:
+      type: object
+      description: The channel that is followed; empty for none.
+      properties:
+        channel:
+          type: string
+      required:
+      - channel
     Form:
       type: object
       description: What an install form is made of.
@@ -11848,6 +11954,16 @@ components:
       - name
       - services
       - value
+    Labels:
+      type: object
+      description: The labels of a service.
+      properties:
+        labels:
+          type: object
+          additionalProperties:
+            type: string
+      required:
+      - labels
     LabelsRequest:
       type: object
       description: Labels to set; null removes one, and those that are not named stay.

@@ -8,14 +8,12 @@ from drf_spectacular.utils import extend_schema
 from rest_framework import serializers
 from rest_framework.response import Response
 
-from anywhere.lib.api.serializers import In
-from anywhere.lib.api.views import ApiRequest, GenerationView
+from anywhere.lib.api.serializers import In, Out
+from anywhere.lib.api.views import ApiRequest, ApiView
 from catalog import access as catalog
 from services import access
 from services.actions.followed_channel import follow_channel
-from services.actions.preconditions import require_unchanged
 from services.api.serializers import ServiceOut
-from services.api.views import IF_MATCH
 
 
 class FollowChannelIn(In):
@@ -24,17 +22,25 @@ class FollowChannelIn(In):
     channel = serializers.CharField(max_length=40, allow_blank=True)
 
 
-class ServiceChannel(GenerationView):
-    """The channel that a service follows."""
+class FollowedChannelOut(Out):
+    """The channel that is followed; empty for none."""
 
-    @extend_schema(
-        operation_id="services_follow_channel", request=FollowChannelIn, parameters=[IF_MATCH], responses=ServiceOut
-    )
+    channel = serializers.CharField(allow_blank=True)
+
+
+class ServiceChannel(ApiView):
+    """The channel that a service follows. It has an ETag of its own, since it does not raise the generation."""
+
+    @extend_schema(operation_id="services_channel", responses=FollowedChannelOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the name of the channel."""
+        channel = access.get_service(request.user, id).channel
+        return self.show(FollowedChannelOut, {"channel": channel.name if channel else ""})
+
+    @extend_schema(operation_id="services_follow_channel", request=FollowChannelIn, responses=ServiceOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Follow a channel of the package: its versions are offered as upgrades, and nothing is applied by itself."""
         service = access.get_service(request.user, id, to="change")
         name = self.read(FollowChannelIn)["channel"]
         channel = catalog.get_channel(service.package, name) if name else None
-        with require_unchanged(service, request.headers.get("If-Match")):
-            changed = follow_channel(service, request.user, channel)
-        return self.show(ServiceOut, changed)
+        return self.show(ServiceOut, follow_channel(service, request.user, channel))

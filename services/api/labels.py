@@ -9,13 +9,11 @@ from rest_framework import serializers
 from rest_framework.response import Response
 
 from anywhere.lib.api.parsers import MergePatchParser, StrictJSONParser
-from anywhere.lib.api.serializers import In
-from anywhere.lib.api.views import ApiRequest, GenerationView
+from anywhere.lib.api.serializers import In, Out
+from anywhere.lib.api.views import ApiRequest, ApiView
 from services import access
 from services.actions.label_requests import label_service
-from services.actions.preconditions import require_unchanged
 from services.api.serializers import ServiceOut
-from services.api.views import IF_MATCH
 
 
 class LabelsIn(In):
@@ -24,17 +22,24 @@ class LabelsIn(In):
     labels = serializers.DictField(child=serializers.CharField(allow_null=True, allow_blank=True, max_length=63))
 
 
-class ServiceLabels(GenerationView):
+class LabelsOut(Out):
     """The labels of a service."""
+
+    labels = serializers.DictField(child=serializers.CharField(allow_blank=True))
+
+
+class ServiceLabels(ApiView):
+    """The labels of a service. They have an ETag of their own, since they do not raise its generation."""
 
     parser_classes = (StrictJSONParser, MergePatchParser)
 
-    @extend_schema(
-        operation_id="services_label", request=LabelsIn, parameters=[IF_MATCH], responses=ServiceOut
-    )
+    @extend_schema(operation_id="services_labels", responses=LabelsOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the labels."""
+        return self.show(LabelsOut, access.get_service(request.user, id))
+
+    @extend_schema(operation_id="services_label", request=LabelsIn, responses=ServiceOut)
     def patch(self, request: ApiRequest, id: UUID) -> Response:
         """Return the service with its labels; nothing is changed on the cluster."""
         service = access.get_service(request.user, id, to="change")
-        with require_unchanged(service, request.headers.get("If-Match")):
-            changed = label_service(service, request.user, self.read(LabelsIn)["labels"])
-        return self.show(ServiceOut, changed)
+        return self.show(ServiceOut, label_service(service, request.user, self.read(LabelsIn)["labels"]))

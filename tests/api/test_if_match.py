@@ -42,6 +42,20 @@ def test_the_second_of_two_edits_from_one_state_is_refused(place):
     assert client.get(address).json()["name"] == "first"
 
 
+@pytest.mark.django_db
+@pytest.mark.parametrize(
+    ("path", "first", "second"),
+    [
+        ("services/<uuid:service>/labels/", {"labels": {"team": "a"}}, {"labels": {"team": "b"}}),
+        ("catalog/packages/<slug:package>/versions/<str:version>/", {"release_notes": "A"}, {"release_notes": "B"}),
+    ],
+)
+def test_an_etag_covers_what_its_address_changes(world, path, first, second):
+    client, address = factories.client(world.people["owner"]), address_of(path, world.names)
+    seen = {"If-Match": client.get(address)["ETag"]}
+    assert [client.patch(address, body, headers=seen).status_code for body in (first, second)] == [200, 412]
+
+
 @pytest.mark.parametrize(("tag", "status"), [("*", 200), ("no tag", 412), ('"other"', 412)])
 def test_tags_that_are_not_of_the_address(place, tag, status):
     client, address = place

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import base64
 from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.catalog.archives import chart
+from tests.catalog.archives import CHART, chart
 from tests.support.browser import Seat
 from tests.support.chart_repository import HttpRepository, served
 from tests.support.portal import free_ports
@@ -74,3 +75,55 @@ def test_a_repository_does_too(sit: Callable[..., Seat], api: Any, org: str, rep
     edit(page, "shelf").get_by_role("button", name="Save").click()
     expect(dialog).to_have_count(0, timeout=WAIT)
     assert api.call("GET", address)["charts"] == ["web"]
+
+
+def test_release_notes_and_the_version_of_a_channel_do_too(sit: Callable[..., Seat], api: Any, org: str) -> None:
+    api.call("POST", "providers/", {"organization": org, "slug": "editors", "name": "Editors"})
+    for version in ("1.0.0", "2.0.0", "3.0.0"):
+        archive = chart(name="diary", metadata=CHART.replace("name: web", "name: diary").replace("1.0.0", version))
+        api.finished(api.call("POST", "providers/editors/versions/", {"archive": base64.b64encode(archive).decode()}))
+    package = "providers/editors/packages/diary/"
+    api.call("POST", f"{package}channels/", {"name": "stable", "version": "1.0.0"})
+    page = sit().open("/p/editors/packages/diary")
+    stable = page.get_by_label("Version of stable")
+    stable.select_option("2.0.0")
+    page.get_by_role("button", name="Undo").click()
+    expect(stable).to_have_value("1.0.0", timeout=WAIT)
+    api.call("POST", f"{package}channels/", {"name": "stable", "version": "3.0.0"})
+    stable.select_option("2.0.0")
+    expect(page.get_by_text(refusal("stable"))).to_be_visible(timeout=WAIT)
+    assert api.call("GET", f"{package}channels/stable/")["version"] == "3.0.0"
+
+    page.get_by_role("button", name="Change 1.0.0").click()
+    page.get_by_role("menuitem", name="Release notes").click()
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_label("Notes").fill("Mine.")
+    api.call("PATCH", f"{package}versions/1.0.0/", {"release_notes": "Theirs."})
+    dialog.get_by_role("button", name="Save").click()
+    expect(dialog.get_by_role("alert")).to_contain_text(refusal("release_notes"), timeout=WAIT)
+    assert api.call("GET", f"{package}versions/1.0.0/")["release_notes"] == "Theirs."
+
+
+def test_labels_and_the_name_of_a_cluster_do_too(sit: Callable[..., Seat], api: Any, org: str) -> None:
+    cluster = api.practice(org, "try")
+    service = api.finished(api.install(org, "valkey", "cache", cluster))["subject"]["id"]
+    address = f"services/{service}/labels/"
+    api.call("PATCH", address, {"labels": {"team": "shop"}})
+    seat = sit()
+    dialog = seat.open(f"/o/{org}/services/{service}?do=label").get_by_role("dialog")
+    dialog.get_by_label("Add a label").fill("env=test")
+    api.call("PATCH", address, {"labels": {"team": "payments", "env": "prod"}})
+    dialog.get_by_role("button", name="Save").click()
+    expect(dialog.get_by_role("alert")).to_contain_text(refusal("env"), timeout=WAIT)
+    dialog.get_by_label("Add a label").fill("tier=1")
+    dialog.get_by_role("button", name="Save").click()
+    expect(dialog).to_have_count(0, timeout=WAIT)
+    assert api.call("GET", address)["labels"] == {"team": "payments", "env": "prod", "tier": "1"}
+
+    page = seat.open(f"/o/{org}/clusters/{cluster}")
+    page.get_by_role("button", name="More").click()
+    page.get_by_role("menuitem", name="Rename").click()
+    dialog.get_by_label("Name", exact=True).fill("mine")
+    api.call("PATCH", f"clusters/{cluster}/", {"name": "theirs"})
+    dialog.get_by_role("button", name="Rename").click()
+    expect(dialog.get_by_role("alert")).to_contain_text(refusal("name"), timeout=WAIT)

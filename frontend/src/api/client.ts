@@ -175,11 +175,14 @@ async function callOnce<T>(method: string, path: string, options: CallOptions = 
   return answer
 }
 
+/** An edit names what it goes by, so that it overwrites no edit of somebody else. */
+type EditOptions = CallOptions & ({ seen: number | null | undefined } | { tag: string | undefined })
+
 export const api = {
   get: <T>(path: string, options?: CallOptions) => call<T>('GET', path, options),
   post: <T>(path: string, body: unknown = {}, options?: CallOptions) => call<T>('POST', path, { ...options, body }),
-  put: <T>(path: string, body: unknown, options?: CallOptions) => call<T>('PUT', path, { ...options, body }),
-  patch: <T>(path: string, body: unknown, options?: CallOptions) => call<T>('PATCH', path, { ...options, body }),
+  put: <T>(path: string, body: unknown, options: EditOptions) => call<T>('PUT', path, { ...options, body }),
+  patch: <T>(path: string, body: unknown, options: EditOptions) => call<T>('PATCH', path, { ...options, body }),
   delete: <T>(path: string, body?: unknown, options?: CallOptions) => call<T>('DELETE', path, { ...options, body }),
 }
 

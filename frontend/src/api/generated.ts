@@ -2105,7 +2105,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the name of the channel. */
+        get: operations["services_channel"];
         put?: never;
         /** @description Follow a channel of the package: its versions are offered as upgrades, and nothing is applied by itself. */
         post: operations["services_follow_channel"];
@@ -2285,7 +2286,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** @description Return the labels. */
+        get: operations["services_labels"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3474,6 +3476,23 @@ export interface components {
             successor?: string;
             release_notes?: string;
         };
+        /** @description A version with all that its publisher says of it. */
+        Described: {
+            version: string;
+            app_version: string;
+            /** Format: date-time */
+            published_at: string;
+            digest: string;
+            state: components["schemas"]["VersionStateEnum"];
+            /** @description Why it was deprecated or withdrawn. */
+            reason: string;
+            /** @description The version or package to use in its place. */
+            successor: string;
+            readonly channels: string[];
+            package: string;
+            provider: string;
+            release_notes: string;
+        };
         /** @description What was asked for. */
         Desired: {
             version: string;
@@ -3615,6 +3634,10 @@ export interface components {
         FindingLevelEnum: "error" | "warning" | "note";
         /** @description The channel to follow; empty for none. */
         FollowChannelRequest: {
+            channel: string;
+        };
+        /** @description The channel that is followed; empty for none. */
+        FollowedChannel: {
             channel: string;
         };
         /** @description What an install form is made of. */
@@ -3855,6 +3878,12 @@ export interface components {
             name: string;
             value: string;
             services: number;
+        };
+        /** @description The labels of a service. */
+        Labels: {
+            labels: {
+                [key: string]: string;
+            };
         };
         /** @description Labels to set; null removes one, and those that are not named stay. */
         LabelsRequest: {
@@ -7318,7 +7347,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Published"];
+                    "application/json": components["schemas"]["Described"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -7356,7 +7385,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Published"];
+                    "application/json": components["schemas"]["Described"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -10801,7 +10830,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Published"];
+                    "application/json": components["schemas"]["Described"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -10840,7 +10869,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Published"];
+                    "application/json": components["schemas"]["Described"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -12363,13 +12392,43 @@ export interface operations {
             };
         };
     };
+    services_channel: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FollowedChannel"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     services_follow_channel: {
         parameters: {
             query?: never;
             header?: {
                 /** @description The same key with the same body gives the first answer again, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -12684,11 +12743,41 @@ export interface operations {
             };
         };
     };
+    services_labels: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Labels"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     services_label: {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
             };
             path: {

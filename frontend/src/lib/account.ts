@@ -1,15 +1,16 @@
 /** Changes of the user's own account. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useEffect } from 'react'
-import { api } from '../api/client'
 import type { Me } from '../api/types'
+import { saveForm } from './save-form'
 import { sessionQuery, useMe } from './session'
 import { ownTimeZone } from './time-zones'
 
 export function useChangeAccount() {
   const queryClient = useQueryClient()
+  const opened = useMe()
   return useMutation({
-    mutationFn: (changes: Partial<Pick<Me, 'name' | 'time_zone'>>) => api.patch<Me>('account/', changes),
+    mutationFn: (body: Partial<Pick<Me, 'name' | 'time_zone'>>) => saveForm<Me>('patch', 'account/', { opened, body }),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: sessionQuery.queryKey }),
   })
 }

@@ -2,6 +2,7 @@
 import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { Cluster, Monitoring, Operation, PrometheusEndpoint } from '../api/types'
+import { saveForm } from './save-form'
 import { refreshAround } from './subjects'
 
 export const monitoringQuery = (cluster: string) =>
@@ -41,9 +42,13 @@ export function useInstallMonitoring(cluster: string) {
 
 /** Asks a Prometheus that the cluster has already. */
 export function useChooseEndpoint(cluster: string) {
+  const queryClient = useQueryClient()
   const refresh = useRefresh(cluster)
   return useMutation({
-    mutationFn: (endpoint: PrometheusEndpoint) => api.post<Monitoring>(`clusters/${cluster}/monitoring/`, { endpoint }),
+    mutationFn: (endpoint: PrometheusEndpoint) => {
+      const opened = queryClient.getQueryData(monitoringQuery(cluster).queryKey) ?? {}
+      return saveForm<Monitoring>('post', `clusters/${cluster}/monitoring/`, { opened, body: { endpoint } })
+    },
     onSuccess: refresh,
   })
 }

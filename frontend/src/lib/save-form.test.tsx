@@ -1,5 +1,5 @@
 import { HttpResponse, http } from 'msw'
-import { answer, server } from '../test/server'
+import { answer, problem, server } from '../test/server'
 import { editTexts, saveForm } from './save-form'
 
 const opened = { name: 'Chat', quiet_hours: null, last_error: '' }
@@ -28,5 +28,12 @@ test('it is not sent when somebody has changed one of its fields', async () => {
 test('it is sent again when the answer to its own change was lost', async () => {
   const calls = portalHas({ ...opened, name: 'Pager' })
   await saveForm('patch', 'channels/k1/', form)
+  expect(calls).toHaveLength(1)
+})
+
+test('a change between comparing and saving is named too', async () => {
+  const calls = answer('patch', 'channels/k1/', problem('request.changed_meanwhile', editTexts.title, ''), 412)
+  answer('get', 'channels/k1/', () => (calls.length > 0 ? { ...opened, name: 'Mail' } : opened))
+  await expect(saveForm('patch', 'channels/k1/', form)).rejects.toMatchObject({ detail: editTexts.changed(['name']) })
   expect(calls).toHaveLength(1)
 })

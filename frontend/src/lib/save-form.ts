@@ -1,5 +1,5 @@
-/** Saving a form that sends whole fields, without overwriting what somebody else changed while it was open. */
-import { api, lastTag, Problem } from '../api/client'
+/** Saving the fields of a form, without overwriting what somebody else changed while it was open. */
+import { api, asProblem, lastTag, Problem } from '../api/client'
 import type { Json } from '../api/types'
 import { sameJson } from './form/values'
 
@@ -10,7 +10,20 @@ export const editTexts = {
     'Reload the page, and make your change again.',
 }
 
-const at = (document: object, field: string) => (document as Record<string, Json | undefined>)[field]
+const CHANGED_MEANWHILE = 'request.changed_meanwhile'
+const ATTEMPTS = 3
+
+const at = (fields: object, name: string) => (fields as Record<string, Json | undefined>)[name] ?? null
+
+export interface Form<T> {
+  /** The fields as the person has seen them. */
+  opened: object
+  body: object
+  /** The fields as they are to become, where the body has another shape. */
+  wanted?: object
+  /** Reads the fields from the document, where that has another shape. */
+  fieldsOf?: (document: T) => object
+}
 
 /**
  * Sends `body` unless a field of `wanted` is by now neither what the form was `opened` with nor what it is to become.
@@ -18,16 +31,22 @@ const at = (document: object, field: string) => (document as Record<string, Json
  * covers the time since comparing.
  */
 export async function saveForm<T extends object>(
-  method: 'put' | 'patch',
+  method: 'put' | 'patch' | 'post',
   path: string,
-  { opened, body, wanted = body }: { opened: T; body: object; wanted?: object },
+  { opened, body, wanted = body, fieldsOf = (document) => document }: Form<T>,
 ): Promise<T> {
-  const now = await api.get<T>(path)
-  const isForeign = (field: string) => [opened, wanted].every((own) => !sameJson(at(own, field), at(now, field)))
-  const changed = Object.keys(wanted).filter(isForeign)
-  if (changed.length > 0) {
-    const detail = editTexts.changed(changed)
-    throw new Problem({ status: 412, code: 'request.changed_meanwhile', title: editTexts.title, detail })
+  for (let attempt = 1; ; attempt += 1) {
+    const now = fieldsOf(await api.get<T>(path))
+    const isForeign = (name: string) => [opened, wanted].every((own) => !sameJson(at(own, name), at(now, name)))
+    const changed = Object.keys(wanted).filter(isForeign)
+    if (changed.length > 0) {
+      const detail = editTexts.changed(changed)
+      throw new Problem({ status: 412, code: CHANGED_MEANWHILE, title: editTexts.title, detail })
+    }
+    try {
+      return await api[method]<T>(path, body, { tag: lastTag(path) })
+    } catch (error) {
+      if (asProblem(error).code !== CHANGED_MEANWHILE || attempt === ATTEMPTS) throw error
+    }
   }
-  return api[method]<T>(path, body, { tag: lastTag(path) })
 }

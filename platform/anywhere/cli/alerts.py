@@ -200,7 +200,7 @@ def quiet(
     found = next((one for one in known if channel in (one["name"], one["id"])), None)
     if found is None:
         raise errors.not_found("channel", channel, f"There are: {', '.join(one['name'] for one in known) or 'none'}.")
-    changed = client.call("PATCH", f"channels/{found['id']}/", {"quiet_hours": wanted})
+    changed = client.save("PATCH", f"channels/{found['id']}/", {"quiet_hours": wanted})
     output.result(changed, f"Quiet hours of {changed['name']}: {_quiet_hours(changed)}")
 
 

@@ -59,7 +59,7 @@ def _organization(client: Client) -> str:
 def fill_time_zone(client: Client, me: dict[str, Any]) -> str:
     """Return the time zone of the account; one that has none gets that of this machine."""
     if me.get("time_zone") == "" and (zone := own_time_zone()):
-        me = client.call("PATCH", "account/", {"time_zone": zone})
+        me = client.edit("PATCH", "account/", lambda now: {"time_zone": now["time_zone"] or zone})
     return str(me.get("time_zone", ""))
 
 
@@ -70,7 +70,7 @@ def account(
     """Show or change your name and time zone."""
     client = connected()
     changes = {field: value for field, value in (("name", name), ("time_zone", time_zone)) if value is not None}
-    me = client.call("PATCH", "account/", changes) if changes else client.get("account/")
+    me = client.save("PATCH", "account/", changes) if changes else client.get("account/")
     output.result(me, f"{me['name'] or me['email']}; time zone {me['time_zone'] or 'not set'}.")
 
 

@@ -6,7 +6,7 @@ import itertools
 import json
 import time
 import uuid
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 from urllib.parse import quote, urlsplit, urlunsplit
 
@@ -18,6 +18,7 @@ from anywhere.cli.errors import FAILED, NOT_FOUND, TIMED_OUT, CliError, of_probl
 
 FINAL = {"succeeded", "failed", "cancelled", "superseded"}
 TIMEOUT = httpx.Timeout(30, connect=10)
+EDIT_ATTEMPTS = 3
 QUIET_ATTEMPTS = 4  # before a person is told what is waited for
 SILENT_SECONDS = 15.0  # after which an event stream counts as broken
 SILENT_CLUSTER_SECONDS = 75.0  # longer than the portal waits for a cluster, so that its error arrives
@@ -64,20 +65,42 @@ class Client:
         """
         return self._fetching(lambda: self._call(method, path, body, params, seen))
 
-    def edit(self, path: str, changed: Callable[[Any], Any]) -> Any:
-        """Return the JSON of a PUT of what `changed` makes of the document; of a newer one, if there is one by then."""
+    def edit(self, method: str, path: str, changed: Callable[[Any], Any]) -> Any:
+        """Return the answer to what `changed` makes of the document at the address; of a newer one, if there is one."""
 
         def once() -> Any:
             found = self._send("GET", path, None, None, {})
             body = changed(self._read(found))
-            return self._read(self._send("PUT", path, body, None, {"If-Match": found.headers.get("ETag", "*")}))
+            return self._read(self._send(method, path, body, None, {"If-Match": found.headers.get("ETag", "*")}))
 
-        try:
-            return self._fetching(once)
-        except CliError as refused:
-            if refused.problem.get("code") != "request.changed_meanwhile":
-                raise
+        for _ in range(EDIT_ATTEMPTS - 1):
+            try:
+                return self._fetching(once)
+            except CliError as refused:
+                if refused.problem.get("code") != errors.CHANGED_MEANWHILE:
+                    raise
         return once()
+
+    def save(
+        self, method: str, path: str, body: Mapping[str, Any], wanted: Mapping[str, Any] | None = None,
+        fields_of: Callable[[Any], Mapping[str, Any]] = dict,
+    ) -> Any:  # fmt: skip
+        """Return the answer to a body; raise CliError when somebody else sets one of its fields at the same moment.
+
+        Where body and document differ in shape, `wanted` are the fields as they are to become, and `fields_of` reads
+        them from the document.
+        """
+        own = body if wanted is None else wanted
+        first: dict[str, Any] = {}
+
+        def unless_changed(document: Any) -> Mapping[str, Any]:
+            now = fields_of(document)
+            changed = [name for name in own if now.get(name) not in (first.setdefault(name, now.get(name)), own[name])]
+            if changed:
+                raise errors.changed_meanwhile(changed)
+            return body
+
+        return self.edit(method, path, unless_changed)
 
     def _fetching(self, ask: Callable[[], Any]) -> Any:
         try:

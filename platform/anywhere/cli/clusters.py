@@ -158,7 +158,7 @@ def set_(
 ) -> None:
     """Change the settings of a cluster."""
     client = connected()
-    cluster = client.call("PATCH", f"clusters/{client.cluster(name)['id']}/", {"log_link": log_link})
+    cluster = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/", {"log_link": log_link})
     output.result(
         cluster, f"The logs of {name} link to {log_link}" if log_link else f"The logs of {name} link nowhere."
     )

@@ -40,9 +40,10 @@ def correct(
         _print(package, client.get(address))
         return
     if file:
-        found = client.call("PUT", address, {**read(file), **card})
+        body = {**read(file), **card}
+        found = client.save("PUT", address, body, {"corrections": body})
     else:
-        found = client.edit(address, lambda shown: {**shown["corrections"], **card})
+        found = client.edit("PUT", address, lambda shown: {**shown["corrections"], **card})
     if output.options.json:
         output.document(found)
     else:

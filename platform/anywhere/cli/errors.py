@@ -8,6 +8,7 @@ from typing import Any
 
 DONE, FAILED, USAGE, NOT_FOUND, REFUSED, TIMED_OUT = 0, 1, 2, 3, 4, 5
 INTERRUPTED = 130  # as a shell tells of Ctrl-C
+CHANGED_MEANWHILE = "request.changed_meanwhile"
 
 
 class CliError(Exception):
@@ -89,6 +90,12 @@ def password_missing() -> CliError:
 def not_found(noun: str, name: str, hint: str = "") -> CliError:
     """Return the error of a name that no cluster, service or the like has."""
     return CliError(f"There is no such {noun}", f"No {noun} is called {name}. {hint}".strip(), NOT_FOUND)
+
+
+def changed_meanwhile(fields: Iterable[str]) -> CliError:
+    """Return the error of an edit whose fields somebody else has just changed."""
+    detail = f"Nothing was saved: somebody else changed {', '.join(fields)}. Look at it, and run the command again."
+    return of_problem(412, {"code": CHANGED_MEANWHILE, "title": "This was changed in the meantime", "detail": detail})
 
 
 def ambiguous(noun: str, choices: Iterable[str], hint: str) -> CliError:

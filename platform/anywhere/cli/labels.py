@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from operator import itemgetter
 from typing import Annotated
 
 import typer
@@ -43,8 +44,11 @@ def label(
     requested: dict[str, str | None] = {**read(text for text in given if text not in removed)}
     requested |= {text[:-1]: None for text in removed}
     client = connected()
-    address = f"services/{client.service(name, cluster, namespace)['id']}/"
-    found = client.call("PATCH", f"{address}labels/", {"labels": requested}) if requested else client.get(address)
+    address = f"services/{client.service(name, cluster, namespace)['id']}/labels/"
+    if requested:
+        found = client.save("PATCH", address, {"labels": requested}, requested, itemgetter("labels"))
+    else:
+        found = client.get(address)
     if output.options.json:
         output.document(found["labels"])
         return

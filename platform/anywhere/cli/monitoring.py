@@ -33,7 +33,7 @@ def monitoring(
     if install:
         return output.follow(client, client.post(address, {}), wait, timeout)
     if endpoint:
-        answer = client.post(address, {"endpoint": endpoint})
+        answer = client.save("POST", address, {"endpoint": endpoint})
     else:
         answer = client.call("DELETE", address) if forget else client.get(address)
     output.result(answer, _describe(name, answer))

@@ -19,7 +19,7 @@ Successor = Annotated[str, typer.Option("--use", help="The version or package to
 
 def _describe(package: str, version: str, **changes: str) -> None:
     address = f"{package_address(package)}versions/{quote(version, safe='')}/"
-    found = connected().call("PATCH", address, changes)
+    found = connected().save("PATCH", address, changes)
     if output.options.json:
         output.document(found)
     else:
@@ -64,7 +64,10 @@ def promote(
     package: PackageName, version: Version, channel: Annotated[str, typer.Option(help="The channel, such as stable.")]
 ) -> None:
     """Point a channel to a version. Services that follow the channel are offered it."""
-    found = connected().post(f"{package_address(package)}channels/", {"name": channel, "version": version})
+    found = connected().save(
+        "POST", f"{package_address(package)}channels/", {"name": channel, "version": version}, {channel: version},
+        lambda page: {one["name"]: one["version"] for one in page["results"]},
+    )  # fmt: skip
     if output.options.json:
         output.document(found)
     else:
@@ -97,7 +100,7 @@ def follow(
     """Have a service offered the versions of a channel. Nothing is upgraded by itself."""
     client = connected()
     service = client.service(name, cluster, namespace)
-    found = client.post(f"services/{service['id']}/channel/", {"channel": channel})
+    found = client.save("POST", f"services/{service['id']}/channel/", {"channel": channel})
     if output.options.json:
         output.document(found)
         return

@@ -38,7 +38,7 @@ def updates(
     client = connected()
     address = f"services/{client.service(name, cluster, namespace)['id']}/updates/"
     is_change = automatic is not None or window
-    found = client.post(address, requested) if is_change else client.get(address)
+    found = client.save("POST", address, requested) if is_change else client.get(address)
     if output.options.json:
         output.document(found)
         return

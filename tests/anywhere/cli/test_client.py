@@ -21,7 +21,7 @@ import pytest
 from anywhere.cli import edits, output
 from anywhere.cli.client import Client
 from anywhere.cli.config import Config
-from anywhere.cli.errors import FAILED, NOT_FOUND, TIMED_OUT, CliError
+from anywhere.cli.errors import FAILED, NOT_FOUND, REFUSED, TIMED_OUT, CliError
 from anywhere.launcher.places import ROOT
 from anywhere.launcher.ports import free_port
 
@@ -51,6 +51,7 @@ class Server:
                 self.send_response(status)
                 self.send_header("Content-Type", "text/event-stream" if is_stream else "application/json")
                 if not is_stream:
+                    self.send_header("ETag", f'"{len(seen)}"')
                     self.send_header("Content-Length", str(len(data)))
                 self.end_headers()
                 self.wfile.write(data)
@@ -396,6 +397,26 @@ def test_monitoring_is_shown_installed_named_and_forgotten(serve, options, code,
     shown, stderr = command.communicate(timeout=30)
     assert (command.returncode, server.changes) == (code, changes), stderr
     assert options or "anywhere clusters monitoring home --use watch/numbers:9090" in shown
+
+
+def racing(serve, after: dict[str, str]) -> Server:
+    """Return a server whose document becomes `after` just before the first change, which is refused for that."""
+    answers = iter([(200, {"name": "old"}), (412, {"code": "request.changed_meanwhile"}), (200, after), (200, {})])
+    return serve(lambda path: next(answers))
+
+
+@pytest.mark.parametrize("after", [{"name": "old", "state": "other"}, {"name": "mine"}])
+def test_an_edit_is_sent_again_when_its_own_fields_are_not_in_question(serve, after):
+    server = racing(serve, after)
+    client(server).save("POST", "things/1/", {"name": "mine"})
+    assert server.changes == [("POST", {"name": "mine"})] * 2 and server.preconditions == ['"1"', '"3"']
+
+
+def test_an_edit_is_refused_when_somebody_has_just_set_the_same_field(serve):
+    server = racing(serve, {"name": "theirs"})
+    with pytest.raises(CliError) as refused:
+        client(server).save("POST", "things/1/", {"name": "mine"})
+    assert (refused.value.exit_code, "name" in refused.value.detail, len(server.changes)) == (REFUSED, True, 1)
 
 
 @pytest.mark.parametrize("verb", ["retry", "uninstall"])

@@ -113,5 +113,5 @@ def test_a_publisher_corrects_a_chart_from_a_file_before_it_is_listed(aw, portal
         return {**shown["corrections"], "summary": "Shows more."}
 
     client = Client(Config(server=portal.address, token=portal.token()))
-    both = client.edit("catalog/packages/window/versions/1.0.0/corrections/", slowly)
+    both = client.edit("PUT", "catalog/packages/window/versions/1.0.0/corrections/", slowly)
     assert (both["title"], both["summary"]) == ("Showcase", "Shows more.")

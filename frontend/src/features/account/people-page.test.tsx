@@ -26,6 +26,7 @@ const portal = (invited: unknown[] = []) => {
 
 test('an owner changes the role of a person', async () => {
   portal()
+  answer('get', 'organizations/tern/members/m2/', people[1])
   const calls = answer('patch', 'organizations/tern/members/m2/', { ...people[1], role: 'member' })
   const { user } = renderAt('/o/tern/people')
   await user.selectOptions(await screen.findByLabelText('Role of bob@tern.example'), 'member')

@@ -101,6 +101,7 @@ test('a publisher corrects them in place and publishes', async () => {
   answer('get', `${place}corrections/`, seen)
   answer('post', `${place}corrections/`, echo)
   const kept = answer('put', `${place}corrections/`, echo)
+  answer('get', place, { version: '2.0.0', state: 'checked' })
   const listed = answer('patch', place, { version: '2.0.0', state: 'listed' })
   const { user } = renderAt('/p/acme/packages/shop/versions/2.0.0')
   const name = await screen.findByLabelText('Name')

@@ -48,6 +48,7 @@ async function choose(user: ReturnType<typeof renderAt>['user'], number: string,
 
 test('withdrawing says what becomes of running services, needs a reason, and can be undone', async () => {
   const missing = problem('package.reason_missing', 'The reason is missing', 'Say why.', { reason: ['Say why.'] })
+  answer('get', `${place}versions/1.0.0/`, version('1.0.0', 'listed'))
   const asked = answer('patch', `${place}versions/1.0.0/`, missing, 400)
   const { user } = renderAt('/p/acme/packages/shop')
   const dialog = await choose(user, '1.0.0', 'Withdraw…')
@@ -69,6 +70,7 @@ test('withdrawing says what becomes of running services, needs a reason, and can
 })
 
 test('a channel is moved to another version, and removed after a question', async () => {
+  answer('get', `${place}channels/`, listOf([{ name: 'stable', version: '2.0.0' }]))
   const moved = answer('post', `${place}channels/`, { name: 'stable', version: '1.0.0' })
   const removed = answer('delete', `${place}channels/stable/`, null, 204)
   const { user } = renderAt('/p/acme/packages/shop')
@@ -101,6 +103,7 @@ test('release notes are written where they are read', async () => {
   answer('get', `${place}release-notes/`, {
     results: [{ version: '2.0.0', published_at: '', notes: '- Faster', notes_html: '' }],
   })
+  answer('get', `${place}versions/2.0.0/`, { ...version('2.0.0', 'listed'), release_notes: '- Faster' })
   const saved = answer('patch', `${place}versions/2.0.0/`, version('2.0.0', 'listed'))
   const { user } = renderAt('/p/acme/packages/shop')
   const dialog = await choose(user, '2.0.0', 'Release notes…')

@@ -37,6 +37,7 @@ beforeEach(() => {
 test('a chart is dropped, its findings are shown, and it is listed', async () => {
   const sent = answer('post', 'providers/acme/versions/', { id: 'o1' })
   answer('get', 'providers/acme/uploads/o1/', upload)
+  answer('get', 'providers/acme/packages/shop/versions/2.0.0/', { version: '2.0.0', state: 'checked' })
   const listed = answer('patch', 'providers/acme/packages/shop/versions/2.0.0/', { version: '2.0.0' })
   const packages = answer('get', 'providers/acme/packages/', listOf([]))
   const { user } = renderAt('/p/acme/packages')

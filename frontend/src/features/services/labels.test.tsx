@@ -7,9 +7,12 @@ import { answerService, service } from '../../test/service'
 const labels = { team: 'payments', env: 'prod' }
 const dialog = async () => within(await screen.findByRole('dialog', { name: 'Labels of orders' }))
 
-beforeEach(() => answerService({ ...service, labels }))
+beforeEach(() => {
+  answerService({ ...service, labels })
+  answer('get', 'services/s1/labels/', { labels })
+})
 
-test('labels are added and removed, and only what changed the list is sent as removed', async () => {
+test('labels are added and removed, and only those are sent', async () => {
   const sent = answer('patch', 'services/s1/labels/', service)
   const { user } = renderAt('/o/tern/services/s1?do=label')
   const shown = await dialog()
@@ -20,7 +23,7 @@ test('labels are added and removed, and only what changed the list is sent as re
   await user.type(shown.getByRole('textbox', { name: 'Add a label' }), 'plain')
   await user.click(shown.getByRole('button', { name: 'Save' }))
   await waitFor(() => expect(screen.queryByRole('dialog')).not.toBeInTheDocument())
-  expect(sent.map((call) => call.body)).toEqual([{ labels: { env: null, team: 'payments', tier: '1', plain: '' } }])
+  expect(sent.map((call) => call.body)).toEqual([{ labels: { env: null, tier: '1', plain: '' } }])
 })
 
 test('a refused label is told beside the input', async () => {

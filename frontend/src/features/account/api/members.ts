@@ -3,6 +3,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Member, Role } from '../../../api/types'
 import { membersQuery } from '../../../lib/members'
+import { saveForm } from '../../../lib/save-form'
 
 export { membersQuery }
 
@@ -21,8 +22,8 @@ export function useMembers(org: string) {
       ...done,
     }),
     setRole: useMutation({
-      mutationFn: ({ id, role }: { id: string; role: Role }) =>
-        api.patch<Member>(`organizations/${org}/members/${id}/`, { role }),
+      mutationFn: ({ opened, role }: { opened: Member; role: Role }) =>
+        saveForm<Member>('patch', `organizations/${org}/members/${opened.id}/`, { opened, body: { role } }),
       ...done,
     }),
     remove: useMutation({

@@ -2,6 +2,7 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Organization } from '../../../api/types'
+import { saveForm } from '../../../lib/save-form'
 import { sessionQuery } from '../../../lib/session'
 
 export const organizationQuery = (org: string) =>
@@ -10,8 +11,8 @@ export const organizationQuery = (org: string) =>
     queryFn: ({ signal }) => api.get<Organization>(`organizations/${org}/`, { signal }),
   })
 
-export const changeOrganization = (org: string, change: Partial<Pick<Organization, 'name' | 'consoles'>>) =>
-  api.patch<Organization>(`organizations/${org}/`, change)
+export const changeOrganization = (opened: Organization, body: Partial<Pick<Organization, 'name' | 'consoles'>>) =>
+  saveForm<Organization>('patch', `organizations/${opened.slug}/`, { opened, body })
 
 export function useCreateOrganization() {
   const queryClient = useQueryClient()

@@ -17,7 +17,8 @@ export function ConsolesCard({ org }: { org: string }): ReactElement | null {
   const queryClient = useQueryClient()
   const { data } = useQuery({ ...organizationQuery(org), enabled: isOwner })
   const change = useMutation({
-    mutationFn: (consoles: Organization['consoles']) => changeOrganization(org, { consoles }),
+    mutationFn: ({ opened, consoles }: { opened: Organization; consoles: Organization['consoles'] }) =>
+      changeOrganization(opened, { consoles }),
     onSuccess: (changed) => queryClient.setQueryData(organizationQuery(org).queryKey, changed),
   })
   const id = useId()
@@ -36,7 +37,9 @@ export function ConsolesCard({ org }: { org: string }): ReactElement | null {
             value={data.consoles}
             disabled={change.isPending}
             aria-describedby={`${id}-help`}
-            onChange={(event) => change.mutate(event.target.value as Organization['consoles'])}
+            onChange={(event) =>
+              change.mutate({ opened: data, consoles: event.target.value as Organization['consoles'] })
+            }
           >
             {choices.map(([value, label]) => (
               <option key={value} value={value}>

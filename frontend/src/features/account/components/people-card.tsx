@@ -180,7 +180,7 @@ export function PeopleCard({ org, onLeft }: { org: string; onLeft: () => void })
                         aria-label={`Role of ${member.email}`}
                         value={member.role}
                         disabled={setRole.isPending}
-                        onChange={(event) => setRole.mutate({ id: member.id, role: event.target.value as Role })}
+                        onChange={(event) => setRole.mutate({ opened: member, role: event.target.value as Role })}
                       >
                         {roles.map(({ role }) => (
                           <option key={role} value={role}>

@@ -33,13 +33,8 @@ export function useChannels(org: string) {
       ...done,
     }),
     edit: useMutation({
-      mutationFn: (form: { opened: Channel; body: ChannelDraft }) =>
-        saveForm('patch', `channels/${form.opened.id}/`, form),
-      ...done,
-    }),
-    change: useMutation({
-      mutationFn: ({ id, enabled }: { id: string; enabled: boolean }) =>
-        api.patch<Channel>(`channels/${id}/`, { enabled }),
+      mutationFn: (form: { opened: Channel; body: ChannelDraft | Pick<Channel, 'enabled'> }) =>
+        saveForm<Channel>('patch', `channels/${form.opened.id}/`, form),
       ...done,
     }),
     remove: useMutation({ mutationFn: (id: string) => api.delete<void>(`channels/${id}/`), ...done }),

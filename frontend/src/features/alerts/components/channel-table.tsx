@@ -48,14 +48,14 @@ function ChannelRow({
   onEdit: () => void
   onDelete: () => void
 }): ReactElement {
-  const { test, change } = useChannels(org)
+  const { test, edit } = useChannels(org)
   const result = test.error
     ? { delivered: false, detail: asProblem(test.error).detail || asProblem(test.error).title }
     : test.data
   const address = addressText(channel)
   const enable = (enabled: boolean) =>
-    change.mutate(
-      { id: channel.id, enabled },
+    edit.mutate(
+      { opened: channel, body: { enabled } },
       { onError: (error) => toast(`${channel.name} was not changed: ${asProblem(error).detail}`) },
     )
   return (

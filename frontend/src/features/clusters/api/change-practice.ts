@@ -1,13 +1,13 @@
 /** Tells a practice cluster how to behave. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { api } from '../../../api/client'
 import type { PracticeSettings } from '../../../api/types'
+import { saveForm } from '../../../lib/save-form'
 
 export function useChangePractice(cluster: string) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: (change: Partial<PracticeSettings>) =>
-      api.patch<PracticeSettings>(`clusters/${cluster}/practice/`, change),
+    mutationFn: (form: { opened: PracticeSettings; body: Partial<PracticeSettings> }) =>
+      saveForm<PracticeSettings>('patch', `clusters/${cluster}/practice/`, form),
     onSuccess: (settings) => queryClient.setQueryData(['cluster', cluster, 'practice'], settings),
   })
 }

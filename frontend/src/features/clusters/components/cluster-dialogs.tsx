@@ -10,7 +10,6 @@ import { count } from '../../../lib/format'
 import { useInspection } from '../api/inspect-kubeconfig'
 import { useAskJoin } from '../api/join-cluster'
 import { useRemoveCluster } from '../api/remove-cluster'
-import { useRenameCluster } from '../api/rename-cluster'
 import { useReplaceCredential } from '../api/replace-credential'
 import { JoinActions, JoinWaiting } from './join-waiting'
 import { KubeconfigField, previewOf } from './kubeconfig-field'
@@ -29,11 +28,10 @@ export function RenameDialog({ cluster, onClose }: Props): ReactElement {
       title={`Rename ${cluster.name}`}
       label="Name"
       help="Only the name here changes; nothing in the cluster does."
-      before={cluster.name}
       required
       verb="Rename"
       field="name"
-      save={useRenameCluster(cluster.id)}
+      cluster={cluster}
       onClose={onClose}
     />
   )

@@ -1,7 +1,6 @@
 /** The address of the log store that keeps a cluster's older logs. */
 import type { ReactElement } from 'react'
 import type { Cluster } from '../../../api/types'
-import { useSetLogLink } from '../api/set-log-link'
 import { TextDialog } from './text-dialog'
 
 export function LogStoreDialog({ cluster, onClose }: { cluster: Cluster; onClose: () => void }): ReactElement {
@@ -13,11 +12,10 @@ export function LogStoreDialog({ cluster, onClose }: { cluster: Cluster; onClose
         'The logs of services here link to it. It may have {namespace}, {service}, ' +
         '{pod}, {container}, {from}, {to}, and {from_ms}, {to_ms} for milliseconds.'
       }
-      before={cluster.log_link ?? ''}
       placeholder="https://logs.example.org/search?namespace={namespace}&pod={pod}&from={from}&to={to}"
       verb="Save"
       field="log_link"
-      save={useSetLogLink(cluster.id)}
+      cluster={cluster}
       onClose={onClose}
     />
   )

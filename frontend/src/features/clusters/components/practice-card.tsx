@@ -42,7 +42,7 @@ export function PracticeCard({ cluster }: { cluster: string }): ReactElement {
                     type="radio"
                     name="fail"
                     checked={settings.fail === failure.value}
-                    onChange={() => change.mutate({ fail: failure.value })}
+                    onChange={() => change.mutate({ opened: settings, body: { fail: failure.value } })}
                   />
                   <span>
                     <b>{failure.title}</b>

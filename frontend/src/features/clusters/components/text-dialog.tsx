@@ -1,27 +1,29 @@
 /** A dialog that changes one line of text of a cluster. */
-import type { UseMutationResult } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'
+import type { Cluster } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Dialog } from '../../../components/dialog'
 import { ProblemPanel } from '../../../components/problem-panel'
+import { type ClusterText, useChangeCluster } from '../api/change-cluster'
 
 interface Props {
   title: string
   label: string
   help: string
-  before: string
   placeholder?: string
   required?: boolean
   verb: string
-  /** The name of the text in the API, where a refusal names it. */
-  field: string
-  save: UseMutationResult<unknown, Error, string>
+  cluster: Cluster
+  field: ClusterText
   onClose: () => void
 }
 
 export function TextDialog(props: Props): ReactElement {
-  const { field, save, before, onClose } = props
+  const { field, onClose } = props
+  const [opened] = useState(props.cluster)
+  const save = useChangeCluster(opened, field)
+  const before = opened[field] ?? ''
   const [text, setText] = useState(before)
   const error = save.error ? asProblem(save.error).fields[field]?.join(' ') : undefined
   const id = `cluster-${field.replaceAll('_', '-')}`

@@ -3,6 +3,7 @@ import { keepPreviousData, queryOptions, useMutation, useQueryClient } from '@ta
 import { api } from '../../../api/client'
 import type { Corrected, Corrections } from '../../../api/types'
 import { saveForm } from '../../../lib/save-form'
+import { listVersion } from './package-states'
 
 export interface Place {
   provider: string
@@ -39,14 +40,14 @@ export function useCorrect(place: Place) {
   }
   const save = useMutation({
     mutationFn: (form: { opened: Corrected; body: Corrections }) =>
-      saveForm('put', `${addressOf(place)}corrections/`, { ...form, wanted: { corrections: form.body } }),
+      saveForm<Corrected>('put', `${addressOf(place)}corrections/`, { ...form, wanted: { corrections: form.body } }),
     onSuccess: async (corrected) => {
       queryClient.setQueryData(keyOf(place), corrected)
       await refresh()
     },
   })
   const list = useMutation({
-    mutationFn: () => api.patch(addressOf(place), { state: 'listed' }),
+    mutationFn: () => listVersion(`${place.provider}/${place.package}`, place.version),
     onSuccess: refresh,
   })
   return { save, list }

@@ -3,6 +3,7 @@ import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query
 import { api } from '../../../api/client'
 import type { Listing, PackageShare, PackageVersion, Page, ReleaseChannel, ReleaseNotes } from '../../../api/types'
 import { packageAddress } from '../../../lib/packages'
+import { saveForm } from '../../../lib/save-form'
 
 /** What a publisher says of a version; what is left out stays. */
 export interface VersionDescription {
@@ -37,6 +38,13 @@ export const notesQuery = (reference: string, version: string) =>
     },
   })
 
+/** Lists a version that is on hold. */
+export const listVersion = (reference: string, version: string) =>
+  saveForm('patch', `${packageAddress(reference)}versions/${encodeURIComponent(version)}/`, {
+    opened: { state: 'checked' },
+    body: { state: 'listed' },
+  })
+
 export function usePackageStates(reference: string) {
   const queryClient = useQueryClient()
   const address = packageAddress(reference)
@@ -46,12 +54,18 @@ export function usePackageStates(reference: string) {
   }
   return {
     describe: useMutation({
-      mutationFn: ({ version, description }: { version: string; description: VersionDescription }) =>
-        api.patch<PackageVersion>(`${address}versions/${encodeURIComponent(version)}/`, description),
+      mutationFn: ({ version, ...form }: { version: string; opened: VersionDescription; body: VersionDescription }) =>
+        saveForm<PackageVersion>('patch', `${address}versions/${encodeURIComponent(version)}/`, form),
       onSuccess,
     }),
     move: useMutation({
-      mutationFn: (to: { name: string; version: string }) => api.post<ReleaseChannel>(`${address}channels/`, to),
+      mutationFn: ({ name, version, before }: { name: string; version: string; before?: string }) =>
+        saveForm<Page<ReleaseChannel>>('post', `${address}channels/`, {
+          opened: { [name]: before },
+          wanted: { [name]: version },
+          body: { name, version },
+          fieldsOf: (page) => Object.fromEntries(page.results.map((channel) => [channel.name, channel.version])),
+        }),
       onSuccess,
     }),
     removeChannel: useMutation({

@@ -3,8 +3,8 @@ import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/r
 import { useEffect, useState } from 'react'
 import { api } from '../../../api/client'
 import type { Operation, Upload } from '../../../api/types'
-import { packageAddress } from '../../../lib/packages'
 import { providerPackagesQuery } from '../../../lib/providers'
+import { listVersion } from './package-states'
 
 const active = ['queued', 'running', 'verifying', 'cancelling']
 
@@ -36,9 +36,7 @@ export function useUpload(provider: string) {
   const progress = useQuery({ ...uploadQuery(provider, id), enabled: id !== '' })
   const list = useMutation({
     mutationFn: ({ package: name, version }: Pick<Upload, 'package' | 'version'>) =>
-      api.patch(`${packageAddress(`${provider}/${name}`)}versions/${encodeURIComponent(version)}/`, {
-        state: 'listed',
-      }),
+      listVersion(`${provider}/${name}`, version),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: ['provider'] }),
   })
   const isChecked = progress.data?.state === 'succeeded'

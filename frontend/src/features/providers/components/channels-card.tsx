@@ -26,11 +26,14 @@ export function ChannelsCard({ item, reference }: { item: Package; reference: st
   channels.sort((a, b) => a.name.localeCompare(b.name))
   const promote = (channel: string, version: string, before?: string) =>
     move.mutate(
-      { name: channel, version },
+      { name: channel, version, before: before ?? channels.find((each) => each.name === channel)?.at },
       {
         onSuccess: () => {
           setName('')
-          const undo = { label: 'Undo', onClick: () => before && move.mutate({ name: channel, version: before }) }
+          const undo = {
+            label: 'Undo',
+            onClick: () => before && move.mutate({ name: channel, version: before, before: version }),
+          }
           toast(providerTexts.channelMoved(channel, version), before ? undo : undefined)
         },
       },

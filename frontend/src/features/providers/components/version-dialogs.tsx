@@ -12,7 +12,7 @@ import { Field } from '../../../components/field'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { QueryView, Skeleton } from '../../../components/states'
 import { toast } from '../../../components/toasts'
-import { notesQuery, usePackageStates, type VersionDescription } from '../api/package-states'
+import { notesQuery, usePackageStates } from '../api/package-states'
 import { providerTexts } from '../rules/texts'
 
 export type VersionState = 'listed' | 'deprecated' | 'withdrawn'
@@ -57,19 +57,20 @@ export function StateDialog({
   const [reason, setReason] = useState(version.reason)
   const [successor, setSuccessor] = useState(version.successor)
   const problem = describe.error ? asProblem(describe.error) : null
-  const before: VersionDescription = { state: version.state, reason: version.reason, successor: version.successor }
+  const [before] = useState({ state: version.state, reason: version.reason, successor: version.successor })
   const canGoBack = version.state !== 'draft' && version.state !== 'checked'
   const submit = () =>
     describe.mutate(
       {
         version: version.version,
-        description: step === 'listed' ? { state: step } : { state: step, reason, successor },
+        opened: before,
+        body: step === 'listed' ? { state: step } : { state: step, reason, successor },
       },
       {
-        onSuccess: () => {
+        onSuccess: (after) => {
           const undo = {
             label: 'Undo',
-            onClick: () => describe.mutate({ version: version.version, description: before }),
+            onClick: () => describe.mutate({ version: version.version, opened: after, body: before }),
           }
           toast(`${version.version} ${dones[step]}.`, canGoBack ? undo : undefined)
           onClose()
@@ -134,7 +135,7 @@ export function NotesDialog({
   const id = useId()
   const save = () =>
     describe.mutate(
-      { version, description: { release_notes: text ?? '' } },
+      { version, opened: { release_notes: query.data }, body: { release_notes: text ?? '' } },
       {
         onSuccess: () => {
           toast(`The release notes of ${version} are saved.`)

@@ -1,13 +1,18 @@
-/** Sets labels of a service; those that are null are removed, the others stay. */
+/** Sets the labels of a service; only those that the person has changed are sent. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { api } from '../../../api/client'
 import type { Service } from '../../../api/types'
+import { difference } from '../../../lib/form/values'
+import { saveForm } from '../../../lib/save-form'
 import { serviceQuery } from '../../../lib/subjects'
 
 export function useLabelService(id: string) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: (labels: Record<string, string | null>) => api.patch<Service>(`services/${id}/labels/`, { labels }),
+    mutationFn: ({ opened, labels }: { opened: Service['labels']; labels: Service['labels'] }) => {
+      const wanted = difference(opened, labels)
+      const form = { opened, wanted, body: { labels: wanted }, fieldsOf: (now: Service) => now.labels }
+      return saveForm('patch', `services/${id}/labels/`, form)
+    },
     onSuccess: () => queryClient.invalidateQueries({ queryKey: serviceQuery(id).queryKey }),
   })
 }

@@ -2,6 +2,7 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Updates, UpdateWindow } from '../../../api/types'
+import { saveForm } from '../../../lib/save-form'
 
 export const updatesQuery = (service: string) =>
   queryOptions({
@@ -12,8 +13,8 @@ export const updatesQuery = (service: string) =>
 export function useChooseUpdates(service: string) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: (choice: { automatic: boolean; window: UpdateWindow | null }) =>
-      api.post<Updates>(`services/${service}/updates/`, choice),
+    mutationFn: (form: { opened: Updates; body: { automatic: boolean; window: UpdateWindow | null } }) =>
+      saveForm<Updates>('post', `services/${service}/updates/`, form),
     onSuccess: (updates) => queryClient.setQueryData(updatesQuery(service).queryKey, updates),
   })
 }

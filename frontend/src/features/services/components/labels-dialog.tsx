@@ -18,7 +18,8 @@ export function LabelsDialog({
   onClose: () => void
 }): ReactElement {
   const save = useLabelService(service.id)
-  const [labels, setLabels] = useState(service.labels)
+  const [opened] = useState(service.labels)
+  const [labels, setLabels] = useState(opened)
   const [text, setText] = useState('')
   const input = useRef<HTMLDivElement>(null)
   const problem = save.error ? asProblem(save.error) : null
@@ -33,9 +34,7 @@ export function LabelsDialog({
   }
   const submit = (event: FormEvent) => {
     event.preventDefault()
-    const after = withTyped()
-    const removed = Object.keys(service.labels).filter((name) => !(name in after))
-    save.mutate({ ...Object.fromEntries(removed.map((name) => [name, null])), ...after }, { onSuccess: onClose })
+    save.mutate({ opened, labels: withTyped() }, { onSuccess: onClose })
   }
   return (
     <Dialog title={`Labels of ${service.name}`} opened onClose={onClose} size="32rem">

@@ -25,6 +25,7 @@ function ChooseUpdates({
   onClose: () => void
 }): ReactElement {
   const choose = useChooseUpdates(service.id)
+  const [opened] = useState(updates)
   const [automatic, setAutomatic] = useState(updates.automatic)
   const [limited, setLimited] = useState(updates.window !== null)
   const before = updates.window ?? usualWindow()
@@ -39,7 +40,7 @@ function ChooseUpdates({
       to: text('to'),
       time_zone: text('zone'),
     }
-    choose.mutate({ automatic, window: automatic && limited ? window : null }, { onSuccess: onClose })
+    choose.mutate({ opened, body: { automatic, window: automatic && limited ? window : null } }, { onSuccess: onClose })
   }
   return (
     <Dialog title={`Updates of ${service.name}`} opened onClose={onClose} size="34rem">

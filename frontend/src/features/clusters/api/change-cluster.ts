@@ -1,0 +1,18 @@
+/** Changes the name of a cluster or the address of its log store. */
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import type { Cluster } from '../../../api/types'
+import { saveForm } from '../../../lib/save-form'
+
+export type ClusterText = 'name' | 'log_link'
+
+export function useChangeCluster(opened: Cluster, field: ClusterText) {
+  const queryClient = useQueryClient()
+  return useMutation({
+    mutationFn: (text: string) =>
+      saveForm<Cluster>('patch', `clusters/${opened.id}/`, { opened, body: { [field]: text } }),
+    onSuccess: (changed) => {
+      queryClient.setQueryData(['cluster', opened.id], changed)
+      return queryClient.invalidateQueries({ queryKey: ['org'] })
+    },
+  })
+}
