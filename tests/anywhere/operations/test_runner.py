@@ -172,7 +172,10 @@ def test_the_heartbeat_keeps_a_long_operation(kind, settings, in_thread):
     go_on = threading.Event()
     operation = asked(kind(lambda run: go_on.wait(10)))
     thread = in_thread(runner.run, str(operation.pk))
-    time.sleep(3)
+    row = Operation.objects.filter(pk=operation.pk)
+    wait_until(row.filter(state=State.RUNNING).exists)
+    first_expiry = row.get().lease_expires_at
+    wait_until(row.alias(now=Now()).filter(now__gt=first_expiry).exists)
     assert lease.acquire(str(operation.pk), "another", 60) is None
     go_on.set()
     thread.join(10)

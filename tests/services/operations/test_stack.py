@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import threading
-import time
 from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
@@ -42,6 +41,7 @@ from tests.services.operations.conftest import (
     work,
     work_until_killed,
 )  # fmt: skip
+from tests.support.row_locks import wait_until_blocking
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -617,7 +617,7 @@ def test_a_change_of_a_stack_and_its_worker_never_wait_for_each_other(world, pai
                 Stack.objects.select_for_update().get(pk=row.pk)
                 list(Service.objects.select_for_update().filter(stack=row))
                 holds.set()
-                time.sleep(1.5)
+                wait_until_blocking()
                 cursor.execute("SET LOCAL lock_timeout = '500ms'")
                 got.append(Operation.objects.select_for_update().get(pk=operation.pk))
         finally:

@@ -14,6 +14,7 @@ from services.actions import service_requests
 from services.errors import ConfirmationMissing, ServiceUninstalled
 from services.models import Service, Stack
 from tests.services.operations.conftest import Killed, World, due, finish, work, work_until_killed
+from tests.support.row_locks import wait_until_blocking
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -252,7 +253,7 @@ def test_a_change_of_a_stack_and_an_uninstall_of_its_last_service_never_wait_for
             with transaction.atomic(), connection.cursor() as cursor:
                 Stack.objects.select_for_update().get(pk=stack.pk)
                 holds.set()
-                time.sleep(1.5)
+                wait_until_blocking()
                 cursor.execute("SET LOCAL lock_timeout = '500ms'")
                 got.append(Service.objects.select_for_update().get(pk=service.pk))
         finally:
