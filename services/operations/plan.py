@@ -37,7 +37,7 @@ from services.operations.dry_run import MAX_CONNECTIONS, DryRunNamespace, in_nam
 from services.operations.rendering import may_differ_each_time, render
 from services.operations.uninstall_scope import applied_objects
 from services.operations.volume_expansion import HELM_FIELD_MANAGER, check_storage_classes
-from services.rules import admission, changes, demands, domains, preflight, remade
+from services.rules import admission, changes, demands, domains, preflight, regenerated
 
 UNKNOWN = "What changes in the cluster cannot be shown before the missing permission is granted."
 
@@ -160,10 +160,11 @@ def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comp
     differing = {
         f"{obj.get('kind')} {obj['metadata'].get('name')}": places
         for obj in objects
-        if (key := changes.key_of(obj, service.namespace)) in live and (places := remade.paths(obj, again.get(key)))
+        if (key := changes.key_of(obj, service.namespace)) in live
+        and (places := regenerated.paths(obj, again.get(key)))
     }
     if differing:
-        warned.append(_refusal("chart.values_remade", remade.sentence(differing)))
+        warned.append(_refusal("chart.values_remade", regenerated.sentence(differing)))
     return Comparison(found, answers, warned)
 
 
@@ -248,7 +249,7 @@ def _live_and_dry_run(
     other = again.get(changes.key_of(obj, namespace))
     if other is not None:
         other = _with_namespace(kubernetes, other, namespace)  # as `obj` has it
-    obj = dict(remade.steady(obj, other, there))
+    obj = dict(regenerated.with_live_values(obj, other, there))
     grows = bool(changes.growths({changes.key_of(obj, ""): there}, [obj], "")[0])
     requested = changes.with_claims_of(obj, there) if grows else obj
     try:

@@ -20,7 +20,7 @@ from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.health.sentences import without_empty_reason
 from anywhere.kubernetes.release_health.event_causes import count_of, seen_at
 from anywhere.lib import redact
-from anywhere.operations import beacons, changes
+from anywhere.operations import changes, process_heartbeats
 from services.models import Service, ServiceState, Sighting
 from services.watcher.health_updates import HealthUpdate
 
@@ -181,10 +181,10 @@ def mark_observed(clusters: Sequence[UUID], at: datetime) -> None:
 def write_heartbeat() -> None:
     """Write that this process is alive."""
     close_old_connections()
-    beacons.record(f"watcher@{socket.gethostname()}:{os.getpid()}", "watcher")
+    process_heartbeats.record(f"watcher@{socket.gethostname()}:{os.getpid()}", "watcher")
 
 
 def delete_old_heartbeats() -> None:
     """Delete the heartbeats of processes that ended."""
     close_old_connections()
-    beacons.delete_old()
+    process_heartbeats.delete_old()

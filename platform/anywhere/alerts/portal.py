@@ -9,7 +9,7 @@ from uuid import UUID
 from anywhere.accounts.models import Organization
 from anywhere.alerts.models import Channel, Evaluation
 from anywhere.alerts.observations import Known, Observation, source
-from anywhere.operations import beacons
+from anywhere.operations import process_heartbeats
 from anywhere.operations.queue import queue
 
 CHANNEL_AFTER = timedelta(days=1)
@@ -25,7 +25,7 @@ RESTART = "Look at the log of this process and start it again."
 @source
 def portal(known: Known, now: datetime) -> Iterator[Observation]:
     """Return whether the portal's processes run and its queue moves."""
-    seen = beacons.processes()
+    seen = process_heartbeats.processes()
     alive, ever = {one.kind for one in seen if one.is_alive}, {one.kind for one in seen}
     waits = queue(now).is_stuck(now)
     notified = set(_of_administrators())
@@ -63,7 +63,7 @@ def waiting_queue(organization: UUID, is_failing: bool) -> Observation:
 
 def is_well(now: datetime) -> bool:
     """Return whether every process runs, the queue moves and alerts are evaluated."""
-    alive = {one.kind for one in beacons.processes() if one.is_alive}
+    alive = {one.kind for one in process_heartbeats.processes() if one.is_alive}
     evaluated = Evaluation.objects.filter(evaluated_at__gt=now - EVALUATED_WITHIN)
     return alive.issuperset(PROCESSES) and not queue(now).is_stuck(now) and evaluated.exists()
 

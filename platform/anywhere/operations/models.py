@@ -139,7 +139,7 @@ class RowChange(models.Model):
         return f"{self.kind} {self.subject}"
 
 
-class Beacon(models.Model):
+class ProcessHeartbeat(models.Model):
     """The last heartbeat of a process of the portal, by the database's clock. A portal of the version before writes
     the first three fields while this one comes."""
 
@@ -148,6 +148,9 @@ class Beacon(models.Model):
     seen_at = models.DateTimeField()
     version = models.CharField(max_length=40, blank=True, default="", db_default="")
     streams = models.PositiveIntegerField(default=0, db_default=0)  # event streams that are open
+
+    class Meta:
+        db_table = "operations_beacon"  # the launcher and the previous version use this name
 
     def __str__(self) -> str:
         return self.name

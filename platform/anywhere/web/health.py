@@ -115,9 +115,11 @@ def _migrations() -> HealthCheck:
 def _worker() -> HealthCheck:
     from datetime import timedelta
 
-    from anywhere.operations.models import Beacon
+    from anywhere.operations.models import ProcessHeartbeat
 
-    seen = Beacon.objects.filter(kind="worker", seen_at__gt=Now() - timedelta(seconds=WORKER_SEEN_WITHIN)).exists()
+    seen = ProcessHeartbeat.objects.filter(
+        kind="worker", seen_at__gt=Now() - timedelta(seconds=WORKER_SEEN_WITHIN)
+    ).exists()
     return HealthCheck(seen, "seen" if seen else f"none seen in the last {WORKER_SEEN_WITHIN} seconds")
 
 

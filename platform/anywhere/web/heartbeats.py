@@ -50,14 +50,14 @@ def _start(name: str, kind: str, streams: Callable[[], int] = _no_streams) -> No
 
 
 def _send_heartbeats(name: str, kind: str, streams: Callable[[], int]) -> None:
-    from anywhere.operations import beacons
+    from anywhere.operations import process_heartbeats
 
     file = settings.RUN_DIR / f"beacon-{kind}"
     file.parent.mkdir(parents=True, exist_ok=True)
     while not _stopped.is_set():
         file.touch()
         try:
-            beacons.record(name, kind, streams())
+            process_heartbeats.record(name, kind, streams())
         except DatabaseError as error:
             logger.warning("beacon.failed", extra={"error": type(error).__name__})
         finally:

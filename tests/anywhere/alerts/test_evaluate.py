@@ -8,7 +8,7 @@ from anywhere.alerts import observations, portal, tasks
 from anywhere.alerts.models import Alert, Channel, Notice, NoticeEntry
 from anywhere.alerts.operations import outbox
 from anywhere.clusters.models import Credential
-from anywhere.operations import beacons
+from anywhere.operations import process_heartbeats
 from anywhere.operations.models import Operation
 from services.models import Service
 from tests.support import factories, receivers
@@ -194,7 +194,7 @@ def test_who_was_woken_hears_of_the_end_at_once_after_a_reminder_of_a_warning(wo
 
 def test_an_operation_that_waits_for_five_minutes_is_an_alert_until_it_leaves_the_queue(world):
     factories.organization("admins", owner=factories.user(is_staff=True))
-    beacons.record("worker", "worker")
+    process_heartbeats.record("worker", "worker")
     factories.operation(world.organization, state="queued")
     alerts = Alert.objects.values_list("organization__slug", "code", "state")
     world.wait(minutes=4)
@@ -273,7 +273,7 @@ def test_a_source_that_breaks_silences_no_other(world, monkeypatch):
 
 def test_the_heartbeat_stops_when_alerts_are_not_evaluated(world):
     for kind in portal.PROCESSES:
-        beacons.record(kind, kind)
+        process_heartbeats.record(kind, kind)
     assert portal.is_well(world.now)
     assert not portal.is_well(world.now + timedelta(minutes=3))
 
@@ -284,7 +284,7 @@ def test_the_heartbeat_address_is_called_only_while_the_portal_is_well(world, se
         tasks.send_heartbeat()
         assert monitor.requests == []
         for kind in portal.PROCESSES:
-            beacons.record(kind, kind)
+            process_heartbeats.record(kind, kind)
         tasks.send_heartbeat()
         assert [(one.method, one.path) for one in monitor.requests] == [("GET", "/ping")]
 

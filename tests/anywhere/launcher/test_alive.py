@@ -9,7 +9,7 @@ from django.conf import settings
 
 from anywhere.launcher.alive import is_alive
 from anywhere.launcher.ports import free_port
-from anywhere.operations import beacons
+from anywhere.operations import process_heartbeats
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -21,12 +21,12 @@ def database_url() -> str:
 
 
 def test_a_process_that_was_seen_is_alive(database_url: str) -> None:
-    beacons.record("watcher-1", "watcher")
+    process_heartbeats.record("watcher-1", "watcher")
     assert is_alive(database_url, "watcher", 30)
 
 
 def test_one_that_was_not_seen_is_not(database_url: str) -> None:
-    beacons.record("worker-1", "worker")
+    process_heartbeats.record("worker-1", "worker")
     assert not is_alive(database_url, "watcher", 30)
 
 

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from anywhere.operations.models import Beacon
+from anywhere.operations.models import ProcessHeartbeat
 from practice import client
 from services.live import connection
 from services.models import Service, Sighting
@@ -40,7 +40,7 @@ def test_a_service_that_runs_is_healthy_and_its_pods_are_shown(
     assert {pod["ready"] for pod in shown[0]["pods"]} == {True}
     here.row.refresh_from_db()
     assert here.row.reachable is True and here.row.checked_at is not None
-    assert Beacon.objects.filter(kind="watcher").exists()
+    assert ProcessHeartbeat.objects.filter(kind="watcher").exists()
     assert Sighting.objects.filter(service=service, kind="health", reason="healthy").exists()
 
 

@@ -51,10 +51,10 @@ export function SignInPage(): ReactElement {
 
   const problem = signIn.error ? asProblem(signIn.error) : null
   return (
-    <main className="door" id="main">
-      <div className="card door-card">
+    <main className="sign-in" id="main">
+      <div className="card sign-in-card">
         <form className="pad stack" onSubmit={onSubmit} noValidate>
-          <div className="logo door-logo">
+          <div className="logo sign-in-logo">
             <Logo />
             Anywhere
           </div>

@@ -16,7 +16,7 @@ from anywhere.accounts.models import Membership, User
 from anywhere.alerts.models import Channel, Notice, NoticeState
 from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
-from anywhere.operations import beacons
+from anywhere.operations import process_heartbeats
 from anywhere.operations.queue import queue
 from anywhere.web.status import database, findings, watched
 from anywhere.web.status.disk import disk_of
@@ -147,7 +147,7 @@ class StatusView(ApiView):
 def state_of(now: datetime, user: User) -> dict[str, object]:
     """Return what PortalStatusOut shows; names only of the person's own organizations."""
     own = set(Membership.objects.filter(user=user).values_list("organization_id", flat=True))
-    processes, waiting = beacons.processes(), queue(now)
+    processes, waiting = process_heartbeats.processes(), queue(now)
     clusters, sizes, disk = watched.clusters(now, own), database.database(), disk_of(settings.HOME)
     failing = list(
         Channel.objects.filter(enabled=True, failing_since__isnull=False)

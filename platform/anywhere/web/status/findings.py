@@ -9,7 +9,7 @@ from uuid import UUID
 
 from anywhere.alerts.models import Channel, Severity
 from anywhere.alerts.portal import PROCESSES, RESTART, waiting_queue
-from anywhere.operations.beacons import Process
+from anywhere.operations.process_heartbeats import Process
 from anywhere.operations.queue import Queue
 from anywhere.web.status.database import Database
 from anywhere.web.status.disk import DiskSpace

@@ -23,7 +23,7 @@ from anywhere.alerts.models import Alert, AlertState, Notice, NoticeState, Sever
 from anywhere.alerts.portal import PROCESSES
 from anywhere.lib import counters
 from anywhere.lib.counters import INFINITY, SUM, Counter, Histogram, Key
-from anywhere.operations import beacons, ended
+from anywhere.operations import ended, process_heartbeats
 from anywhere.operations.queue import queue
 from anywhere.web import request_counts
 from anywhere.web.status import watched
@@ -110,7 +110,7 @@ def _operations(now: datetime) -> Iterator[Metric]:
 
 
 def _processes() -> Iterator[Metric]:
-    alive = [one for one in beacons.processes() if one.is_alive]
+    alive = [one for one in process_heartbeats.processes() if one.is_alive]
     numbers = {(kind,): sum(one.kind == kind for one in alive) for kind in KINDS}
     yield _gauge("anywhere_processes", "Processes seen within the last minute.", numbers, ("kind",))
     yield _gauge("anywhere_event_streams", "Event streams that are open.", {(): sum(one.streams for one in alive)})

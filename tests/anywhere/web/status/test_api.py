@@ -8,8 +8,8 @@ import pytest
 from django.utils import timezone
 
 from anywhere.clusters.models import Cluster
-from anywhere.operations import beacons
-from anywhere.operations.models import Beacon, Operation
+from anywhere.operations import process_heartbeats
+from anywhere.operations.models import Operation, ProcessHeartbeat
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db
@@ -28,7 +28,7 @@ def admin(person):
 def run_everything() -> None:
     """Have a process of each kind be alive."""
     for kind in ("web", "events", "worker", "watcher", "beat"):
-        beacons.record(f"{kind}@a", kind)
+        process_heartbeats.record(f"{kind}@a", kind)
 
 
 def test_only_administrators_of_the_portal_see_it():
@@ -50,7 +50,7 @@ def test_nothing_is_wrong_where_everything_runs(admin):
 def test_each_fault_says_what_to_do(admin, person):
     run_everything()
     now = timezone.now()
-    Beacon.objects.filter(kind="watcher").update(seen_at=now - timedelta(minutes=5))
+    ProcessHeartbeat.objects.filter(kind="watcher").update(seen_at=now - timedelta(minutes=5))
     org = factories.organization(viewer=person)
     waits = Operation.objects.create(organization=org, kind="install")
     Operation.objects.filter(pk=waits.pk).update(created_at=now - timedelta(minutes=6))

@@ -20,7 +20,7 @@ from anywhere.launcher.commands import Listening, commands
 from anywhere.launcher.places import ROOT
 from anywhere.launcher.ports import free_port
 from anywhere.lib import counters, redis_client
-from anywhere.operations import actions, beacons, ended
+from anywhere.operations import actions, ended, process_heartbeats
 from anywhere.operations.models import Operation, State
 from tests.support import factories
 
@@ -88,9 +88,9 @@ def test_the_queue_and_the_processes_are_read_from_the_database(client):
     Operation.objects.create(organization=org, kind="install", state=State.RUNNING)
     waits = Operation.objects.create(organization=org, kind="install")
     Operation.objects.filter(pk=waits.pk).update(created_at=now - timedelta(minutes=7))
-    beacons.record("worker@a", "worker")
-    beacons.record("events@a:1", "events", 4)
-    beacons.record("events@b:1", "events", 3)
+    process_heartbeats.record("worker@a", "worker")
+    process_heartbeats.record("events@a:1", "events", 4)
+    process_heartbeats.record("events@b:1", "events", 3)
     found = scrape(client)
     assert found["anywhere_operations", "install", "running"] == found["anywhere_operations", "install", "waiting"] == 1
     assert 420 <= found["anywhere_operations_oldest_waiting_seconds",] < 480

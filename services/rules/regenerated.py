@@ -10,7 +10,7 @@ Object = Mapping[str, Any]
 MOST_NAMED = 5
 
 
-def steady(obj: Object, again: Object | None, live: Object) -> Object:
+def with_live_values(obj: Object, again: Object | None, live: Object) -> Object:
     """Return the object with what is live in each place where two renderings of it differ."""
     if again is None or obj == again:
         return obj

@@ -9,7 +9,7 @@ from django.db.models import BooleanField, ExpressionWrapper, Q
 from django.db.models.functions import Now
 
 from anywhere import __version__
-from anywhere.operations.models import Beacon
+from anywhere.operations.models import ProcessHeartbeat
 
 MISSING_AFTER = timedelta(seconds=60)
 KEPT = timedelta(days=1)
@@ -32,7 +32,7 @@ class Process:
 def record(name: str, kind: str, streams: int = 0) -> None:
     """Write that a process is alive, and how many event streams it has open."""
     facts = {"kind": kind, "seen_at": Now(), "version": __version__, "streams": streams}
-    Beacon.objects.update_or_create(name=name, defaults=facts)
+    ProcessHeartbeat.objects.update_or_create(name=name, defaults=facts)
 
 
 def processes() -> list[Process]:
@@ -40,7 +40,7 @@ def processes() -> list[Process]:
     is_alive = ExpressionWrapper(Q(seen_at__gt=Now() - MISSING_AFTER), output_field=BooleanField())
     rows = [
         Process(row.name, row.kind, row.version, row.seen_at, row.is_alive, row.streams)
-        for row in Beacon.objects.annotate(is_alive=is_alive).order_by("kind", "-seen_at")
+        for row in ProcessHeartbeat.objects.annotate(is_alive=is_alive).order_by("kind", "-seen_at")
     ]
     alive = {row.kind for row in rows if row.is_alive}
     newest = {row.kind: row for row in reversed(rows)}
@@ -49,4 +49,4 @@ def processes() -> list[Process]:
 
 def delete_old() -> None:
     """Delete the rows of processes that ended."""
-    Beacon.objects.filter(kind__in=NAMED_BY_PROCESS, seen_at__lt=Now() - KEPT).delete()
+    ProcessHeartbeat.objects.filter(kind__in=NAMED_BY_PROCESS, seen_at__lt=Now() - KEPT).delete()

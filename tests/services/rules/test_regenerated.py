@@ -1,10 +1,10 @@
-"""What a chart makes anew each time is no change."""
+"""Values that a chart regenerates at each rendering do not count as changes."""
 
 from __future__ import annotations
 
 import base64
 
-from services.rules import changes, remade
+from services.rules import changes, regenerated
 
 
 def secret(password, **more):
@@ -13,13 +13,13 @@ def secret(password, **more):
 
 def test_a_password_made_anew_shows_no_change():
     live = {"kind": "Secret", "metadata": {"name": "db"}, "data": {"password": "b2xk", "user": "YXBw"}}
-    assert changes.diff(live, remade.steady(secret("a"), secret("b"), live)) == ""
-    assert remade.paths(secret("a"), secret("b")) == ["data.password"]
+    assert changes.diff(live, regenerated.with_live_values(secret("a"), secret("b"), live)) == ""
+    assert regenerated.paths(secret("a"), secret("b")) == ["data.password"]
 
 
 def test_other_changes_of_the_same_object_show():
     live = {"kind": "Secret", "metadata": {"name": "db"}, "data": {"password": "b2xk", "user": "b3RoZXI="}}
-    kept = remade.steady(secret("a"), secret("b"), live)
+    kept = regenerated.with_live_values(secret("a"), secret("b"), live)
     assert kept["data"] == {"password": "b2xk", "user": base64.b64encode(b"app").decode()}
 
 
@@ -28,14 +28,14 @@ def test_a_sum_over_a_certificate_and_a_part_of_a_list_are_kept():
         notes = {"annotations": {"checksum/tls": sum_}}
         return {"kind": "Deployment", "metadata": notes, "spec": {"containers": [{"image": image, "env": [key]}]}}
 
-    kept = remade.steady(web("1", "k1"), web("2", "k2"), web("0", "k0", "web:1"))
+    kept = regenerated.with_live_values(web("1", "k1"), web("2", "k2"), web("0", "k0", "web:1"))
     assert kept == web("0", "k0")
-    assert remade.paths(web("1", "k1"), web("2", "k2")) == [
+    assert regenerated.paths(web("1", "k1"), web("2", "k2")) == [
         "metadata.annotations.checksum/tls", "spec.containers.0.env.0",
     ]  # fmt: skip
 
 
 def test_what_is_not_live_yet_is_shown_as_it_is_rendered():
-    assert remade.steady(secret("a"), None, {}) == secret("a")
-    assert remade.steady({"a": 1}, {"a": 2}, {}) == {"a": 1}
-    assert remade.sentence({"Secret db": ["data.password"]}).endswith("Secret db (data.password).")
+    assert regenerated.with_live_values(secret("a"), None, {}) == secret("a")
+    assert regenerated.with_live_values({"a": 1}, {"a": 2}, {}) == {"a": 1}
+    assert regenerated.sentence({"Secret db": ["data.password"]}).endswith("Secret db (data.password).")
