@@ -13,6 +13,7 @@ from contextlib import aclosing
 from dataclasses import dataclass
 from typing import Any, Protocol
 
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Invalid
 from anywhere.kubernetes.interactive import InteractiveCommand
 from anywhere.kubernetes.watch import ClusterStream
@@ -88,7 +89,7 @@ class OpenTerminal:
     async def run(self, stream: ClusterStream) -> Ended:
         """Return how it ended, once nothing of it runs any more; an AppError when it could not begin."""
         id_, place = uuid.uuid4().hex, self.wanted.place
-        pod = f"/api/v1/namespaces/{self.wanted.namespace}/pods/{place.pod}"
+        pod = kinds.path("Pod", self.wanted.namespace, place.pod)
         try:
             async with stream.command(pod, place.name, guard(id_, GUARD_SECONDS)) as keeper:
                 signs = keeper.output()

@@ -14,6 +14,7 @@ from typing import Any
 import aiohttp
 from aiohttp.client_proto import ResponseHandler
 
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import Forbidden, GatewayError, NotFound
 from anywhere.kubernetes.port_forward import PodPort
@@ -186,7 +187,7 @@ class PageClient:
         if not name:
             return {}
         try:
-            secret = await self._cluster.get(f"/api/v1/namespaces/{service.namespace}/secrets/{name}")
+            secret = await self._cluster.get(kinds.path("Secret", service.namespace, name))
         except NotFound:
             return {}
         return {key: b64decode(value).decode(errors="replace") for key, value in (secret.get("data") or {}).items()}

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import NotFound
 from anywhere.kubernetes.gateway import Object
 from anywhere.kubernetes.objects import mapping_at, mappings_at, number_at, text_at, value_at
@@ -13,7 +14,6 @@ from services import errors
 from services.live.pods import OwnPods
 from services.models import Service
 
-SLICES = "/apis/discovery.k8s.io/v1/namespaces/{}/endpointslices"
 LABEL = "kubernetes.io/service-name"
 
 
@@ -41,14 +41,14 @@ class PodPorts:
         """
         namespace = self.service.namespace
         try:
-            target = await self.stream.get(f"/api/v1/namespaces/{namespace}/services/{name}")
+            target = await self.stream.get(kinds.path("Service", namespace, name))
         except NotFound:
             raise errors.no_ready_pod(self.service.name, port) from None
-        slices = await self.stream.get(SLICES.format(namespace), {"labelSelector": f"{LABEL}={name}"})
+        slices = await self.stream.get(kinds.path("EndpointSlice", namespace), {"labelSelector": f"{LABEL}={name}"})
         for pod_name, number in ready_pods(slices.get("items") or [], port_name(target, port)):
             if ordinal is not None and not pod_name.endswith(f"-{ordinal}"):
                 continue
-            path = f"/api/v1/namespaces/{namespace}/pods/{pod_name}"
+            path = kinds.path("Pod", namespace, pod_name)
             try:
                 pod = await self.stream.get(path)
             except NotFound:

@@ -14,6 +14,7 @@ from django.db import close_old_connections
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways, open_cluster
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Invalid, NotFound, TimedOut
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.objects import kind_of, mappings_at, name_of, namespace_of, text_at
@@ -34,7 +35,7 @@ class ServicePods:
 
     def __init__(self, stream: ClusterStream, service: Service) -> None:
         self.stream = stream
-        self.path = f"/api/v1/namespaces/{service.namespace}/pods"
+        self.path = kinds.path("Pod", service.namespace)
         self.containers: dict[tuple[str, str], Container] = {}  # by place, the failing ones first
         self.changed = asyncio.Event()  # a new one after each change
         self._members = OwnPods(service)

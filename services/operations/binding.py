@@ -102,7 +102,7 @@ def read_own(gateways: Gateways, service: Service, kind: str, name: str) -> Mapp
     The name that a publisher gave may have {release} in it.
     """
     for known in names(name, service.name, service.package.name):
-        found = gateways.kubernetes.find(Ref("v1", kind, known, service.namespace))
+        found = gateways.kubernetes.find(Ref.named(kind, known, service.namespace))
         annotations = ((found or {}).get("metadata") or {}).get("annotations") or {}
         if found and annotations.get(RELEASE_NAME_ANNOTATION, service.name) == service.name:
             return found

@@ -37,7 +37,7 @@ CREATED, UPDATED = "made", "updated"
 
 @contextmanager
 def ensured_for_preflight(run: Run, gateways: Gateways, service: Service) -> Iterator[None]:
-    """Have the copies there for a check of the service; those that were not there before go when it is refused.
+    """Create the copies for a check of the service; delete the newly created ones when it is refused.
 
     In a namespace that is yet to be made there can be none.
     """
@@ -52,7 +52,7 @@ def ensured_for_preflight(run: Run, gateways: Gateways, service: Service) -> Ite
 
 
 def ensure(run: Run, gateways: Gateways, service: Service, step: str) -> list[str]:
-    """Have the copies that the service is bound with there and up to date; return the names of those that are new."""
+    """Create or update the copies that the service is bound with; return the names of those that are new."""
     made = []
     for name, source in bindings.services_by_secret(service.cluster, qualified_names(service.values)).items():
         secret = None if source.pk == service.pk else read_binding_secret(gateways, source)
@@ -153,7 +153,7 @@ def _write_copy(gateways: Gateways, source: Service, secret: Object, namespace: 
         if there.get("type") != wanted["type"]:  # it cannot be changed
             gateways.kubernetes.delete(Ref.named("Secret", name, namespace), uid=there["metadata"]["uid"])
     metadata = {"name": name, "namespace": namespace, "labels": labels}
-    gateways.kubernetes.apply({"apiVersion": "v1", "kind": "Secret", "metadata": metadata, **wanted}, force=True)
+    gateways.kubernetes.apply({**kinds.type_meta("Secret"), "metadata": metadata, **wanted}, force=True)
     return CREATED if there is None else UPDATED
 
 

@@ -133,7 +133,7 @@ def in_namespace(kubernetes: KubernetesGateway, obj: Object, place: DryRunNamesp
 def _helm_record(release: str) -> Object:
     """Return a Secret like the one in which Helm keeps a revision."""
     meta = {"name": f"sh.helm.release.v1.{release}.dry-run"}
-    return {"apiVersion": "v1", "kind": "Secret", "metadata": meta, "type": "helm.sh/release.v1"}
+    return {**kinds.type_meta("Secret"), "metadata": meta, "type": "helm.sh/release.v1"}
 
 
 def _pod_from_workload(obj: Object, accounts: set[str]) -> Object | None:
@@ -157,8 +157,7 @@ def _pod_from_workload(obj: Object, accounts: set[str]) -> Object | None:
     }  # fmt: skip
     kept = {key: meta[key] for key in ("labels", "annotations") if meta.get(key)}
     return {
-        "apiVersion": "v1",
-        "kind": "Pod",
+        **kinds.type_meta("Pod"),
         "metadata": {"name": f"{name}-dry-run", "ownerReferences": [owner], **kept},
         "spec": spec,
     }
@@ -182,8 +181,7 @@ def _claims_from_templates(obj: Object) -> Iterator[Object]:
             kept = {key: meta[key] for key in ("labels", "annotations") if meta.get(key)}
             name = f"{meta.get('name')}-{obj['metadata']['name']}-0"
             yield {
-                "apiVersion": "v1",
-                "kind": "PersistentVolumeClaim",
+                **kinds.type_meta("PersistentVolumeClaim"),
                 "metadata": {"name": name, **kept},
                 "spec": template.get("spec") or {},
             }

@@ -13,7 +13,7 @@ from services.rules import gateways, ingresses, preflight_findings
 from services.rules.ingresses import CERT_MANAGER
 
 INGRESSES = kinds.collection("Ingress")
-ROUTES = f"{GATEWAY_API}/httproutes"
+ROUTES = kinds.collection("HTTPRoute")
 
 
 def findings(kubernetes: KubernetesGateway, objects: Sequence[Object], namespace: str) -> list[Finding]:

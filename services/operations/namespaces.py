@@ -35,7 +35,7 @@ class NamespaceState:
 def new_namespace(name: str) -> Object:
     """Return the namespace the portal makes for a release."""
     labels = {"app.kubernetes.io/managed-by": "anywhere"}
-    return {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": labels}}
+    return {**kinds.type_meta("Namespace"), "metadata": {"name": name, "labels": labels}}
 
 
 def find(cluster: Cluster, kubernetes: KubernetesGateway, name: str) -> Object | None:

@@ -97,7 +97,7 @@ def claim_summary(claim: Object, note: str = "") -> ReleaseObject:
     requested = ((spec.get("resources") or {}).get("requests") or {}).get("storage")
     size = (status.get("capacity") or {}).get("storage") or requested
     return ReleaseObject(
-        CLAIM, meta["name"], "v1", str(meta.get("uid") or ""), size,
+        CLAIM, meta["name"], kinds.named(CLAIM).api_version, str(meta.get("uid") or ""), size,
         spec.get("storageClassName"), meta.get("creationTimestamp"), note,
     )  # fmt: skip
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import yaml
 
-from anywhere.kubernetes.kinds import POD_KINDS, ROLLED_OUT, pod_count
+from anywhere.kubernetes.kinds import POD_KINDS, ROLLED_OUT, pod_count, type_meta
 from anywhere.lib import quantities
 from anywhere.lib.redact import MASK
 
@@ -294,8 +294,7 @@ def recreated_object(live: Object, wanted: Object) -> dict[str, Any]:
         for t in spec["volumeClaimTemplates"]
     ]
     return {
-        "apiVersion": "apps/v1",
-        "kind": "StatefulSet",
+        **type_meta("StatefulSet"),
         "metadata": {key: meta[key] for key in kept if key in meta},
         "spec": {**spec, "volumeClaimTemplates": templates},
     }

@@ -13,6 +13,7 @@ from typing import Any, Protocol
 from uuid import UUID
 
 from anywhere.helm import storage
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import (
     BadResponse,
@@ -326,7 +327,7 @@ class ClusterWatch:
                 return
             async with self._slots:
                 name = storage.secret_name(wanted.name, newest[0])
-                secret = await self.stream.get(f"/api/v1/namespaces/{wanted.namespace}/secrets/{name}")
+                secret = await self.stream.get(kinds.path("Secret", wanted.namespace, name))
             version = str((secret.get("metadata") or {}).get("resourceVersion") or "")
             references = _references(storage.manifest_of(storage.decode(secret)), wanted.namespace)
             self.cache.set_manifest(service, Manifest(newest[0], version, references))

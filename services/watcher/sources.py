@@ -40,7 +40,7 @@ def trim_release(obj: Mapping[str, Any]) -> Kept:
 SOURCES = (
     ObjectSource(
         RELEASE,
-        kinds.RESOURCES["v1", "Secret"],
+        kinds.named("Secret").resource,
         trim_release,
         {"labelSelector": "owner=helm,status!=superseded"},
         partial=True,

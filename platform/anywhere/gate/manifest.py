@@ -11,6 +11,7 @@ from typing import Any
 from django.conf import settings
 
 from anywhere.gate import agent, tunnel
+from anywhere.kubernetes import kinds
 
 NAMESPACE = "anywhere-system"
 LABELS = {"app.kubernetes.io/name": "anywhere", "app.kubernetes.io/managed-by": "anywhere"}
@@ -49,10 +50,10 @@ def objects(
     options = {"GATE": f"{gate_url.rstrip('/')}/agent/{cluster_id}"}
     options |= {"HTTPS_PROXY": proxy, "NO_PROXY": no_proxy, "GATE_CA": ca}
     name = name_of(cluster_id)
-    space = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace, "labels": dict(LABELS)}}
-    secret = _object("v1", "Secret", name, namespace)
+    space = {**kinds.type_meta("Namespace"), "metadata": {"name": namespace, "labels": dict(LABELS)}}
+    secret = _object("Secret", name, namespace)
     secret["data"] = {key: base64.b64encode(value.encode()).decode() for key, value in options.items() if value}
-    account = _object("v1", "ServiceAccount", name, namespace) | {"automountServiceAccountToken": False}
+    account = _object("ServiceAccount", name, namespace) | {"automountServiceAccountToken": False}
     code, deployment = program(cluster_id, namespace, image=image)
     # Pods do not notice a changed Secret by themselves.
     noted = hashlib.sha256(json.dumps(options).encode()).hexdigest()[:16]
@@ -63,9 +64,9 @@ def objects(
 def program(cluster_id: object, namespace: str = NAMESPACE, *, image: str = "") -> tuple[Object, Object]:
     """Return the objects that change with a new version of the portal: the agent's code, and what runs it."""
     name = name_of(cluster_id)
-    code = _object("v1", "ConfigMap", name, namespace)
+    code = _object("ConfigMap", name, namespace)
     code["data"] = {file: path.read_text(encoding="utf-8") for file, path in FILES.items()}
-    deployment = _object("apps/v1", "Deployment", name, namespace)
+    deployment = _object("Deployment", name, namespace)
     labels = {"app.kubernetes.io/name": "anywhere-agent", "app.kubernetes.io/instance": name}
     deployment["spec"] = {
         "replicas": 1,
@@ -80,9 +81,9 @@ def program(cluster_id: object, namespace: str = NAMESPACE, *, image: str = "") 
     return code, deployment
 
 
-def _object(api_version: str, kind: str, name: str, namespace: str) -> Object:
+def _object(kind: str, name: str, namespace: str) -> Object:
     metadata = {"name": name, "namespace": namespace, "labels": dict(LABELS)}
-    return {"apiVersion": api_version, "kind": kind, "metadata": metadata}
+    return {**kinds.type_meta(kind), "metadata": metadata}
 
 
 def _pod(name: str, image: str) -> Object:

@@ -21,6 +21,7 @@ from anywhere.helm.errors import InvalidName
 from anywhere.helm.gateway import Release, ReleaseRequest
 from anywhere.helm.held import HeldHelm
 from anywhere.helm.render import check_chart, check_names, explain, has_definitions, render, uses_lookup
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import BadResponse, NotFound
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.lib.addresses import literal
@@ -294,7 +295,7 @@ class HelmClient:
         check_names(name, namespace)
         found = self.kubernetes.request(
             "GET",
-            f"/api/v1/namespaces/{namespace}/secrets",
+            kinds.path("Secret", namespace),
             query={"labelSelector": f"owner=helm,name={name}", "limit": "500"},
             accept=storage.METADATA_LIST,
         )
@@ -404,7 +405,7 @@ class HelmClient:
     def _replace(self, secret: Object, record: Object) -> None:
         secret["metadata"].pop("managedFields", None)
         secret["data"] = {"release": storage.encode(record)}
-        self.kubernetes.replace({"apiVersion": "v1", "kind": "Secret"} | secret)
+        self.kubernetes.replace(kinds.type_meta("Secret") | secret)
 
 
 def _base64(data: bytes) -> str:

@@ -10,6 +10,7 @@ from typing import Any
 
 from anywhere.helm import storage
 from anywhere.helm.gateway import OWNER_LABEL, UNINSTALLED
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import BadResponse
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.lib import helm_yaml
@@ -65,7 +66,7 @@ def _release(namespace: str, name: str, revisions: Mapping[int, Mapping[str, str
 
 
 def _records(kubernetes: KubernetesGateway, namespace: str | None) -> list[Mapping[str, Any]]:
-    path = f"/api/v1/namespaces/{namespace}/secrets" if namespace else "/api/v1/secrets"
+    path = kinds.path("Secret", namespace)
     rows: list[Mapping[str, Any]] = []
     query = {"labelSelector": "owner=helm", "limit": "500"}
     while True:

@@ -22,7 +22,7 @@ from anywhere.kubernetes.gateway import (
     Ran,
     Ref,
 )
-from anywhere.kubernetes.kinds import resource_of
+from anywhere.kubernetes.kinds import named, resource_of
 from anywhere.kubernetes.responses import Answer, check_status, decode, decode_numbers, error_of
 from anywhere.kubernetes.transport import FORM, Transport
 from anywhere.lib import helm_yaml, redact, tracing
@@ -246,7 +246,7 @@ class KubernetesClient:
         as_form: bool = False,
     ) -> Any:
         """Return the JSON that an HTTP service in the cluster answers."""
-        proxy = f"/api/v1/namespaces/{quote(namespace, safe='')}/services/{quote(service, safe=':')}/proxy"
+        proxy = named("Service").resource.path(quote(namespace, safe=""), quote(service, safe=":"), "proxy")
         target = proxy + quote(path, safe="/")
         headers = {"Accept": "application/json", "Accept-Encoding": "identity", **self._headers()}
         call = Call(seconds, self.cancelled, max_bytes)

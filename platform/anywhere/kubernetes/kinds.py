@@ -254,6 +254,16 @@ def collection(name: str) -> str:
     return f"{resource.api_version}/{resource.plural}"
 
 
+def path(kind: str, namespace: str | None = None, name: str = "", subresource: str = "") -> str:
+    """Return the URL path of a kind's objects: of all, of one namespace's, of one object, or of its subresource."""
+    return named(kind).resource.path(namespace, name, subresource)
+
+
+def type_meta(kind: str) -> dict[str, Any]:
+    """Return the `apiVersion` and `kind` of a manifest."""
+    return {"apiVersion": named(kind).api_version, "kind": kind}
+
+
 def resource_of(text: str) -> Resource:
     """Return the resource written "v1/pods" or "apps/v1/deployments"; unknown ones count as namespaced."""
     api_version, plural = text.rsplit("/", 1)
@@ -269,7 +279,7 @@ def resource_for(api_version: str, name: str) -> Resource:
 
 
 def assess(obj: Raw, now: datetime | None = None) -> Health:
-    """Return the health of one object by its own content; one being removed is on its way, whatever else it says."""
+    """Return the health of one object by its own content; one being removed is progressing, whatever its status."""
     if value_at(obj, "metadata", "deletionTimestamp"):
         return Health(PROGRESSING, "object.deleting", "It is being removed.")
     row = find(text_at(obj, "apiVersion"), kind_of(obj))

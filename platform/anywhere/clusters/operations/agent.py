@@ -13,6 +13,7 @@ from anywhere.clusters.gateways import open_cluster
 from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.clusters.rules import ownership
 from anywhere.gate import holders, manifest
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Ref
 from anywhere.lib.errors import AppError
@@ -59,7 +60,7 @@ def hand_over(kubernetes: KubernetesGateway, cluster: Cluster, account: Mapping[
     agent's name but are not ours; they are left alone.
     """
     meta = account["metadata"]
-    own = {"apiVersion": "v1", "kind": "ServiceAccount", "name": meta["name"], "uid": meta["uid"]}
+    own = {**kinds.type_meta("ServiceAccount"), "name": meta["name"], "uid": meta["uid"]}
     owners = meta.get("ownerReferences") or [own]
     foreign = []
     for kind in AGENT_KINDS:

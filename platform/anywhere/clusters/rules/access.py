@@ -17,7 +17,7 @@ from typing import Any
 
 import yaml
 
-from anywhere.kubernetes.kinds import groups, named, plurals
+from anywhere.kubernetes.kinds import SCALABLE, groups, named, plurals
 
 SYSTEM_NAMESPACE = "anywhere-system"
 LABELS = {"app.kubernetes.io/name": "anywhere", "app.kubernetes.io/managed-by": "anywhere"}
@@ -74,11 +74,12 @@ def _rule_for(kinds: tuple[str, ...], verbs: tuple[str, ...], why: str, without:
     return AccessRule(groups(*kinds), plurals(*kinds), verbs, why, without)
 
 
+# Not `kinds.WORKLOADS`: that has another order and ReplicationController, so it would change the roles in clusters.
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 NAMESPACED = (
     AccessRule(
         groups(*_WORKLOADS),
-        plurals(*_WORKLOADS) + ("deployments/scale", "statefulsets/scale", "replicasets/scale"),
+        plurals(*_WORKLOADS) + tuple(f"{named(kind).resource.plural}/scale" for kind in _WORKLOADS if kind in SCALABLE),
         WRITE,
         "Services run as these workloads; installing, changing and scaling writes them.",
         NO_INSTALL,

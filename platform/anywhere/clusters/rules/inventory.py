@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.objects import is_condition_true, mappings_at, text_at
 from anywhere.lib import pod_resources
 from anywhere.lib.quantities import number
 
 Object = Mapping[str, Any]
-GATEWAY_API = "gateway.networking.k8s.io/v1"
+GATEWAY_API = kinds.named("HTTPRoute").api_version
 ROLE_LABEL = "node-role.kubernetes.io/"
 ZONE_LABELS = ("topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone")
 DEFAULT_CLASS = ("storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class")

@@ -1,4 +1,4 @@
-/** What is said of a cluster that is expected. */
+/** The texts for a cluster that has not joined yet. */
 
 import type { Join, VerdictName } from '../../../api/types'
 import { clusterTexts } from './texts'

@@ -10,7 +10,7 @@ export interface ContextChoice {
 }
 export interface KubeconfigPreview {
   contexts: ContextChoice[]
-  /** "Read: server k8s.example, user admin." or null while nothing can be said. */
+  /** "Read: server k8s.example, user admin." or null while there is nothing to show. */
   sentence: string | null
   /** The refusals, in the order they came; with one of these the button stays off. */
   refused: Finding[]

@@ -74,7 +74,7 @@ describe('room', () => {
     expect(cell('memory', inventory.totals)).toEqual({ text: '118 of 192', percent: 61 })
     expect(cell('gpu', inventory.totals)).toBeNull()
   })
-  test('the largest pod is said in words', () => {
+  test('the largest pod is described in words', () => {
     expect(largestPod(inventory.largest_pod)).toBe(clusterTexts.largestPod('5.5 cores', '22 GiB'))
     expect(largestPod({ cpu: 0, memory: GiB })).toBe(clusterTexts.noPodFits)
   })
