@@ -53,7 +53,7 @@ def _remember(package: Package, *, is_declined: bool) -> None:
 
 
 def verify(provider: Provider, actor: User, verified: bool) -> Provider:
-    """Return the provider, whose packages have the badge of a verified publisher from now on, or no longer."""
+    """Set or remove the verified publisher badge of a provider's packages, and return the provider."""
     if provider.verified != verified:
         with transaction.atomic():
             provider.verified = verified
@@ -83,7 +83,7 @@ def get_share(package: Package, slug: str) -> PackageShare:
 
 
 def end_share(package: Package, actor: User, slug: str) -> None:
-    """Let an organization find the package no longer. Its installed services stay, and with them what it sees."""
+    """Stop sharing the package with an organization. Its installed services stay, with the access they give."""
     share = get_share(package, slug)
     with transaction.atomic():
         write_audit(package.provider.organization, actor, "package.end_share", package, {"organization": slug})

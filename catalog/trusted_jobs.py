@@ -55,7 +55,7 @@ def trust(provider: Provider, actor: User, job: Mapping[str, str]) -> TrustedJob
 
 
 def end_trust(job: TrustedJob, actor: User) -> None:
-    """Let a job publish no longer; tokens that its runs have got end at once."""
+    """Revoke a CI job's right to publish; tokens issued to its runs become invalid at once."""
     with transaction.atomic():
         detail = {"repository_id": job.repository_id, "workflow": job.workflow}
         write_audit(job.provider.organization, actor, "provider.end_trust", job.provider, detail)

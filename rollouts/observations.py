@@ -1,4 +1,4 @@
-"""What alerts hear of rollouts: the publisher is told of one that failures have stopped."""
+"""The alert source for rollouts: the publisher is notified when failures have stopped one."""
 
 from __future__ import annotations
 

@@ -206,7 +206,7 @@ interrupted = threading.Event()
 
 
 def interrupt(*_: object) -> None:
-    """Have the checks that run clean up and end, as Ctrl-C does, and begin no other."""
+    """Interrupt the running checks as Ctrl-C does, so that they clean up and end, and start no others."""
     interrupted.set()
     for process in tuple(running):
         with suppress(ProcessLookupError):

@@ -42,7 +42,7 @@ def delete_old_history() -> None:
 
 @shared_task(name="services.evaluate_alert_rules", ignore_result=True, expires=25)
 def evaluate_alert_rules() -> None:
-    """Have the alert rules of each cluster's services evaluated, one task a cluster: a slow one holds up no other."""
+    """Queue the evaluation of services' alert rules, one task per cluster, so that a slow one delays no other."""
     rows = Cluster.objects.filter(
         state=ClusterState.REGISTERED, is_practice=False, services__state=ServiceState.PRESENT
     )

@@ -67,7 +67,7 @@ class Decline(_Decision):
 
 
 class Verification(ApiView):
-    """Whether a provider has shown who it is."""
+    """Whether a provider's identity is verified."""
 
     @staticmethod
     def _provider(request: ApiRequest, slug: str) -> Provider:
@@ -99,7 +99,7 @@ class Shares(ApiView):
 
     @extend_schema(operation_id="packages_share_with", request=ShareIn, responses={201: PackageShareOut})
     def post(self, request: ApiRequest, name: str) -> Response:
-        """Let another organization find the package; an owner of its organization does it."""
+        """Share the package with another organization. Requires an owner of the package's organization."""
         package = access.get_own_package(request.user, name, to="own")
         share = listing.share_with(package, request.user, self.read(ShareIn)["organization"])
         return self.show(PackageShareOut, share, status=201)
@@ -115,6 +115,6 @@ class OneShare(ApiView):
 
     @extend_schema(operation_id="packages_end_share", responses={204: None})
     def delete(self, request: ApiRequest, name: str, org: str) -> Response:
-        """Let the organization find the package no longer. The services that it has of it stay."""
+        """Stop sharing the package with the organization. Its installed services stay."""
         listing.end_share(access.get_own_package(request.user, name, to="own"), request.user, org)
         return Response(status=204)

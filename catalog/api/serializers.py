@@ -477,13 +477,13 @@ class DeclineIn(In):
 
 
 class VerificationIn(In):
-    """Whether a provider has shown who it is."""
+    """Whether a provider's identity is verified."""
 
     verified = serializers.BooleanField(default=True)
 
 
 class VerificationOut(ProviderNameOut):
-    """A provider, and whether it has shown who it is."""
+    """A provider, and whether its identity is verified."""
 
     verified = serializers.BooleanField()
 
@@ -506,7 +506,7 @@ class UploadErrorOut(Out):
 
 
 class UploadOut(Out):
-    """A chart on its way into the catalogue. Package, version and channel are known once it is there."""
+    """A chart being imported into the catalogue. Package, version and channel are known after the import."""
 
     id = serializers.UUIDField()
     state = serializers.ChoiceField(choices=State.choices)

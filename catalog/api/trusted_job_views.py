@@ -30,7 +30,7 @@ class TrustedJobs(ApiView):
         operation_id="providers_trust_job", request=shapes.TrustedJobIn, responses={201: shapes.TrustedJobOut}
     )
     def post(self, request: ApiRequest, slug: str) -> Response:
-        """Let a CI job publish in your name, as long as you own the organization; an owner does it."""
+        """Allow a CI job to publish in your name, as long as you own the organization. Requires an owner."""
         provider = access.get_provider(request.user, slug, to="own")
         job = trusted_jobs.trust(provider, request.user, self.read(shapes.TrustedJobIn))
         return self.show(shapes.TrustedJobOut, job, status=201)
@@ -47,7 +47,7 @@ class OneTrustedJob(ApiView):
 
     @extend_schema(operation_id="providers_end_trust", responses={204: None})
     def delete(self, request: ApiRequest, slug: str, id: UUID) -> Response:
-        """Let the job publish no longer, at once; an owner does it."""
+        """Revoke the CI job's right to publish, with immediate effect. Requires an owner."""
         provider = access.get_provider(request.user, slug, to="own")
         trusted_jobs.end_trust(found(provider.trusted_jobs.select_related("provider").filter(pk=id)), request.user)
         return Response(status=204)

@@ -76,7 +76,7 @@ def with_same_source(repository: Repository) -> QuerySet[Repository]:
 def import_versions(repository: Repository, items: Iterable[ImportItem], *, accept_removals: bool = False) -> Report:
     """Bring in all versions that a repository has now, in one transaction, and return what came of it.
 
-    Raise SourceChanged when they came from where the repository is no longer.
+    Raise SourceChanged when they came from the repository's former address.
     """
     try:
         with transaction.atomic(), connection.cursor() as cursor:

@@ -76,7 +76,7 @@ def verify_fetched(repository: Repository) -> None:
 
 
 def forget_refusals(repository: Repository) -> None:
-    """Have refused versions checked again: their publisher may have signed them since."""
+    """Mark refused versions for another check: their publisher may have signed them since."""
     _fetched(repository).exclude(signature_refusal="").update(key_digest="", signature_refusal="")
 
 

@@ -55,7 +55,7 @@ class ControllerState:
         return time.time()
 
     def forget(self, uid: str, what: str) -> None:
-        """Let a moment count from the next time on."""
+        """Delete a recorded moment, so that its next occurrence counts as the first."""
         self.moments.pop((uid, what), None)
 
     def cancel_timers(self) -> None:

@@ -14,7 +14,7 @@ FOREGROUND = "foregroundDeletion"
 def delete(
     cluster: SimulatedCluster, resource: ServedResource, entry: Entry, options: Obj, dry_run: bool = False
 ) -> Obj:
-    """Delete an object; returns a Status when it is gone, the object when it is on its way."""
+    """Delete an object; return a Status when it is gone, or the object while it is terminating."""
     wanted = options.get("preconditions") or {}
     if wanted.get("uid") and wanted["uid"] != entry.uid:
         raise conflict(

@@ -64,7 +64,7 @@ class World:
         return True
 
     def start(self) -> None:
-        """Let every cluster's controllers run."""
+        """Start the controllers of every cluster."""
         for manager in self._managers.values():
             manager.start()
 

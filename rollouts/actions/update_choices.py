@@ -17,7 +17,7 @@ from services.models import Service
 
 @transaction.atomic
 def choose_updates(service: Service, user: User, *, automatic: bool, window: Mapping[str, Any] | None) -> None:
-    """Have updates installed by themselves in the name of this person, or only told of."""
+    """Set whether updates are installed automatically in the name of this person, or only announced."""
     if automatic:
         UpdateChoice.objects.update_or_create(service=service, defaults={"allowed_by": user, "window": window})
         lost = Offer.objects.filter(service=service, state=OfferState.REFUSED, cause=RIGHTS_LOST)

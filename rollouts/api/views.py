@@ -88,7 +88,7 @@ class ServiceUpdates(ApiView):
 
     @extend_schema(operation_id="services_choose_updates", request=ChooseUpdatesIn, responses=UpdatesOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Have updates installed by themselves in your name, or only be told of them."""
+        """Choose whether updates are installed automatically in your name, or you are only notified of them."""
         service = get_service(request.user, id, to="change")
         choose_updates(service, request.user, **self.read(ChooseUpdatesIn))
         return self.show(UpdatesOut, selectors.updates(service))

@@ -95,7 +95,7 @@ async def _enter(request: web.Request, label: str) -> web.Response:
 
 
 def _send_to_portal(request: web.Request, label: str) -> web.Response:
-    """Have the portal find out who it is; it sends them back with a code."""
+    """Return a redirect to the portal, which authenticates the visitor and sends them back with a code."""
     address = f"{settings.PUBLIC_URL}/open/{quote(label, safe='')}?to={quote(request.raw_path, safe='')}"
     return web.Response(status=303, headers={"Location": address, "Cache-Control": "no-store"})
 

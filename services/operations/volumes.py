@@ -117,7 +117,7 @@ def _was_created_for(service: Service, claim: Object, *, is_known: bool) -> bool
 
 
 def exists(gateways: Gateways, volume: ReleaseObject, namespace: str, *, stays: bool = False) -> bool:
-    """Return whether the claim is in the cluster, and not another one of its name; with `stays`, not on its way out."""
+    """Return whether the claim is in the cluster, and not another one of its name; with `stays`, not being deleted."""
     claim = gateways.kubernetes.find(volume.ref(namespace))
     if claim is None or (stays and claim["metadata"].get("deletionTimestamp")):
         return False

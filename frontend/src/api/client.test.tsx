@@ -67,7 +67,7 @@ test('problem details become a Problem with its fields', async () => {
   })
 })
 
-test('an answer that is not a problem, and no answer, are said in words', async () => {
+test('an answer that is not a problem, and no answer, are described in words', async () => {
   server.use(
     http.get(
       '*/api/v1/html/',
@@ -88,7 +88,7 @@ test('204 is nothing, and whatever is thrown becomes a Problem', async () => {
   expect(asProblem(new Error('boom'))).toBeInstanceOf(Problem)
 })
 
-test('the next page is asked through the same door', () => {
+test('the next page is asked through the same client', () => {
   expect(nextPath('http://portal/api/v1/services/?cursor=x')).toBe('services/?cursor=x')
   expect(nextPath(null)).toBeNull()
 })

@@ -49,7 +49,7 @@ export function newIdempotencyKey(): string {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) => b.toString(16).padStart(2, '0')).join('')
 }
 
-/** The API address of `path` with its query; empty values are left out, lists are said value by value. */
+/** The API address of `path` with its query; empty values are left out, a list repeats its parameter for each value. */
 export function apiUrl(path: string, query: Record<string, QueryValue> = {}): string {
   const search = new URLSearchParams()
   for (const [key, value] of Object.entries(query)) {

@@ -12,7 +12,7 @@ const variants: Record<Variant, string> = { plain: '', main: ' main-act', quiet:
 const classes = ({ variant = 'plain', small, wide }: Shape) =>
   `btn${variants[variant]}${small ? ' sm' : ''}${wide ? ' wide' : ''}`
 
-/** A button; `busy` disables it and says so at once. The second click of a double click is the same click. */
+/** A button; `busy` disables it and shows that at once. The second click of a double click is the same click. */
 export function Button({
   variant,
   small,

@@ -1,4 +1,4 @@
-/** Said on a page whose live events stopped. */
+/** Shown on a page whose live events stopped. */
 import type { ReactElement } from 'react'
 
 export function ConnectionLost(): ReactElement {

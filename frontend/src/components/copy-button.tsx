@@ -1,4 +1,4 @@
-/** Copies a text and says so for two seconds. */
+/** Copies a text and confirms it for two seconds. */
 import { type ReactElement, useEffect, useState } from 'react'
 import { Icon, type IconName } from './icon'
 

@@ -5,7 +5,7 @@ import type { ReactElement } from 'react'
 import type { Monitoring, PrometheusEndpoint } from '../api/types'
 import { listed } from '../lib/format'
 import { useOwnerNames } from '../lib/members'
-import { monitoringQuery, useChooseEndpoint, useForgetEndpoint } from '../lib/monitoring'
+import { monitoringQuery, useChooseEndpoint } from '../lib/monitoring'
 import { useMayChange } from '../lib/session'
 import { Button, ButtonLink } from './button'
 import { InstallMonitoring } from './install-monitoring'
@@ -71,7 +71,7 @@ function Ways({ cluster, org, found }: { cluster: string; org: string; found: Pr
 /** Where the figures come from. A practice cluster simulates them: there is nothing to stop. */
 function Source({ monitoring, cluster, org, isPractice }: Of & { monitoring: Monitoring }): ReactElement {
   const mayChange = useMayChange()
-  const forget = useForgetEndpoint(cluster)
+  const forget = useChooseEndpoint(cluster)
   const { service, endpoint } = monitoring
   return (
     <>
@@ -86,7 +86,7 @@ function Source({ monitoring, cluster, org, isPractice }: Of & { monitoring: Mon
       {!service && endpoint && !isPractice && (
         <div className="row apart">
           <code className="break">{placeOf(endpoint)}</code>
-          <Button small busy={forget.isPending} disabled={!mayChange} onClick={() => forget.mutate()}>
+          <Button small busy={forget.isPending} disabled={!mayChange} onClick={() => forget.mutate(null)}>
             Stop using it
           </Button>
         </div>

@@ -47,7 +47,7 @@ test('events are told apart by seconds, also those of another day', () => {
   expect(instant('2026-11-21T14:02:09', now)).toBe('14:02:09')
   expect(instant('2026-11-12T09:00:01', now)).toBe('12 Nov 09:00:01')
 })
-test('times of the portal in UTC are said in the zone of the person', () => {
+test('times of the portal in UTC are shown in the zone of the person', () => {
   const at = (text: string) => new Date(text)
   const clock = (date: Date) =>
     `${String(date.getHours()).padStart(2, '0')}:${String(date.getMinutes()).padStart(2, '0')}`
@@ -102,7 +102,7 @@ test.each([
   ['5Gi', '5 GiB'],
   ['53687091200', '50 GiB'],
   ['5G', '5G'],
-])('a volume of %s is said to have %s', (size, words) => expect(sizeText(size)).toBe(words))
+])('a volume of %s is formatted as %s', (size, words) => expect(sizeText(size)).toBe(words))
 
 test('only one is singular', () => {
   expect([0, 1, 2].map((n) => agreeing(n, 'is', 'are'))).toEqual(['are', 'is', 'are'])

@@ -23,7 +23,7 @@ export function useMe(): Me {
   return user
 }
 
-/** Where the user works when no address says it: the organization used last, else the first. */
+/** Where the user works when the URL names no organization: the organization used last, else the first. */
 export function usualOrg(me: Me): string | undefined {
   return me.organizations.find((each) => each.slug === me.organization)?.slug ?? me.organizations[0]?.slug
 }

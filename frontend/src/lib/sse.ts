@@ -101,7 +101,7 @@ async function* readInTurns(body: NonNullable<Response['body']>, signal: AbortSi
 const isHidden = () => document.visibilityState === 'hidden'
 
 /**
- * Listens to `url` while enabled; answers whether the line is live. `lost` is said after 10 s without a line.
+ * Listens to `url` while enabled; answers whether the line is live. `lost` is reported after 10 s without a line.
  * A hidden page hangs up, since browsers open only six lines to a portal for all their tabs, and goes on where it was
  * when it is seen.
  */

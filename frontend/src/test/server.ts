@@ -1,4 +1,4 @@
-/** The fake API of the tests: `answer` declares what one address says, for one test. */
+/** The fake API of the tests: `answer` declares what one address returns, for one test. */
 
 import { HttpResponse, http, type JsonBodyType } from 'msw'
 import { setupServer } from 'msw/node'

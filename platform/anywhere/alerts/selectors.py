@@ -88,7 +88,7 @@ def filter_of_channel(channel: Channel) -> AlertFilter:
 
 
 def notices(alert: Alert) -> list[dict[str, Any]]:
-    """Return who was told of an alert: {channel, event, state, created_at, delivered_at, error}, oldest first."""
+    """Return the notices of an alert: {channel, event, state, created_at, delivered_at, error}, oldest first."""
     rows = NoticeEntry.objects.filter(alert=alert).select_related("notice__channel")
     newest = rows.defer("notice__message", "notice__channel__secrets_blob").order_by("-created_at", "-id")
     return [_notice(entry, entry.notice) for entry in newest[:MAX_NOTICES]][::-1]

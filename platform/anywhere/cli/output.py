@@ -56,7 +56,7 @@ def document(data: Any) -> None:
 
 
 def flush() -> None:
-    """Let what was printed go on its way: a program that reads it may wait for it."""
+    """Flush standard output: a program that reads it may be waiting."""
     sys.stdout.flush()
 
 
@@ -249,7 +249,7 @@ def _ask_for_manifest(steps: Sequence[dict[str, Any]], known: str) -> str:
 
 
 def _update_step(steps: list[dict[str, Any]], update: dict[str, Any]) -> None:
-    """Take over what is told of a step; one that turned out to be needed gets its place before the one it names."""
+    """Apply an update of a step; insert a newly needed step before the one that it names."""
     for step in steps:
         if step["name"] == update["name"]:
             step.update(update)
@@ -274,7 +274,7 @@ def ended(operation: dict[str, Any]) -> int:
 
 
 def fetch(client: Client, missing: dict[str, Any]) -> None:
-    """Have the chart of a version fetched from its repository, shown live; raise CliError when that fails."""
+    """Fetch a version's chart from its repository and show the progress; raise CliError when that fails."""
     wanted = {"package": missing["package"], "version": missing["version"]}
     operation = watch(client, client.post(f"{client.org}fetch/", wanted), FETCH_SECONDS)
     if operation["state"] != "succeeded":

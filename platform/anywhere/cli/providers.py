@@ -69,7 +69,7 @@ def trust(
     environment: Annotated[str, typer.Option(help="The environment in which the job has to run.")] = "",
     issuer: Annotated[str, typer.Option(help="Who signs the job's token; for GitLab its address.")] = GITHUB,
 ) -> None:
-    """Let a CI job publish for a provider, in your name. It signs in by the token of its run."""
+    """Allow a CI job to publish for a provider, in your name. It signs in with the token of its run."""
     body = {"issuer": issuer, "repository_id": repository, "workflow": workflow, "environment": environment}
     made = connected().post(f"providers/{provider}/jobs/", body)
     output.result(made, f"{workflow} may publish for {provider}. In it: anywhere publish CHART --provider {provider}")
@@ -77,6 +77,6 @@ def trust(
 
 @app.command("distrust")
 def distrust(provider: Provider, job: Annotated[str, typer.Argument(help="The id, as listed.")]) -> None:
-    """Let a CI job publish no longer, at once."""
+    """Revoke a CI job's right to publish, with immediate effect."""
     connected().call("DELETE", f"providers/{provider}/jobs/{job}/")
     output.result({"id": job}, f"The job may no longer publish for {provider}.")

@@ -97,7 +97,7 @@ def follow(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Have a service offered the versions of a channel. Nothing is upgraded by itself."""
+    """Subscribe a service to a channel, whose versions it is then offered. Nothing is upgraded automatically."""
     client = connected()
     service = client.service(name, cluster, namespace)
     found = client.save("POST", f"services/{service['id']}/channel/", {"channel": channel})

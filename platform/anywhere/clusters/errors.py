@@ -57,7 +57,7 @@ def cluster_name_taken(name: str) -> ClusterNameTaken:
 
 
 def cluster_being_connected(name: str) -> ClusterNameTaken:
-    """Return the error of a name whose cluster is on its way in, such as one that waits for its agent."""
+    """Return the error of a name whose cluster is being registered, such as one that waits for its agent."""
     return ClusterNameTaken.of_field(
         "name", f"{name} is being connected. Wait until that has ended, or cancel its operation and ask again."
     )
@@ -101,7 +101,7 @@ class ClusterNotReady(ConflictFault):
 
 
 def cluster_being_removed(name: str) -> ClusterNotReady:
-    """Return the error of a cluster that is on its way out."""
+    """Return the error of a cluster that is being removed."""
     return ClusterNotReady(f"{name} is being removed.")
 
 

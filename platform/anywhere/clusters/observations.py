@@ -57,7 +57,7 @@ def clusters(known: Known, now: datetime) -> Iterator[Observation]:
 
 
 def refresh_inventories_soon(ids: Sequence[UUID | str], now: datetime) -> None:
-    """Have the inventories of these clusters read soon, unless they are fresh."""
+    """Schedule an early read of the inventories of these clusters, unless they are fresh."""
     due = Cluster.objects.filter(pk__in=ids, inventory_at__lt=now - FRESH, inventory_due_at__gt=now + FRESH)
     due.update(inventory_due_at=now)
 

@@ -67,7 +67,7 @@ class Hello:
 class Visit:
     """One connection of an agent; `on_admitted` frees its slot among the pending connections.
 
-    `hellos` has what it said first, and then the last of what it says to prove again who it is.
+    `hellos` has its first message, and then the latest one that it sent to authenticate again.
     """
 
     cluster: str
@@ -136,9 +136,9 @@ class Agents:
             await self._forget(visit.cluster, tunnel)
 
     async def _admit(self, visit: Visit, tunnel: Tunnel) -> None:
-        """Let the agent in once it has proved who it is, for as long as it can prove that again.
+        """Accept the agent once it has authenticated, for as long as it can authenticate again.
 
-        Else close the connection and say why.
+        Otherwise close the connection with the reason.
         """
         try:
             await self._add_tunnel(visit, tunnel, await self._proved(visit, tunnel, HELLO_SECONDS))

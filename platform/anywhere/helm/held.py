@@ -40,7 +40,7 @@ class HeldHelm:
     values: bytes
 
     def apply(self) -> process.Pipes | None:
-        """Let Helm apply what it rendered, and return its pipes; None when the system has killed it meanwhile."""
+        """Signal Helm to apply what it rendered, and return its pipes; None when the system has killed it."""
         try:
             os.write(self.word, b"apply\n")
         except BrokenPipeError:

@@ -81,7 +81,7 @@ def announce(kind: str, rows: Collection[tuple[UUID, UUID]]) -> None:
 
 
 def hurry() -> None:
-    """Have the event streams send what was committed now, instead of after their next poll."""
+    """Notify the event streams to send what was committed now, instead of after their next poll."""
     pubsub.publish(URGENT_CHANNEL, {})
 
 

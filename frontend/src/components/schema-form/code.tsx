@@ -22,7 +22,7 @@ export function ProgramControl(props: ControlProps): ReactElement {
   )
 }
 
-/** Names with values as YAML. What cannot be read is said with its line, and keeps the form from being sent. */
+/** Names with values as YAML. A syntax error is shown with its line, and keeps the form from being sent. */
 export function SettingsControl(props: ControlProps): ReactElement {
   const { onChange, baseOf, report } = useSchemaForm()
   const { path, title } = props.field

@@ -27,7 +27,7 @@ export interface SchemaFormState {
   onUndo: (path: string) => void
   /** What stands below each field for the form's maintainer. */
   tools?: (field: FormField) => ReactNode
-  /** Says that the text of a field cannot be read. */
+  /** Reports that the text of a field cannot be read. */
   report: ReportUnreadable
 }
 

@@ -22,7 +22,7 @@ import { SchemaField } from './field'
 
 export interface SchemaFormProps {
   schema: Schema
-  /** Paths the package says are secret. */
+  /** Paths the package declares secret. */
   secretPaths?: string[]
   /** The values below the user's: the package's defaults with the plan. */
   base: Values
@@ -52,7 +52,7 @@ export function changeValue(base: Values, values: Values, path: string, value: J
   return setPath(unsetPath(values, path), path, value)
 }
 
-/** What a fold with nothing but untouched secrets says. */
+/** The summary of a fold with nothing but untouched secrets. */
 function secretText(group: FormGroup, mode: 'install' | 'change'): string {
   const secret = group.fields.filter((field) => field.secret)
   if (secret.length === 0) return ''

@@ -76,7 +76,7 @@ export function ValuesPanel({
     return { values: prune(base, taken.values), secrets: taken.secrets }
   }
 
-  // A change made in the form is shown in the text, unless the text already says it.
+  // A change made in the form is shown in the text, unless the text already contains it.
   const showInText = useEffectEvent((latest: Values) => {
     if (draft === null || !parsed?.ok) return
     if (!sameJson(read(parsed.values).values, latest)) write(latest)

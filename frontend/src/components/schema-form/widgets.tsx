@@ -41,7 +41,7 @@ export function TextControl(props: ControlProps): ReactElement {
   )
 }
 
-/** A value whose package says no type: a number stays one, and "500m" is text. */
+/** A value whose package declares no type: a number stays one, and "500m" is text. */
 export function FreeControl(props: ControlProps): ReactElement {
   const { onChange } = useSchemaForm()
   const [draft, setDraft] = useState<string | null>(null)
@@ -80,7 +80,7 @@ export function TextareaControl(props: ControlProps): ReactElement {
   )
 }
 
-/** Numbers keep what was typed while it is not one yet; the check says so. */
+/** Numbers keep what was typed while it is not one yet; validation reports it. */
 export function NumberControl(props: ControlProps): ReactElement {
   const { onChange } = useSchemaForm()
   const { schema, form, path } = props.field

@@ -182,7 +182,7 @@ test('a viewer sees alerts and cannot act on them', async () => {
   expect(screen.queryByRole('button', { name: /Acknowledge|Mute/ })).not.toBeInTheDocument()
 })
 
-test('a refusal is said instead of the list', async () => {
+test('a refusal is shown instead of the list', async () => {
   portal([])
   answer('get', 'organizations/tern/alerts/', problem('portal.busy', 'The portal is busy', 'Try again.'), 400)
   renderAt('/o/tern/alerts')

@@ -29,7 +29,7 @@ function useWorkingChannels(org: string): { names: string[] | null; isLoading: b
   return { names: data ? data.filter((channel) => channel.enabled).map((channel) => channel.name) : null, isLoading }
 }
 
-/** Said where a failure would be told to nobody. */
+/** Shown when nobody would be notified of a failure. */
 function NoChannel({ org }: { org: string }): ReactElement {
   return (
     <section className="note v-degraded">

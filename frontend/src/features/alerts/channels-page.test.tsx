@@ -113,7 +113,7 @@ test('a change keeps the secret that nobody typed; quiet hours follow the time z
   await waitFor(() => expect(calls[1]?.body).toEqual({ enabled: false }))
 })
 
-test('what the portal refuses is said at its field', async () => {
+test('what the portal refuses is shown at its field', async () => {
   portal([chat])
   const detail = { 'settings.url': ['This address is not allowed.'] }
   answer('get', 'channels/k1/', chat)

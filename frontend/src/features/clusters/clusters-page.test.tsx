@@ -338,7 +338,7 @@ describe('one cluster', () => {
     await waitFor(() => expect(search()).toEqual({ do: 'credential' }))
     expect(await screen.findByRole('dialog')).toBeInTheDocument()
   })
-  test('it is renamed, and a taken name is said at its field', async () => {
+  test('it is renamed, and a taken name is shown at its field', async () => {
     answer(
       'patch',
       'clusters/c1/',

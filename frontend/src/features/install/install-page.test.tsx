@@ -393,7 +393,7 @@ test('pickers and findings stay with the cluster that did fit until now', async 
   expect(screen.getByRole('combobox', { name: 'Storage class' }).tagName).toBe('SELECT')
 })
 
-test('what is wrong inside a list is said at its field, without what was said of the value before', async () => {
+test('what is wrong inside a list is shown at its field, without the previous value's error', async () => {
   portal()
   const models = {
     type: 'array',
@@ -708,7 +708,7 @@ test('an empty list of things may begin with an example', async () => {
   expect(screen.queryByRole('button', { name: 'Use an example' })).not.toBeInTheDocument()
 })
 
-test('a text that cannot be read keeps the install from being sent, and says its line', async () => {
+test('a text that cannot be read keeps the install from being sent, and shows its line', async () => {
   portal()
   const extra = { type: 'object', title: 'Settings', 'x-form': { order: 3, group: 'Basics', widget: 'code' } }
   answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
@@ -734,7 +734,7 @@ test('a text that cannot be read keeps the install from being sent, and says its
   expect(screen.getByLabelText('Values as YAML')).toHaveValue('replicas: 1\nauth: [')
 })
 
-test('a default is a hint where the package says no type', async () => {
+test('a default is a hint where the package declares no type', async () => {
   const { installs } = portal()
   const limit = { default: 1, title: 'Limit', 'x-form': { order: 3, group: 'Basics' } }
   answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
@@ -760,7 +760,7 @@ test('a conditional field appears with its condition', async () => {
   expect(screen.getByLabelText('Node port')).toBeInTheDocument()
 })
 
-test('a taken name is said as one types', async () => {
+test('a taken name is reported as one types', async () => {
   const { names } = portal()
   const { user } = renderAt(address)
   const name = await screen.findByLabelText('Service name')

@@ -49,11 +49,11 @@ export interface InstallFormState {
   clusters: Checked[] | undefined
   checked: Checked | null
   /**
-   * What the chart says against the values, of the last that were asked about; null while the form itself says what is
+   * The chart's error for the values that were checked last; null while the form itself reports what is
    * wrong.
    */
   refusal: string | null
-  /** False while the form itself says what is wrong. */
+  /** False while the form itself reports what is wrong. */
   valid: boolean
   /** What it would take of the cluster; null while that is not known. */
   takes: Checked['requests']
@@ -65,7 +65,7 @@ export interface InstallFormState {
   options: ClusterOptions | null
   bindable: Bindable[] | null
   fieldErrors: FieldErrors
-  /** The same without what the chart says, which names its value itself. */
+  /** The same without the chart's error, which names its value itself. */
   pathErrors: FieldErrors
   ownErrors: Record<string, string[]>
   problem: unknown
@@ -171,7 +171,7 @@ export function useInstallForm({
   const taken = clusters ? chooseCluster(picked, clusters) : null
   const fitting = taken && canInstallOn(taken) ? taken : null
   // While nobody picked one, the one that did fit is meant still, and so is an only one: what can be chosen there
-  // stays, and a name taken there is said at its field.
+  // stays, and a name taken there is shown at its field.
   const before = clusters?.find(({ cluster }) => cluster.id === chosen || cluster.name === chosen)
   const meant = taken ?? (picked === null ? (before ?? (clusters?.length === 1 ? (clusters[0] ?? null) : null)) : null)
   if (meant && meant.cluster.id !== chosen) setChosen(meant.cluster.id)

@@ -117,7 +117,7 @@ function stream(events: OperationEvent[]): void {
   )
 }
 
-test('the time in a reason is said in the zone of the person', async () => {
+test('the time in a reason is shown in the zone of the person', async () => {
   answer('get', 'operations/o1/', operation)
   const reason = 'The cluster cannot be reached, since 13:39 UTC on 21 November.'
   answer('get', 'services/s1/', { ...service, health: { ...service.health, verdict: 'unknown', reason } })
@@ -381,7 +381,7 @@ describe('the list of operations', () => {
   })
 })
 
-test('an operation that is not there is said as a page, and not asked for again', async () => {
+test('an operation that is not there is shown as a page, and not asked for again', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   const calls = answer('get', 'operations/o9/', problem('not_found', 'Not found', 'There is no such thing.'), 404)
   renderAt('/o/tern/operations/o9')

@@ -760,7 +760,7 @@ describe('values', () => {
     await user.click(screen.getByRole('button', { name: 'Review changes' }))
     await waitFor(() => expect(plans[0]?.body).toEqual({ plan: 'small', values: { replicas: null }, merge: true }))
   })
-  test('a value outside its range is said on its field, and nothing is asked of the cluster', async () => {
+  test('a value outside its range is shown on its field, and nothing is asked of the cluster', async () => {
     arrange()
     const plans = answer('post', 'services/s1/plan/', planned(plan), 202)
     const { user } = renderAt('/o/tern/services/s1/values?do=change')
@@ -867,7 +867,7 @@ describe('uninstall', () => {
   })
 })
 
-test('a service that is not there is said as a page, and not asked for again', async () => {
+test('a service that is not there is shown as a page, and not asked for again', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   const calls = answer('get', 'services/s9/', problem('not_found', 'Not found', 'There is no such thing.'), 404)
   renderAt('/o/tern/services/s9')
@@ -910,7 +910,7 @@ describe('a service of a stack', () => {
     expect(screen.queryByRole('heading', { name: 'Uses' })).not.toBeInTheDocument()
     expect(await violations()).toEqual([])
   })
-  test('that others are bound to is uninstalled only after that was said', async () => {
+  test('that others are bound to is uninstalled only after a warning', async () => {
     given({ bound_by: [other('s2', 'data-spark'), other('s3', 'data-jupyter')] })
     const calls = answer('post', 'services/s1/uninstall/', started('o9', 'uninstall'), 202)
     swallowOperation('o9')

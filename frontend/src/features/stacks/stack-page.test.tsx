@@ -86,7 +86,7 @@ test('a stack shows its services, how they are and what each is bound to', async
   expect(await violations()).toEqual([])
 })
 
-test('times in the reasons are said in the zone of the person', async () => {
+test('times in the reasons are shown in the zone of the person', async () => {
   const reason = 'The cluster cannot be reached, since 13:39 UTC on 21 November.'
   const spark = member('spark', 'Spark', { verdict: 'unknown', reason })
   answer('get', 'stacks/k1/', { ...stack, members: [spark], health: { verdict: 'unknown', reason } })

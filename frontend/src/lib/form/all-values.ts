@@ -1,5 +1,5 @@
 /**
- * The values of a chart that its form does not ask for: found by a search over their names and what is said of them.
+ * The values of a chart that its form does not ask for: found by a search over their names and descriptions.
  */
 import { type FormField, resolveRef, type Schema } from './fields'
 

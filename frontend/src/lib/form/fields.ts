@@ -113,7 +113,7 @@ function withItems(schema: Schema, root: Schema): Schema {
   return { ...schema, items: properties ? { ...items, properties } : items }
 }
 
-/** The fields of a schema in their order. `secrets` are paths the package says are secret. */
+/** The fields of a schema in their order. `secrets` are paths the package declares secret. */
 export function fieldsOf(root: Schema, secrets: string[] = []): FormField[] {
   const fields: FormField[] = []
   const walk = (node: Schema, prefix: string) => {
@@ -179,7 +179,7 @@ export function groupsOf(fields: FormField[]): FormGroup[] {
   }))
 }
 
-/** What a fold says about what is in it: the first values in words. */
+/** The summary of a fold's contents: the first values in words. */
 export function groupSummary(group: FormGroup, values: Values, changed: (path: string) => boolean): string {
   const changes = group.fields.filter((field) => changed(field.path)).length
   const parts = group.fields

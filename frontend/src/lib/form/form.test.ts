@@ -166,14 +166,14 @@ test.each([
 
 describe('validation', () => {
   test('good values have no errors', () => expect(validateValues(schema, defaults)).toEqual({}))
-  test('each violation is said at its path in plain words', () => {
+  test('each violation is reported at its path in plain words', () => {
     const errors = validateValues(schema, { replicas: 9, auth: { database: 'A1' }, service: { type: 'Odd' }, wrong: 1 })
     expect(errors.replicas).toEqual([formTexts.maximum(5)])
     expect(errors['auth.database']?.[0]).toContain('lowercase letters')
     expect(errors['service.type']).toEqual([formTexts.oneOf(['ClusterIP', 'NodePort'])])
     expect(errors.wrong).toEqual([formTexts.unknown])
   })
-  test('what is missing is said at the missing path', () => {
+  test('what is missing is reported at the missing path', () => {
     expect(validateValues(schema, { auth: {} })).toEqual({ 'auth.database': [formTexts.missing] })
   })
 })
@@ -302,7 +302,7 @@ describe('what the bundled packages use', () => {
   test('a reserved name is refused at its field', () => {
     expect(validateValues(own, { username: 'postgres' })).toEqual({ username: [formTexts.reserved] })
   })
-  test('a wrong form is said with what is expected', () => {
+  test('a wrong form is reported with what is expected', () => {
     expect(validateValues(own, { username: 'A' })).toEqual({ username: [formTexts.pattern(['lowercase letters'], [])] })
   })
   test.each([
@@ -323,7 +323,7 @@ describe('what the bundled packages use', () => {
     ['[a-z]+', ''],
     ['^[^a-z]+$', ''],
   ])('%s in words', (pattern, words) => expect(patternSentence(pattern)).toBe(words))
-  test('what a value has to be is said in the words of the schema', () => {
+  test('what a value has to be is reported in the words of the schema', () => {
     const worded = (pattern: string, words: string) => ({
       type: 'string',
       if: { pattern },
@@ -354,7 +354,7 @@ describe('what the bundled packages use', () => {
     })
     expect(Object.keys(validateValues(schema, { heap: 'an amount such as 512m' }))).toEqual(['heap'])
   })
-  test('an amount without words of its own is said with a unit as example', () => {
+  test('an amount without words of its own is reported with a unit as example', () => {
     const amount = (unit: string) => ({
       type: 'object',
       properties: { size: { type: 'string', pattern: '^[1-9][0-9]*(Gi|m)$', 'x-form': { widget: 'quantity', unit } } },

@@ -4,7 +4,7 @@
  */
 import { useCallback, useEffect, useState } from 'react'
 
-/** Says what is wrong at a place of the form, null when it is fixed. */
+/** Reports what is wrong at a place of the form, null when it is fixed. */
 export type ReportUnreadable = (place: string, problem: string | null) => void
 
 /** What cannot be read now, null for nothing, and the way for the parts of the form to say it. */
@@ -22,7 +22,7 @@ export function useUnreadable(): [string | null, ReportUnreadable] {
   return [Object.values(problems)[0] ?? null, report]
 }
 
-/** Says it for as long as the part of the form is there. */
+/** Reports it for as long as the part of the form is there. */
 export function useReport(report: ReportUnreadable, place: string, problem: string | null): void {
   useEffect(() => {
     report(place, problem)

@@ -123,7 +123,7 @@ export function validateValues(schema: Schema, values: Values): FieldErrors {
   }
   const result = new Validator(schema as ConstructorParameters<typeof Validator>[0], '7', false).validate(values)
   for (const unit of result.errors) {
-    // What is wrong with a name is said once, of the group that it stands in.
+    // What is wrong with a name is reported once, on the group that it stands in.
     if (quiet.has(unit.keyword) || unit.keywordLocation.includes('/propertyNames/')) continue
     const path = pointer(unit.instanceLocation)
     if (unit.keyword === 'required') {

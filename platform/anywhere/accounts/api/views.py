@@ -35,7 +35,7 @@ class Session(ApiView):
     has_etag = False
 
     def perform_authentication(self, request: Any) -> None:
-        """Let everybody pass; a bad token is nobody."""
+        """Accept every request; treat one with an invalid token as anonymous."""
         try:
             super().perform_authentication(request)
         except AuthenticationFailed:

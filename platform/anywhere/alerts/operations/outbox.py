@@ -97,7 +97,7 @@ def _knows_already(channel: Channel, alert: Alert) -> bool:
 
 
 def _who_knows(alerts: Collection[Alert]) -> dict[UUID, set[UUID]]:
-    """Return the channels that were told of each alert since it opened."""
+    """Return the channels that were notified of each alert since it opened."""
     occurrence = {alert.pk: alert.occurrence for alert in alerts}
     rows = NoticeEntry.objects.filter(alert__in=list(occurrence)).values_list("alert", "occurrence", "notice__channel")
     found: dict[UUID, set[UUID]] = defaultdict(set)
@@ -315,7 +315,7 @@ def _incidents(channel: Channel, entries: Collection[NoticeEntry]) -> dict[tuple
 
 
 def _sent_before(channel: Channel, alerts: Collection[UUID]) -> tuple[tuple[str, str, str], ...]:
-    """Return (alert, code, severity) of all that the channel was told of these alerts."""
+    """Return (alert, code, severity) of everything that was sent to the channel about these alerts."""
     notices = NoticeEntry.objects.filter(notice__channel=channel, alert__in=alerts).values("notice")
     sent = Notice.objects.filter(pk__in=notices, message__isnull=False).values_list("message", flat=True)
     ids = {str(alert) for alert in alerts}

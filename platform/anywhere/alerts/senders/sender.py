@@ -21,7 +21,7 @@ class Setting:
 
 @dataclass(frozen=True)
 class Delivery:
-    """One message on its way. `id` is the same on every attempt, so that a receiver can tell a repetition."""
+    """One message to deliver. `id` is the same on every attempt, so that a receiver can tell a repetition."""
 
     id: str
     settings: Mapping[str, Any]  # with the secrets

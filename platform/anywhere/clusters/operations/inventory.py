@@ -126,7 +126,7 @@ def save(cluster: Cluster, document: dict[str, Any], now: datetime | None = None
 
 
 def read_soon(cluster: UUID, now: datetime | None = None) -> None:
-    """Have the inventory read again: the pods of the cluster have changed, and with them its free capacity."""
+    """Schedule another read of the inventory: the cluster's pods have changed, and with them its free capacity."""
     due = (now or timezone.now()) + PAUSE
     _due_after(cluster, due).update(inventory_due_at=due)
 

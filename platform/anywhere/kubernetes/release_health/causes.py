@@ -116,7 +116,7 @@ def _find_all(
 
 
 def _is_starting(group: WorkloadPods) -> bool:
-    """Return whether a workload is on its way without anything wrong."""
+    """Return whether a workload is progressing without anything wrong."""
     if kind_of(group.workload) not in WORKLOADS:
         return False
     seen = counts(group.workload)

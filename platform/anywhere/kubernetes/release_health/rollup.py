@@ -31,8 +31,8 @@ from anywhere.kubernetes.release_health.workload_pods import (
     mounted_claims,
 )
 
-BUDGET_SECONDS = 600.0  # how long "on its way" is believed
-GRACE_SECONDS = 20.0  # how long a cause that may pass leaves a starting service "on its way"
+BUDGET_SECONDS = 600.0  # how long "progressing" is believed
+GRACE_SECONDS = 20.0  # how long a cause that may pass leaves a starting service "progressing"
 
 
 def service_health(
@@ -48,7 +48,7 @@ def service_health(
     """Return the verdict of a release with its one reason.
 
     `objects` are the live managed objects, `missing` what the release names and the cluster does not have
-    ({kind, name}), `progressing_since` when the service began to be on its way.
+    ({kind, name}), `progressing_since` when the service began progressing.
     """
     objects, healths = _judge(objects, pods, claims, events, now)
     runners = [obj for obj in objects if kind_of(obj) in RUNNERS]
@@ -177,7 +177,7 @@ def _lower_first(text: str) -> str:
 
 
 def _with_cause(rolled: Health, found: Cause, serving: bool, going: float, since: datetime | None) -> Health:
-    """Join the verdict with its cause: a cause that may pass leaves a service that only just started on its way."""
+    """Join the verdict with its cause: a cause that may pass keeps a newly started service in the progressing state."""
     if rolled.verdict == PROGRESSING and not found.certain and since is not None and going < GRACE_SECONDS:
         return Health(PROGRESSING, found.code, sentence(found.title), cause=found)
     if rolled.verdict == PROGRESSING and found.code in ("container.not_ready", "workload.blocked_by_old_pod"):

@@ -7,7 +7,7 @@ test.each([
   ['cluster.register', actionTexts['cluster.register']],
   ['member.add', 'Add'],
   ['backup.make_now', 'Make now'],
-])('%s is said as %s', (action, words) => {
+])('%s is worded as %s', (action, words) => {
   expect(actionText(action)).toBe(words)
 })
 test('who did it: a person, else Anywhere', () => {

@@ -98,7 +98,7 @@ export function operationOf(detail: unknown): string | null {
 
 /**
  * The plain parts of an entry's detail: "Valkey 1.0.0 on prod-eu". Ids and digests say nothing to people, and the
- * action is said already.
+ * action is shown already.
  */
 export function detailText(detail: unknown): string {
   if (typeof detail === 'string') return detail

@@ -1,4 +1,4 @@
-/** What the page says of an alert. */
+/** The texts shown for an alert. */
 import type { Alert } from '../../../api/types'
 import type { MuteTarget } from '../../../lib/alerts'
 import { severities } from '../../../lib/severities'

@@ -37,7 +37,7 @@ test('a channel goes through its form unchanged', () => {
   })
 })
 
-test('what is missing or wrong is said by field; a stored secret is not missing', () => {
+test('what is missing or wrong is shown by field; a stored secret is not missing', () => {
   const of = (kind: Channel['kind'], settings: Record<string, string>, secretsSet: string[] = []) =>
     Object.keys(formErrors({ ...formOf(null, kind), name: 'x', settings }, secretsSet))
   expect(of('slack', {})).toEqual(['url'])

@@ -1,4 +1,4 @@
-/** What the address of the catalogue says. */
+/** The search parameters in the catalogue's URL. */
 export interface CatalogueSearch {
   q?: string
   /** Of which name all publishers are shown. */

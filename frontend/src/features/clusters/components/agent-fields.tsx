@@ -9,7 +9,7 @@ export interface AgentFieldsValue {
 }
 export const noAgentOptions: AgentFieldsValue = { always: false, proxy: '', ca: '' }
 
-/** The part of the request that says it; nothing for a cluster without such needs. */
+/** The part of the request for these settings; nothing for a cluster without such needs. */
 export function agentBody({ always, proxy, ca }: AgentFieldsValue) {
   const options = { ...(proxy.trim() && { proxy: proxy.trim() }), ...(ca.trim() && { ca }) }
   return { ...(always && { agent: true }), ...(Object.keys(options).length > 0 && { agent_options: options }) }

@@ -1,4 +1,4 @@
-/** Paste, drop or choose a kubeconfig; what was read is said below; several contexts are a choice. */
+/** Paste, drop or choose a kubeconfig; what was read is shown below; several contexts are a choice. */
 import { type DragEvent, type ReactElement, useId, useRef, useState } from 'react'
 import { Button } from '../../../components/button'
 import { FindingItem } from '../../../components/finding'

@@ -1,4 +1,4 @@
-/** Whether somebody is new here, and what is said of a cluster beside its services. */
+/** Whether somebody is new here, and the text shown for a cluster beside its services. */
 import type { ServiceTotals } from '../../../api/types'
 
 /** True while nothing is installed and no cluster is connected; one that could not be connected is none. */

@@ -1,4 +1,4 @@
-/** What the head of Home says. */
+/** The heading of Home. */
 
 import type { Overview } from '../../../api/types'
 import { sharedTexts } from '../../../lib/texts'

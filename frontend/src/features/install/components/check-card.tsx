@@ -21,7 +21,7 @@ export interface CheckCardProps {
   checking: boolean
 }
 
-/** What is said while there is no cluster to say it of. */
+/** The text shown while there is no cluster to check. */
 function absence(clusters: Checked[] | undefined): string {
   if (!clusters) return 'Your clusters could not be checked.'
   return clusters.length === 0 ? 'Connect a cluster to see what is checked there.' : installTexts.fitsNowhere

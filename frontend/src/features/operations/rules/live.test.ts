@@ -140,7 +140,7 @@ test.each([
   expect(stepWord(step)).toBe(word)
 })
 
-test('the plain log is what was said; everything adds steps and debug lines', () => {
+test('the plain log has the messages; everything adds steps and debug lines', () => {
   const lines = [
     event({ seq: 1 }),
     event({ seq: 2, level: 'debug' }),

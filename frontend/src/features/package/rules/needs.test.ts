@@ -10,7 +10,7 @@ test.each([
   expect(kubernetesText(range)).toBe(words)
 })
 
-test('needs are said in words', () => {
+test('needs are described in words', () => {
   expect(needsOf({ kubernetes: '>=1.29.0-0', storage: true, gpu: 1 })).toEqual([
     { name: 'Kubernetes', value: packageTexts.orNewer('1.29') },
     { name: packageTexts.storage, value: packageTexts.storageClass },

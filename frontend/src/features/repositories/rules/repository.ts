@@ -1,4 +1,4 @@
-/** What the form of a repository says, and what is sent of it. */
+/** The values of the repository form, and what is sent of it. */
 import type { Repository, RepositoryReport } from '../../../api/types'
 import { count } from '../../../lib/format'
 import type { RepositoryDraft } from '../api/repositories'

@@ -46,7 +46,7 @@ function Select(props: {
   )
 }
 
-/** What the address chooses; the first console, and the first container that runs, where it says nothing. */
+/** What the address chooses; the first console, and the first container that runs, by default. */
 function useChoice(consoles: Consoles) {
   const search = useSearch({ from: '/app/o/$org/services/$id/console' })
   const navigate = useNavigate()

@@ -1,4 +1,4 @@
-/** What the address says of a page of logs, and how it changes. */
+/** The URL parameters of a page of logs, and how they change. */
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { LogContainer } from '../../../api/types'
@@ -29,7 +29,7 @@ export function linkTo(time: string): string {
   return url.href
 }
 
-/** Chooses the container that fails, once, unless the address says what to show; gives its pod and name. */
+/** Chooses the container that fails, once, unless the URL specifies what to show; gives its pod and name. */
 export function useFailingFirst(
   containers: LogContainer[] | null,
   view: LogView,

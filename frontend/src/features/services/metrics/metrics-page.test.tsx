@@ -151,7 +151,7 @@ const monitoringPackage = {
   ],
 }
 
-test('without monitoring one button installs it, after it said what that creates', async () => {
+test('without monitoring one button installs it, after showing what that creates', async () => {
   answer('get', 'services/s1/metrics/', { ...metrics, state: 'not_installed', panels: [], times: [] })
   answer('get', 'clusters/c1/monitoring/', noMonitoring)
   answer('get', 'catalog/packages/monitoring/', monitoringPackage)

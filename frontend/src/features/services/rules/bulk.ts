@@ -1,4 +1,4 @@
-/** Actions on several services at once: which of them take part, and what is said before the click. */
+/** Actions on several services at once: which of them take part, and the text shown before the click. */
 
 import type { ServiceSummary } from '../../../api/types'
 import { count } from '../../../lib/format'

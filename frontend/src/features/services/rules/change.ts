@@ -43,7 +43,7 @@ export function patchOf(before: Values, after: Values): Values {
   return patch
 }
 
-/** Whether an edit says null itself: "without the chart's default", which no merge patch can say. */
+/** Whether an edit sets an explicit null: "without the chart's default", which no merge patch can express. */
 function setsNull(before: Json | undefined, after: Json | undefined): boolean {
   if (isTree(after))
     return Object.entries(after).some(([key, will]) => setsNull(isTree(before) ? before[key] : undefined, will))

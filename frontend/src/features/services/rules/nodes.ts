@@ -1,4 +1,4 @@
-/** What a node says of itself, in a few words; and what a service asks its cluster for. */
+/** What a node reports about itself, in a few words; and what a service asks its cluster for. */
 import type { Cost, ServiceNode } from '../../../api/types'
 import { bytes } from '../../../lib/format'
 import { serviceTexts } from './texts'

@@ -6,7 +6,7 @@ import { isTree } from '../../../lib/form/values'
 
 const part = (node: unknown, key: string): Schema => (isTree(node) && isTree(node[key]) ? (node[key] as Schema) : {})
 
-/** The values without the mark of any secret that the package says is generated, and without what is empty then. */
+/** The values without the mark of any secret that the package declares as generated, and without what is empty then. */
 export function ownValues(values: Values, root: Schema, node: Schema = root): Values {
   const own: Values = {}
   for (const [key, value] of Object.entries(values)) {

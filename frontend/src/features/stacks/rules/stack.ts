@@ -1,4 +1,4 @@
-/** What the page of a stack says of it. */
+/** The texts on the page of a stack. */
 
 import type { Stack, StackMember, VerdictName } from '../../../api/types'
 import { isActive } from '../../../lib/operations'

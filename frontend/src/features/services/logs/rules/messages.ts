@@ -1,4 +1,4 @@
-/** What the log stream of a service says. */
+/** The messages of a service's log stream. */
 import type { LogLine, LogMessage } from '../../../../api/types'
 
 export const levels = ['error', 'warning', 'info', 'debug'] as const satisfies LogLine['level'][]

@@ -36,7 +36,7 @@ test.each([
   [2048, 'bytesPerSecond', '2 KiB/s'],
   [1, 'cores', '1 core'],
   [null, 'cores', '–'],
-] as const)('%s %s is said as "%s"', (value, unit, words) => {
+] as const)('%s %s is formatted as "%s"', (value, unit, words) => {
   expect(formatValue(value, unit)).toBe(words)
 })
 
@@ -123,7 +123,7 @@ test('a mark is found near its time only', () => {
   expect(markAt([mark], 106, 5)).toBeNull()
 })
 
-test('an address says a range or a part of the past', () => {
+test('an address specifies a range or a part of the past', () => {
   const part = { from: '2026-12-23T14:00:00Z', to: '2026-12-23T15:00:00Z' }
   expect(readTimeSpan({ range: '6h', from: 'x', other: 1 })).toEqual({ range: '6h' })
   expect(readTimeSpan({ range: 'toString' })).toEqual({})

@@ -42,7 +42,7 @@ export function formatValue(value: number | null | undefined, unit: MetricUnit):
   return value === null || value === undefined ? '–' : formats[unit](value)
 }
 
-/** A value beside an axis, where the title has said the rest: "0.25", "512 MiB", "50 %". */
+/** A value beside an axis, where the title gives the rest: "0.25", "512 MiB", "50 %". */
 export function onAxis(value: number, unit: MetricUnit): string {
   if (unit === 'cores') return String(three(value))
   if (unit === 'bytesPerSecond') return bytes(value)
