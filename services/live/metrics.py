@@ -103,16 +103,16 @@ def _ask(
 ) -> tuple[Usage, list[list[Answered]]]:  # fmt: skip
     """Return what is used now, which is the same for every range, and for each panel the answers to its queries."""
     key = f"usage:{service.pk}:{service.generation}:{members}"
+    queries = [(query, panel.of_package) for panel in panels for query in panel.queries]
     with ContextPool(MAX_CONNECTIONS) as pool:
-        usage = pool.submit(kept, key, CACHE_SECONDS, partial(read_usage, kubernetes, service.namespace, members))
-        queries = [(query, panel.of_package) for panel in panels for query in panel.queries]
+        together = pool.submit(source.ask_together, queries, grid) if source and queries else None
+        # In this thread, which has its connection to the cache already.
+        usage = kept(key, CACHE_SECONDS, partial(read_usage, kubernetes, service.namespace, members))
         found: Iterable[Answered] = ()
-        if source and queries:
-            found = source.ask_together(queries, grid) or pool.map(
-                lambda pair: source.ask(pair[0], pair[1], grid), queries
-            )
+        if source and together:
+            found = together.result() or pool.map(lambda pair: source.ask(pair[0], pair[1], grid), queries)
         answers = iter(found)
-        return usage.result(), [list(islice(answers, len(panel.queries))) for panel in panels]
+        return usage, [list(islice(answers, len(panel.queries))) for panel in panels]
 
 
 def _measured(kubernetes: KubernetesGateway, service: Service, members: Members) -> dict[str, Fill]:

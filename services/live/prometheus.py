@@ -99,9 +99,12 @@ class Source:
 
 
 def _union(parts: Sequence[str]) -> str:
-    """Return the series of all expressions. Each `or` copies them, so a tree takes less time than a chain."""
+    """Return the series of all expressions.
+
+    Each `or` copies and compares them: a tree takes less time than a chain, and one label less than all.
+    """
     half = len(parts) // 2
-    return f"({_union(parts[:half])} or {_union(parts[half:])})" if half else parts[0]
+    return f"({_union(parts[:half])} or on({LABEL}) {_union(parts[half:])})" if half else parts[0]
 
 
 def _answered(rows: Rows, grid: Grid) -> Answered:

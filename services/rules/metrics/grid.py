@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
+
+import orjson
 
 MOST_POINTS = 300
 STEPS = (30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 14_400, 21_600, 43_200)
@@ -37,9 +40,10 @@ class Grid:
         """Return a value for each time of [time, "value"] pairs, None where there is none or no finite number."""
         count = (self.end - self.start) // self.step + 1
         if len(points) == count and (points[0][0], points[-1][0]) == (self.start, self.end):  # the usual case: no gap
-            numbers = [float(text) for _, text in points]
-            if math.isfinite(sum(numbers)):
-                return [*numbers]
+            with suppress(ValueError, TypeError):  # JSON has no NaN and no Inf
+                numbers: list[Any] = orjson.loads(f"[{','.join([text for _, text in points])}]")
+                if len(numbers) == count and math.isfinite(sum(numbers)):
+                    return numbers
         values: Values = [None] * count
         for moment, text in points:
             place, value = round((float(moment) - self.start) / self.step), float(text)
