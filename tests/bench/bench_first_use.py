@@ -2,8 +2,10 @@
 
 On the cluster of $KUBECONFIG. $ANYWHERE_PEER_CHARTS is a folder with the charts to compare with, each with its
 dependencies: kafka, postgres and valkey of github.com/CloudPirates-io/helm-charts, seaweedfs of
-github.com/seaweedfs/seaweedfs, prometheus of github.com/prometheus-community/helm-charts and incubator/cassandra of
-github.com/helm/charts. The images are pulled in a first round that does not count.
+github.com/seaweedfs/seaweedfs, prometheus of github.com/prometheus-community/helm-charts, incubator/cassandra of
+github.com/helm/charts, jupyterlab of github.com/MaastrichtU-IDS/dsri-helm-charts (without its values.schema.json, which
+Helm 4 refuses), application of github.com/stakater/application and spark-standalone of
+github.com/fall-out-bug/spark_k8s. The images are pulled in a first round that does not count.
 """
 
 from __future__ import annotations
@@ -66,14 +68,14 @@ def _compare(client: Any, pair: Pair, chart: Path) -> Result:
                 _remove(space)
         if number:
             ours, theirs = ours + took["ours"] / ROUNDS, theirs + took["theirs"] / ROUNDS
-    note = f"peer: the chart {pair.peer}" if isinstance(pair.peer, str) else "peer: plain Deployments"
+    note = f"peer: the chart {pair.peer}" if isinstance(pair.peer, str) else "peer: plain workloads"
     name = f"G7 first use of {pair.package}, plan {pair.plan}"
     return Result(name, ours, theirs, "s", f"≤ {GOAL:g} of the peer", ours <= GOAL * theirs, note)
 
 
 def _remove(space: str) -> None:
     """Return when no pod of the namespace runs any more."""
-    kubectl("delete", "statefulsets,deployments", "--all", "-n", space, "--cascade=orphan")
+    kubectl("delete", "statefulsets,deployments,jobs", "--all", "-n", space, "--cascade=orphan")
     kubectl("delete", "replicasets", "--all", "-n", space, "--cascade=orphan")
     kubectl("delete", "pods", "--all", "-n", space, "--grace-period=1")
     kubectl("delete", "namespace", space, "--wait=false")
@@ -97,9 +99,10 @@ def _install(client: Any, pair: Pair, space: str) -> float:
 
 def _install_peer(pair: Pair, chart: Path, space: str) -> float:
     began = time.monotonic()
-    settings = [part for key, value in pair.peer_values.items() for part in ("--set", f"{key}={value}")]
+    settings = [f"--set{'-string' if '.env.' in key else ''}={key}={value}" for key, value in pair.peer_values.items()]
+    waits = ("--wait", "--wait-for-jobs", f"--timeout={PATIENCE}s")
     try:
-        _helm("upgrade", "--install", "peer", str(chart), "-n", space, "--wait", f"--timeout={PATIENCE}s", *settings)
+        _helm("upgrade", "--install", "peer", str(chart), "-n", space, *waits, *settings)
         for name in kubectl("get", "statefulsets", "-n", space, "-o", "name").split():
             # Helm does not wait for one whose pods are only replaced when they are deleted.
             ready = ("--for=jsonpath={.status.readyReplicas}", f"--timeout={PATIENCE}s")

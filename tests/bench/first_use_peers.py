@@ -1,7 +1,8 @@
 """Our packages, each with a chart of others that gives the same number of the same servers.
 
-The known charts of JupyterLab, Spark and MLServer need images or operators of their own. Their peers are plain
-Deployments of our images, with nothing but the server's command and a readiness probe of Kubernetes' defaults.
+Few charts of JupyterLab, Spark and MLServer work without an image or an operator of their own, and those wait before
+their first probe. So these packages also have a plain peer: our image with nothing but the server's command and a
+readiness probe of Kubernetes' defaults. All known charts of Spark jobs need an operator.
 """
 
 from __future__ import annotations
@@ -17,6 +18,11 @@ SPARK_CLASS = ["/opt/spark/bin/spark-class"]
 MASTER = "spark://peer-master:7077"
 MODEL = {"registry": "docker.io", "repository": "anywhere/plane", "tag": "1"}  # of tests/cluster/images
 PLANE = "/models/plane/model.joblib"
+MODEL_READY = "/v2/models/plane/ready"
+MLSERVER = {
+    "MLSERVER_MODEL_NAME": "plane", "MLSERVER_MODEL_URI": PLANE, "MLSERVER_PARALLEL_WORKERS": "0",
+    "MLSERVER_MODEL_IMPLEMENTATION": "mlserver_sklearn.SKLearnModel",
+}  # fmt: skip
 
 
 @dataclass(frozen=True)
@@ -65,13 +71,30 @@ PLAIN_SPARK = {
 PLAIN_MODEL = {
     "model.yaml": _server(
         "model", "{registry}/{repository}:{tag}".format(**MODEL), 8080,
-        env=_environment(
-            MLSERVER_MODEL_NAME="plane", MLSERVER_MODEL_URI=PLANE, MLSERVER_PARALLEL_WORKERS="0",
-            MLSERVER_MODEL_IMPLEMENTATION="mlserver_sklearn.SKLearnModel",
-        ),
-        readinessProbe={"httpGet": {"port": 8080, "path": "/v2/models/plane/ready"}},
+        env=_environment(**MLSERVER), readinessProbe={"httpGet": {"port": 8080, "path": MODEL_READY}},
     ),
     "router.yaml": _server("router", "docker.io/nginxinc/nginx-unprivileged:1.30.6", 8080),
+}  # fmt: skip
+PROGRAM = """from pyspark.sql import SparkSession
+print(SparkSession.builder.getOrCreate().range(1_000_000).selectExpr("sum(id)").first()[0])"""
+SUBMIT = (
+    'echo "$PROGRAM" >/tmp/main.py && /opt/spark/bin/spark-submit --master k8s://https://kubernetes.default.svc '
+    f"--conf spark.kubernetes.container.image={SPARK} "
+    "--conf spark.driver.host=$(POD_IP) --conf spark.executor.instances=1 "
+    "--conf spark.kubernetes.namespace={{ .Release.Namespace }} --conf spark.kubernetes.executor.request.cores=250m "
+    "/tmp/main.py"
+)
+DRIVER = {"name": "driver", "image": SPARK, "env": _environment(PROGRAM=PROGRAM), "command": ["sh", "-c", SUBMIT]}
+PLAIN_SPARK_JOB = {
+    "rights.yaml": json.dumps({
+        "apiVersion": "rbac.authorization.k8s.io/v1", "kind": "RoleBinding", "metadata": {"name": "driver"},
+        "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "edit"},
+        "subjects": [{"kind": "ServiceAccount", "name": "default"}],
+    }),
+    "job.yaml": json.dumps({
+        "apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "driver"},
+        "spec": {"backoffLimit": 0, "template": {"spec": {"restartPolicy": "Never", "containers": [DRIVER]}}},
+    }),
 }  # fmt: skip
 PLAIN_JUPYTER = {"lab.yaml": _server("lab", "quay.io/jupyter/minimal-notebook:2026-10-05", 8888)}
 SEAWEEDFS = {
@@ -84,6 +107,24 @@ PROMETHEUS = {
     "server.image.tag": "v3.5.3",
     **{f"{part}.enabled": "false" for part in (*PROMETHEUS_PARTS, "configmapReload.prometheus")},
 }
+JUPYTERLAB = {
+    "image.repository": "quay.io/jupyter/minimal-notebook", "image.tag": "2026-10-05",
+    "image.pullPolicy": "IfNotPresent", "serviceAccount.name": "default", "password": "bench",
+    "storage.mountPath": "/home/jovyan",
+    **dict.fromkeys(("serviceAccount.sudoEnabled", "service.openshiftRoute.enabled", "storage.enabled"), "false"),
+}  # fmt: skip
+SPARK_STANDALONE = {
+    **{f"{part}.image.repository": SPARK.partition(":")[0] for part in ("master", "worker")},
+    **{f"{part}.image.tag": SPARK.partition(":")[2] for part in ("master", "worker")},
+    "worker.replicas": "1", "airflow.enabled": "false",
+}  # fmt: skip
+APPLICATION = {
+    "applicationName": "peer", "deployment.image.repository": "{registry}/{repository}:{tag}".format(**MODEL),
+    **{f"deployment.env.{name}.value": value for name, value in MLSERVER.items()},
+    "deployment.containerSecurityContext.readOnlyRootFilesystem": "false", "deployment.readinessProbe.enabled": "true",
+    "deployment.readinessProbe.httpGet.path": MODEL_READY, "deployment.readinessProbe.httpGet.port": "8080",
+}  # fmt: skip
+ONE_MODEL = {"models": [{"version": "1", "weight": 100, "image": MODEL, "path": PLANE}]}
 
 PAIRS = (
     Pair("kafka", "kafka", {"replicas": 3}, {"replicaCount": "3", "image.tag": "4.3.1"}),
@@ -93,8 +134,12 @@ PAIRS = (
     Pair("valkey", "valkey", {}, {"image.tag": "9.1.2"}),
     Pair("object-store", "seaweedfs", {}, SEAWEEDFS),
     Pair("jupyter", PLAIN_JUPYTER),
-    Pair("model-server", PLAIN_MODEL, {"models": [{"version": "1", "weight": 100, "image": MODEL, "path": PLANE}]}),
+    Pair("jupyter", "jupyterlab", {}, JUPYTERLAB),
+    Pair("model-server", PLAIN_MODEL, ONE_MODEL),
+    Pair("model-server", "application", ONE_MODEL, APPLICATION),  # the peer has no router
     Pair("spark", PLAIN_SPARK),
+    Pair("spark", "spark-standalone", {}, SPARK_STANDALONE),  # the peer has no Spark Connect
+    Pair("spark-job", PLAIN_SPARK_JOB),
     Pair("monitoring", "prometheus", {}, PROMETHEUS, namespace="monitoring"),
     Pair("cassandra", "cassandra", {}, {"image.tag": "5.0.9", "config.cluster_size": "1", "config.seed_size": "1"}),
 )
