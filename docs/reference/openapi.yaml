@@ -849,8 +849,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: packages_share_with
-      description: Let another organization find the package; an owner of its organization
-        does it.
+      description: Share the package with another organization. Requires an owner
+        of the package's organization.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -931,8 +931,8 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: packages_end_share
-      description: Let the organization find the package no longer. The services that
-        it has of it stay.
+      description: Stop sharing the package with the organization. Its installed services
+        stay.
       parameters:
       - in: header
         name: If-Match
@@ -4933,8 +4933,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: provider_packages_share_with
-      description: Let another organization find the package; an owner of its organization
-        does it.
+      description: Share the package with another organization. Requires an owner
+        of the package's organization.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -5025,8 +5025,8 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: provider_packages_end_share
-      description: Let the organization find the package no longer. The services that
-        it has of it stay.
+      description: Stop sharing the package with the organization. Its installed services
+        stay.
       parameters:
       - in: header
         name: If-Match
@@ -5827,8 +5827,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: providers_trust_job
-      description: Let a CI job publish in your name, as long as you own the organization;
-        an owner does it.
+      description: Allow a CI job to publish in your name, as long as you own the
+        organization. Requires an owner.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -5910,7 +5910,8 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: providers_end_trust
-      description: Let the job publish no longer, at once; an owner does it.
+      description: Revoke the CI job's right to publish, with immediate effect. Requires
+        an owner.
       parameters:
       - in: header
         name: If-Match
@@ -8590,8 +8591,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: services_choose_updates
-      description: Have updates installed by themselves in your name, or only be told
-        of them.
+      description: Choose whether updates are installed automatically in your name,
+        or you are only notified of them.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -17821,8 +17822,8 @@ components:
       - window
     Upload:
       type: object
-      description: A chart on its way into the catalogue. Package, version and channel
-        are known once it is there.
+      description: A chart being imported into the catalogue. Package, version and
+        channel are known after the import.
       properties:
         id:
           type: string
@@ -17958,7 +17959,7 @@ components:
       type: string
     Verification:
       type: object
-      description: A provider, and whether it has shown who it is.
+      description: A provider, and whether its identity is verified.
       properties:
         slug:
           type: string
@@ -17972,7 +17973,7 @@ components:
       - verified
     VerificationRequest:
       type: object
-      description: Whether a provider has shown who it is.
+      description: Whether a provider's identity is verified.
       properties:
         verified:
           type: boolean

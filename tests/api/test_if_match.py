@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from django.db import transaction
 
+from anywhere.accounts.models import Organization
 from anywhere.lib.api.conditions import parent_of
 from anywhere.lib.api.pagination import CursorPages
 from tests.api.cases import ADMINISTRATOR, EVERY, INVITED, PUBLIC
@@ -54,6 +55,19 @@ def test_an_etag_covers_what_its_address_changes(world, path, first, second):
     client, address = factories.client(world.people["owner"]), address_of(path, world.names)
     seen = {"If-Match": client.get(address)["ETag"]}
     assert [client.patch(address, body, headers=seen).status_code for body in (first, second)] == [200, 412]
+
+
+@pytest.mark.django_db
+def test_it_covers_secrets_that_the_answer_does_not_show(world):
+    client, owner = factories.client(world.people["owner"]), Organization.objects.get(slug=world.names["org"])
+    channel = factories.channel(owner, "pagerduty", {"key": "a" * 32})
+    for address, body_with in (
+        (address_of("repositories/<uuid:repository>/", world.names), lambda word: {"user": "ci", "password": word}),
+        (f"/api/v1/channels/{channel.pk}/", lambda word: {"settings": {"key": word * 32}}),
+    ):
+        assert client.patch(address, body_with("b")).status_code == 200
+        seen = {"If-Match": client.get(address)["ETag"]}
+        assert [client.patch(address, body_with(word), headers=seen).status_code for word in "cd"] == [200, 412]
 
 
 @pytest.mark.parametrize(("tag", "status"), [("*", 200), ("no tag", 412), ('"other"', 412)])

@@ -281,7 +281,7 @@ export interface paths {
         /** @description Return a page of organizations, the last added first. */
         get: operations["packages_shares"];
         put?: never;
-        /** @description Let another organization find the package; an owner of its organization does it. */
+        /** @description Share the package with another organization. Requires an owner of the package's organization. */
         post: operations["packages_share_with"];
         delete?: never;
         options?: never;
@@ -300,7 +300,7 @@ export interface paths {
         get: operations["packages_show_share"];
         put?: never;
         post?: never;
-        /** @description Let the organization find the package no longer. The services that it has of it stay. */
+        /** @description Stop sharing the package with the organization. Its installed services stay. */
         delete: operations["packages_end_share"];
         options?: never;
         head?: never;
@@ -1425,7 +1425,7 @@ export interface paths {
         /** @description Return a page of organizations, the last added first. */
         get: operations["provider_packages_shares"];
         put?: never;
-        /** @description Let another organization find the package; an owner of its organization does it. */
+        /** @description Share the package with another organization. Requires an owner of the package's organization. */
         post: operations["provider_packages_share_with"];
         delete?: never;
         options?: never;
@@ -1444,7 +1444,7 @@ export interface paths {
         get: operations["provider_packages_show_share"];
         put?: never;
         post?: never;
-        /** @description Let the organization find the package no longer. The services that it has of it stay. */
+        /** @description Stop sharing the package with the organization. Its installed services stay. */
         delete: operations["provider_packages_end_share"];
         options?: never;
         head?: never;
@@ -1674,7 +1674,7 @@ export interface paths {
         /** @description Return a page of jobs, the newest first. */
         get: operations["providers_jobs"];
         put?: never;
-        /** @description Let a CI job publish in your name, as long as you own the organization; an owner does it. */
+        /** @description Allow a CI job to publish in your name, as long as you own the organization. Requires an owner. */
         post: operations["providers_trust_job"];
         delete?: never;
         options?: never;
@@ -1693,7 +1693,7 @@ export interface paths {
         get: operations["providers_show_job"];
         put?: never;
         post?: never;
-        /** @description Let the job publish no longer, at once; an owner does it. */
+        /** @description Revoke the CI job's right to publish, with immediate effect. Requires an owner. */
         delete: operations["providers_end_trust"];
         options?: never;
         head?: never;
@@ -2616,7 +2616,7 @@ export interface paths {
         /** @description Return whether updates are installed by themselves, and what became of the last one that was rolled out. */
         get: operations["services_updates"];
         put?: never;
-        /** @description Have updates installed by themselves in your name, or only be told of them. */
+        /** @description Choose whether updates are installed automatically in your name, or you are only notified of them. */
         post: operations["services_choose_updates"];
         delete?: never;
         options?: never;
@@ -6194,7 +6194,7 @@ export interface components {
             problem: string;
             last: components["schemas"]["LastOffer"] | null;
         };
-        /** @description A chart on its way into the catalogue. Package, version and channel are known once it is there. */
+        /** @description A chart being imported into the catalogue. Package, version and channel are known after the import. */
         Upload: {
             /** Format: uuid */
             id: string;
@@ -6260,13 +6260,13 @@ export interface components {
         };
         /** @enum {string} */
         VerdictEnum: "healthy" | "progressing" | "degraded" | "failed" | "suspended" | "unknown";
-        /** @description A provider, and whether it has shown who it is. */
+        /** @description A provider, and whether its identity is verified. */
         Verification: {
             slug: string;
             name: string;
             verified: boolean;
         };
-        /** @description Whether a provider has shown who it is. */
+        /** @description Whether a provider's identity is verified. */
         VerificationRequest: {
             /** @default true */
             verified: boolean;

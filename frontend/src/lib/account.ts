@@ -6,11 +6,12 @@ import { saveForm } from './save-form'
 import { sessionQuery, useMe } from './session'
 import { ownTimeZone } from './time-zones'
 
+type Settings = Partial<Pick<Me, 'name' | 'time_zone'>>
+
 export function useChangeAccount() {
   const queryClient = useQueryClient()
-  const opened = useMe()
   return useMutation({
-    mutationFn: (body: Partial<Pick<Me, 'name' | 'time_zone'>>) => saveForm<Me>('patch', 'account/', { opened, body }),
+    mutationFn: (form: { opened: Settings; body: Settings }) => saveForm<Me>('patch', 'account/', form),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: sessionQuery.queryKey }),
   })
 }
@@ -20,6 +21,6 @@ export function useFillTimeZone(): void {
   const isMissing = useMe().time_zone === ''
   const { mutate } = useChangeAccount()
   useEffect(() => {
-    if (isMissing) mutate({ time_zone: ownTimeZone() })
+    if (isMissing) mutate({ opened: { time_zone: '' }, body: { time_zone: ownTimeZone() } })
   }, [isMissing, mutate])
 }

@@ -40,21 +40,16 @@ export function useInstallMonitoring(cluster: string) {
   })
 }
 
-/** Asks a Prometheus that the cluster has already. */
+/** Chooses a Prometheus that the cluster has already. With null the chosen one is forgotten, not uninstalled. */
 export function useChooseEndpoint(cluster: string) {
   const queryClient = useQueryClient()
   const refresh = useRefresh(cluster)
   return useMutation({
-    mutationFn: (endpoint: PrometheusEndpoint) => {
-      const opened = queryClient.getQueryData(monitoringQuery(cluster).queryKey) ?? {}
-      return saveForm<Monitoring>('post', `clusters/${cluster}/monitoring/`, { opened, body: { endpoint } })
+    mutationFn: (endpoint: PrometheusEndpoint | null) => {
+      const form = { opened: queryClient.getQueryData(monitoringQuery(cluster).queryKey) ?? {}, wanted: { endpoint } }
+      const address = `clusters/${cluster}/monitoring/`
+      return endpoint ? saveForm('post', address, { ...form, body: { endpoint } }) : saveForm('delete', address, form)
     },
     onSuccess: refresh,
   })
-}
-
-/** Asks the chosen Prometheus no more; nothing of it is uninstalled. */
-export function useForgetEndpoint(cluster: string) {
-  const refresh = useRefresh(cluster)
-  return useMutation({ mutationFn: () => api.delete(`clusters/${cluster}/monitoring/`), onSuccess: refresh })
 }

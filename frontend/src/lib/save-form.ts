@@ -18,7 +18,7 @@ const at = (fields: object, name: string) => (fields as Record<string, Json | un
 export interface Form<T> {
   /** The fields as the person has seen them. */
   opened: object
-  body: object
+  body?: object
   /** The fields as they are to become, where the body has another shape. */
   wanted?: object
   /** Reads the fields from the document, where that has another shape. */
@@ -31,9 +31,9 @@ export interface Form<T> {
  * covers the time since comparing.
  */
 export async function saveForm<T extends object>(
-  method: 'put' | 'patch' | 'post',
+  method: 'put' | 'patch' | 'post' | 'delete',
   path: string,
-  { opened, body, wanted = body, fieldsOf = (document) => document }: Form<T>,
+  { opened, body, wanted = body ?? {}, fieldsOf = (document) => document }: Form<T>,
 ): Promise<T> {
   for (let attempt = 1; ; attempt += 1) {
     const now = fieldsOf(await api.get<T>(path))

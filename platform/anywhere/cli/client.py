@@ -63,7 +63,7 @@ class Client:
         `seen` is the generation of the service that the request goes by: it is refused when there is a newer one.
         A chart that is still in its repository is fetched, and the request made again.
         """
-        return self._fetching(lambda: self._call(method, path, body, params, seen))
+        return self._fetching(lambda: self._call(method, path, body, params, None if seen is None else f'"{seen}"'))
 
     def edit(self, method: str, path: str, changed: Callable[[Any], Any]) -> Any:
         """Return the answer to what `changed` makes of the document at the address; of a newer one, if there is one."""
@@ -71,7 +71,7 @@ class Client:
         def once() -> Any:
             found = self._send("GET", path, None, None, {})
             body = changed(self._read(found))
-            return self._read(self._send(method, path, body, None, {"If-Match": found.headers.get("ETag", "*")}))
+            return self._call(method, path, body, None, found.headers.get("ETag"))
 
         for _ in range(EDIT_ATTEMPTS - 1):
             try:
@@ -82,7 +82,7 @@ class Client:
         return once()
 
     def save(
-        self, method: str, path: str, body: Mapping[str, Any], wanted: Mapping[str, Any] | None = None,
+        self, method: str, path: str, body: Any, wanted: Mapping[str, Any] | None = None,
         fields_of: Callable[[Any], Mapping[str, Any]] = dict,
     ) -> Any:  # fmt: skip
         """Return the answer to a body; raise CliError when somebody else sets one of its fields at the same moment.
@@ -93,7 +93,7 @@ class Client:
         own = body if wanted is None else wanted
         first: dict[str, Any] = {}
 
-        def unless_changed(document: Any) -> Mapping[str, Any]:
+        def unless_changed(document: Any) -> Any:
             now = fields_of(document)
             changed = [name for name in own if now.get(name) not in (first.setdefault(name, now.get(name)), own[name])]
             if changed:
@@ -111,10 +111,10 @@ class Client:
             self.fetch(refused.problem)
         return ask()
 
-    def _call(self, method: str, path: str, body: Any, params: dict[str, Any] | None, seen: int | None) -> Any:
+    def _call(self, method: str, path: str, body: Any, params: dict[str, Any] | None, etag: str | None) -> Any:
         headers = {"Idempotency-Key": str(uuid.uuid4())} if method in ("POST", "PATCH") else {}
-        if seen is not None:
-            headers["If-Match"] = f'"{seen}"'
+        if etag:
+            headers["If-Match"] = etag
         return self._read(self._send(method, path, body, params, headers))
 
     def _send(

@@ -13,7 +13,7 @@ from anywhere.cli import output
 from anywhere.cli.client import Client
 from anywhere.cli.errors import DONE, REFUSED, CliError, quoted
 
-CHANGED_MEANWHILE = "service.changed_meanwhile"
+SERVICE_CHANGED = "service.changed_meanwhile"
 ATTEMPTS = 5
 
 
@@ -25,7 +25,7 @@ def patch(client: Client, service: dict[str, Any], body: dict[str, Any]) -> Any:
             return client.call("PATCH", f"services/{service['id']}/", body, seen=seen)
         except CliError as refused:
             problem = refused.problem
-            if problem.get("code") != CHANGED_MEANWHILE or attempt == ATTEMPTS or _collides(problem["edits"], body):
+            if problem.get("code") != SERVICE_CHANGED or attempt == ATTEMPTS or _collides(problem["edits"], body):
                 raise
             seen = problem["generation"]
     raise AssertionError("unreachable")

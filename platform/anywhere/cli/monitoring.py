@@ -35,7 +35,7 @@ def monitoring(
     if endpoint:
         answer = client.save("POST", address, {"endpoint": endpoint})
     else:
-        answer = client.call("DELETE", address) if forget else client.get(address)
+        answer = client.save("DELETE", address, None, {"endpoint": None}) if forget else client.get(address)
     output.result(answer, _describe(name, answer))
     return DONE
 

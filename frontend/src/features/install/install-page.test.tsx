@@ -393,7 +393,7 @@ test('pickers and findings stay with the cluster that did fit until now', async 
   expect(screen.getByRole('combobox', { name: 'Storage class' }).tagName).toBe('SELECT')
 })
 
-test('what is wrong inside a list is shown at its field, without the previous value's error', async () => {
+test("what is wrong inside a list is shown at its field, without the previous value's error", async () => {
   portal()
   const models = {
     type: 'array',

@@ -100,9 +100,6 @@ test('a package is shared with an organization, and everybody gets it after a re
 })
 
 test('release notes are written where they are read', async () => {
-  answer('get', `${place}release-notes/`, {
-    results: [{ version: '2.0.0', published_at: '', notes: '- Faster', notes_html: '' }],
-  })
   answer('get', `${place}versions/2.0.0/`, { ...version('2.0.0', 'listed'), release_notes: '- Faster' })
   const saved = answer('patch', `${place}versions/2.0.0/`, version('2.0.0', 'listed'))
   const { user } = renderAt('/p/acme/packages/shop')

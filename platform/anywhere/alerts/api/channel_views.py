@@ -60,7 +60,9 @@ class ChannelDetail(ApiView):
     @extend_schema(operation_id="channels_show", responses=shapes.ChannelOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the channel."""
-        return self.show(shapes.ChannelOut, access.get_channel(request.user, id, to="own"))
+        row = access.get_channel(request.user, id, to="own")
+        self.unshown = bytes(row.secrets_blob or b"")
+        return self.show(shapes.ChannelOut, row)
 
     @extend_schema(operation_id="channels_change", request=shapes.ChannelChangeIn, responses=shapes.ChannelOut)
     def patch(self, request: ApiRequest, id: UUID) -> Response:

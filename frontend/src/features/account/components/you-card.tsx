@@ -63,12 +63,19 @@ export function YouCard(): ReactElement {
   const me = useMe()
   const change = useChangeAccount()
   const zoneId = useId()
-  const [name, setName] = useState(me.name)
+  const [openedName, setOpenedName] = useState(me.name)
+  const [name, setName] = useState(openedName)
   const [chosenZone, setZone] = useState('')
   const zone = chosenZone || me.time_zone || ownTimeZone()
   const submit = (event: FormEvent) => {
     event.preventDefault()
-    change.mutate({ name: name.trim(), time_zone: zone }, { onSuccess: () => toast('Your account was changed.') })
+    const form = { opened: { name: openedName, time_zone: me.time_zone }, body: { name: name.trim(), time_zone: zone } }
+    change.mutate(form, {
+      onSuccess: (saved) => {
+        setOpenedName(saved.name)
+        toast('Your account was changed.')
+      },
+    })
   }
   return (
     <section className="card" aria-labelledby="you-head">

@@ -1,7 +1,7 @@
 /** What a publisher decides about a published package: states, channels, release notes, and who finds it. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Listing, PackageShare, PackageVersion, Page, ReleaseChannel, ReleaseNotes } from '../../../api/types'
+import type { Listing, PackageShare, PackageVersion, Page, ReleaseChannel } from '../../../api/types'
 import { packageAddress } from '../../../lib/packages'
 import { saveForm } from '../../../lib/save-form'
 
@@ -12,6 +12,9 @@ export interface VersionDescription {
   successor?: string
   release_notes?: string
 }
+
+const versionAddress = (reference: string, version: string) =>
+  `${packageAddress(reference)}versions/${encodeURIComponent(version)}/`
 
 export const sharesQuery = (reference: string) =>
   queryOptions({
@@ -28,19 +31,13 @@ export const sharesQuery = (reference: string) =>
 export const notesQuery = (reference: string, version: string) =>
   queryOptions({
     queryKey: ['packages', 'notes', reference, version],
-    queryFn: async ({ signal }) => {
-      const query = { until: version }
-      const found = await api.get<{ results: ReleaseNotes[] }>(`${packageAddress(reference)}release-notes/`, {
-        query,
-        signal,
-      })
-      return found.results.find((each) => each.version === version)?.notes ?? ''
-    },
+    queryFn: async ({ signal }) =>
+      (await api.get<VersionDescription>(versionAddress(reference, version), { signal })).release_notes ?? '',
   })
 
 /** Lists a version that is on hold. */
 export const listVersion = (reference: string, version: string) =>
-  saveForm('patch', `${packageAddress(reference)}versions/${encodeURIComponent(version)}/`, {
+  saveForm('patch', versionAddress(reference, version), {
     opened: { state: 'checked' },
     body: { state: 'listed' },
   })
@@ -55,7 +52,7 @@ export function usePackageStates(reference: string) {
   return {
     describe: useMutation({
       mutationFn: ({ version, ...form }: { version: string; opened: VersionDescription; body: VersionDescription }) =>
-        saveForm<PackageVersion>('patch', `${address}versions/${encodeURIComponent(version)}/`, form),
+        saveForm<PackageVersion>('patch', versionAddress(reference, version), form),
       onSuccess,
     }),
     move: useMutation({

@@ -70,7 +70,10 @@ export function StateDialog({
         onSuccess: (after) => {
           const undo = {
             label: 'Undo',
-            onClick: () => describe.mutate({ version: version.version, opened: after, body: before }),
+            onClick: () =>
+              describe
+                .mutateAsync({ version: version.version, opened: after, body: before })
+                .catch((error) => toast(asProblem(error).detail)),
           }
           toast(`${version.version} ${dones[step]}.`, canGoBack ? undo : undefined)
           onClose()
