@@ -58,9 +58,7 @@ class RepositoryDetail(ApiView):
     @extend_schema(operation_id="repositories_show", responses=shapes.RepositoryOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the repository with the result of its last refresh."""
-        row = access.get_repository(request.user, id)
-        self.unshown = bytes(row.credentials_blob or b"") + f"{row.ca}{row.verification_key}".encode()
-        return self.show(shapes.RepositoryOut, row)
+        return self.show(shapes.RepositoryOut, access.get_repository(request.user, id))
 
     @extend_schema(
         operation_id="repositories_change", request=shapes.RepositoryChangeIn, responses=shapes.RepositoryOut

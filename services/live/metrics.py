@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import UTC, datetime
 from functools import partial
 from itertools import islice
@@ -24,7 +24,7 @@ from services.models import Service
 from services.rules.metrics.grid import Grid, Values
 from services.rules.metrics.hints import why_empty
 from services.rules.metrics.members import Members, members_of
-from services.rules.metrics.panels import SIZE_OF, Panel, common_panels, package_panels, series_label
+from services.rules.metrics.panels import SIZE_OF, Panel, Query, common_panels, package_panels, series_label
 from services.selectors.effective_values import merged_values
 from services.selectors.marks import marks
 from services.selectors.monitoring import Endpoint, endpoint_of, neighbours
@@ -105,14 +105,20 @@ def _ask(
     key = f"usage:{service.pk}:{service.generation}:{members}"
     queries = [(query, panel.of_package) for panel in panels for query in panel.queries]
     with ContextPool(MAX_CONNECTIONS) as pool:
-        together = pool.submit(source.ask_together, queries, grid) if source and queries else None
+        found = pool.submit(_answers, pool, source, queries, grid)
         # In this thread, which has its connection to the cache already.
         usage = kept(key, CACHE_SECONDS, partial(read_usage, kubernetes, service.namespace, members))
-        found: Iterable[Answered] = ()
-        if source and together:
-            found = together.result() or pool.map(lambda pair: source.ask(pair[0], pair[1], grid), queries)
-        answers = iter(found)
+        answers = iter(found.result())
         return usage, [list(islice(answers, len(panel.queries))) for panel in panels]
+
+
+def _answers(
+    pool: ContextPool, source: Source | None, queries: Sequence[tuple[Query, bool]], grid: Grid
+) -> list[Answered]:
+    """Return the answer to each (query, of_package): by one request, or by one each when that does not work."""
+    if source is None or not queries:
+        return []
+    return source.ask_together(queries, grid) or list(pool.map(lambda pair: source.ask(*pair, grid), queries))
 
 
 def _measured(kubernetes: KubernetesGateway, service: Service, members: Members) -> dict[str, Fill]:

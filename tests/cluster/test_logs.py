@@ -7,6 +7,7 @@ import os
 import time
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -147,6 +148,8 @@ async def test_a_crash_loop_shows_its_last_words_within_five_seconds(service: Se
     waiting = await reader_of(service)
     await waiting.read(lambda: bool(waiting.events))
     await install(service, tmp_path, CRASH)
+    await waiting.read(lambda: len(waiting.lines) >= 4, seconds=120)
+    assert (datetime.now(UTC) - datetime.fromisoformat(waiting.lines[-1]["time"])).total_seconds() < 5
     await waiting.read(lambda: any(one["restarts"] > 1 for one in waiting.containers), seconds=120)
     assert [line["text"] for line in waiting.lines][:4] == ["starting", "ERROR no such table"] * 2, "each run once"
     await waiting.cut()

@@ -17,17 +17,19 @@ from tests.support.http_server import listening
 
 @dataclass
 class Mailbox:
-    """A mail server; `refuses` is its answer to a message, instead of taking it."""
+    """A mail server; `refuses` is its answer to a message, instead of taking it. `on_mail` precedes its OK."""
 
     port: int = 0
     mails: list[EmailMessage] = field(default_factory=list)
     refuses: str = ""
+    on_mail: Callable[[], None] = lambda: None
 
     async def handle_DATA(self, server: Any, session: Any, envelope: Any) -> str:  # noqa: N802
         """Take a mail."""
         if self.refuses:
             return self.refuses
         self.mails.append(message_from_bytes(envelope.content, policy=policy.default))
+        self.on_mail()
         return "250 OK"
 
 

@@ -74,8 +74,9 @@ def test_a_crash_is_told_once_and_its_repair_once(
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("way", ["webhook", "mail"])
 def test_a_portal_killed_while_it_sends_delivers_each_notice_with_one_id(
-    kubeconfig: str, kubectl: Callable[..., str], name: str, tmp_path: Path
+    kubeconfig: str, kubectl: Callable[..., str], name: str, tmp_path: Path, way: str
 ) -> None:
     with telling_portal(kubeconfig, tmp_path) as told:
         killed = threading.Event()
@@ -84,15 +85,20 @@ def test_a_portal_killed_while_it_sends_delivers_each_notice_with_one_id(
             own = [one for one in told.hook.requests if name.encode() in one.body]
             return [(one.headers["webhook-id"], json.loads(one.body)["data"]) for one in own]
 
+        def mails() -> list[str]:
+            return [mail["Message-ID"] for mail in told.box.mails if name in mail["Subject"]]
+
+        interrupted = requests if way == "webhook" else mails
+
         def kill_before_the_answer() -> None:
-            if requests() and not killed.is_set():
+            if interrupted() and not killed.is_set():
                 _kill(told.portal)
                 killed.set()
 
-        told.hook.on_request = kill_before_the_answer
+        told.hook.on_request = told.box.on_mail = kill_before_the_answer
         _install_and_break(told, kubectl, name, tmp_path)
         assert killed.wait(300), "the crash is told"
-        (first,) = requests()
+        (first,) = interrupted()
         told.portal.start(300)
         (alert,) = [one for one in told.aw.json("alerts") if one["service"]]
 
@@ -100,9 +106,8 @@ def test_a_portal_killed_while_it_sends_delivers_each_notice_with_one_id(
             return [one["state"] for one in told.api.call("GET", f"alerts/{alert['id']}/")["notices"]]
 
         eventually(lambda: states() == ["delivered"] * 2, "the one notice of each channel is delivered", 240)
-        assert requests() == [first, first]
-        (mail_id,) = {mail["Message-ID"] for mail in told.box.mails if name in mail["Subject"]}
-        assert mail_id
+        assert first and interrupted() == [first, first]
+        assert len({identity for identity, _ in requests()}) == len(set(mails())) == 1
 
 
 def _install_and_break(told: Told, kubectl: Callable[..., str], name: str, folder: Path) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shutil
+import threading
 import time
 
 import pytest
@@ -255,6 +256,18 @@ def test_a_real_prometheus_is_asked_once_and_each_query_alone_when_it_refuses(th
     assert (found["state"], sent) == ("ready", [5] if is_taken else [5, 1, 1, 1, 1, 1])
     assert [len([one for one in panel["series"] if not one["limit"]]) for panel in found["panels"]] == [1] * 4
     assert found["panels"][0]["series"][0]["label"] == "db-0" and not any(one["problem"] for one in found["panels"])
+
+
+def test_single_queries_do_not_wait_for_what_is_used_now(there, monkeypatch):
+    asked, read_usage = threading.Event(), metrics.read_usage
+    prometheus(there, lambda path, query: asked.set() or one_series(path, query))
+
+    def after_a_query(*arguments):
+        assert asked.wait(5)
+        return read_usage(*arguments)
+
+    monkeypatch.setattr(metrics, "read_usage", after_a_query)
+    assert read(service(there))["state"] == "simulated"
 
 
 def test_no_values_are_no_data(there):

@@ -60,9 +60,7 @@ class ChannelDetail(ApiView):
     @extend_schema(operation_id="channels_show", responses=shapes.ChannelOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the channel."""
-        row = access.get_channel(request.user, id, to="own")
-        self.unshown = bytes(row.secrets_blob or b"")
-        return self.show(shapes.ChannelOut, row)
+        return self.show(shapes.ChannelOut, access.get_channel(request.user, id, to="own"))
 
     @extend_schema(operation_id="channels_change", request=shapes.ChannelChangeIn, responses=shapes.ChannelOut)
     def patch(self, request: ApiRequest, id: UUID) -> Response:

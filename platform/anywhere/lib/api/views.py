@@ -40,7 +40,6 @@ class ApiView(APIView):
     - Every GET answer has an ETag and is 304 when `If-None-Match` fits (`has_etag = False` turns it off). Every change
       of the same address takes it as `If-Match`, and so does an action below it, such as `…/pause/`. What has a
       generation is a `GenerationView`. A POST that changes nothing sets `is_question = True`: it ignores the header.
-      A GET sets `self.unshown` to what can be changed but not read, such as encrypted secrets: the ETag covers it.
     - Every POST takes an Idempotency-Key, and so does each method in `keyed_methods`. `keep_answers` says how its
       answer is kept for 24 hours: "clear", "sealed" (the answer has a secret) or "no" (nothing is done by it, or
       nothing may be kept). With a key the whole request is one transaction: queue work with `transaction.on_commit`.
@@ -57,7 +56,6 @@ class ApiView(APIView):
     is_compressed: ClassVar[bool] = False
     ordering: ClassVar[str | tuple[str, ...]] = ("-created_at", "-id")
     generation: int | None = None
-    unshown: bytes = b""
     _held: idempotency.Reservation | None = None
     _refused: AppError | None = None
 
@@ -108,11 +106,7 @@ class ApiView(APIView):
         view = kind(request=reading, args=self.args, kwargs=self.kwargs)
         shown = view.get(reading, *self.args, **self.kwargs)
         content = self.request.accepted_renderer.render(shown.data, self.request.accepted_media_type)
-        return view.etag_of(force_bytes(content))
-
-    def etag_of(self, content: bytes) -> str:
-        """Return the ETag of this view's answer to a GET."""
-        return conditions.etag_of(content + self.unshown, self.generation)
+        return conditions.etag_of(force_bytes(content), view.generation)
 
     def handle_exception(self, exc: Exception) -> Response:
         """Return the stored answer of a repeated POST, or the problem of a refusal."""
@@ -128,7 +122,7 @@ class ApiView(APIView):
             idempotency.finish(self._held, response)
         response.may_be_compressed = request.method == "GET" and (self.is_paged or self.is_compressed)
         if self.has_etag and request.method in ("GET", "HEAD") and isinstance(response, Response):
-            response.add_post_render_callback(lambda rendered: _with_etag(self, rendered))
+            response.add_post_render_callback(lambda rendered: _with_etag(self.request, rendered, self.generation))
         return response
 
     def read(self, serializer: type[serializers.Serializer[Any]], **context: Any) -> dict[str, Any]:
@@ -174,9 +168,9 @@ class GenerationView(ApiView):
         return False
 
 
-def _with_etag(view: ApiView, response: Response) -> Any:
+def _with_etag(request: Request, response: Response, generation: int | None) -> Any:
     """Return 304 when the asker has this very answer, else the answer with its ETag."""
     if response.status_code != 200:
         return None
-    response["ETag"] = etag = view.etag_of(response.content)
-    return get_conditional_response(view.request._request, etag=etag, response=response)
+    response["ETag"] = etag = conditions.etag_of(response.content, generation)
+    return get_conditional_response(request._request, etag=etag, response=response)
