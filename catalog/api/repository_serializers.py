@@ -6,6 +6,7 @@ from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
 from anywhere.lib.api.serializers import In, Out, PartialIn
+from anywhere.lib.encryption import version_of
 from catalog import references
 from catalog.models import Repository, RepositoryKind
 from catalog.repositories import signatures
@@ -123,6 +124,7 @@ class RepositoryOut(Out):
     everybody = serializers.BooleanField(source="is_public")
     signed_in = serializers.SerializerMethodField()
     own_ca = serializers.SerializerMethodField()
+    secrets_version = serializers.SerializerMethodField()
     plain_http = serializers.BooleanField()
     auth_host = serializers.CharField(allow_blank=True)
     checks = serializers.SerializerMethodField()
@@ -140,6 +142,10 @@ class RepositoryOut(Out):
     def get_own_ca(self, row: Repository) -> bool:
         """Return whether it has a certificate authority of its own."""
         return bool(row.ca)
+
+    def get_secrets_version(self, row: Repository) -> str:
+        """Return a text that changes with what is not shown: user, password, certificate authority and key."""
+        return version_of(row.credentials_blob, row.ca, row.verification_key)
 
     @extend_schema_field(serializers.ChoiceField(choices=["", "provenance", "cosign"]))
     def get_checks(self, row: Repository) -> str:

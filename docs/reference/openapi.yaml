@@ -10111,6 +10111,10 @@ components:
           items:
             type: string
           readOnly: true
+        secrets_version:
+          type: string
+          description: Return a text that changes with the secrets.
+          readOnly: true
         severities:
           type: array
           items:
@@ -10156,6 +10160,7 @@ components:
       - packages
       - quiet_hours
       - secrets_set
+      - secrets_version
       - settings
       - severities
     ChannelChangeRequest:
@@ -15393,6 +15398,11 @@ components:
           type: boolean
           description: Return whether it has a certificate authority of its own.
           readOnly: true
+        secrets_version:
+          type: string
+          description: 'Return a text that changes with what is not shown: user, password,
+            certificate authority and key.'
+          readOnly: true
         plain_http:
           type: boolean
         auth_host:
@@ -15441,6 +15451,7 @@ components:
       - provider
       - refreshed_at
       - report
+      - secrets_version
       - signed_in
       - state
       - url

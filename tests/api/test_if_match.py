@@ -8,6 +8,8 @@ from django.db import transaction
 from anywhere.accounts.models import Organization
 from anywhere.lib.api.conditions import parent_of
 from anywhere.lib.api.pagination import CursorPages
+from catalog.models import ReleaseChannel
+from services.models import Service
 from tests.api.cases import ADMINISTRATOR, EVERY, INVITED, PUBLIC
 from tests.api.test_tenancy import address as address_of
 from tests.support import factories
@@ -55,6 +57,16 @@ def test_an_etag_covers_what_its_address_changes(world, path, first, second):
     client, address = factories.client(world.people["owner"]), address_of(path, world.names)
     seen = {"If-Match": client.get(address)["ETag"]}
     assert [client.patch(address, body, headers=seen).status_code for body in (first, second)] == [200, 412]
+
+
+@pytest.mark.django_db
+def test_it_covers_the_channel_that_a_service_follows(world):
+    client = factories.client(world.people["owner"])
+    address = address_of("services/<uuid:service>/channel/", world.names)
+    service = Service.objects.get(pk=world.names["service"])
+    ReleaseChannel.objects.create(package=service.package, name="edge", version=service.version)
+    seen = {"If-Match": client.get(address)["ETag"]}
+    assert [client.post(address, {"channel": name}, headers=seen).status_code for name in ("edge", "")] == [200, 412]
 
 
 @pytest.mark.django_db

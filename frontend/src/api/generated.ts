@@ -3170,6 +3170,8 @@ export interface components {
                 [key: string]: unknown;
             };
             readonly secrets_set: string[];
+            /** @description Return a text that changes with the secrets. */
+            readonly secrets_version: string;
             severities: components["schemas"]["AlertSeverityEnum"][];
             clusters: string[];
             packages: string[];
@@ -5245,6 +5247,8 @@ export interface components {
             readonly signed_in: boolean;
             /** @description Return whether it has a certificate authority of its own. */
             readonly own_ca: boolean;
+            /** @description Return a text that changes with what is not shown: user, password, certificate authority and key. */
+            readonly secrets_version: string;
             plain_http: boolean;
             auth_host: string;
             readonly checks: components["schemas"]["ChecksEnum"] | components["schemas"]["BlankEnum"];

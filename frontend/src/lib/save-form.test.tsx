@@ -1,6 +1,6 @@
 import { HttpResponse, http } from 'msw'
 import { answer, problem, server } from '../test/server'
-import { editTexts, saveForm } from './save-form'
+import { editTexts, saveForm, withSecrets } from './save-form'
 
 const opened = { name: 'Chat', quiet_hours: null, last_error: '' }
 const form = { opened, body: { name: 'Pager', quiet_hours: null } }
@@ -36,4 +36,11 @@ test('a change between comparing and saving is named too', async () => {
   answer('get', 'channels/k1/', () => (calls.length > 0 ? { ...opened, name: 'Mail' } : opened))
   await expect(saveForm('patch', 'channels/k1/', form)).rejects.toMatchObject({ detail: editTexts.changed(['name']) })
   expect(calls).toHaveLength(1)
+})
+
+test('a form with secrets is not sent when somebody has replaced them', async () => {
+  const calls = portalHas({ ...opened, secrets_version: 'b' })
+  const saved = saveForm('patch', 'channels/k1/', withSecrets({ ...form, opened: { ...opened, secrets_version: 'a' } }))
+  await expect(saved).rejects.toMatchObject({ detail: editTexts.changed(['secrets_version']) })
+  expect(calls).toEqual([])
 })

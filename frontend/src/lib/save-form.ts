@@ -6,7 +6,7 @@ import { sameJson } from './form/values'
 export const editTexts = {
   title: 'This was changed in the meantime',
   changed: (fields: string[]) =>
-    `Nothing was saved: somebody else changed ${fields.map((field) => field.replaceAll('_', ' ')).join(', ')}. ` +
+    `Nothing was saved: somebody else changed ${fields.map((field) => field.replace('secrets_version', 'secrets').replaceAll('_', ' ')).join(', ')}. ` +
     'Reload the page, and make your change again.',
 }
 
@@ -24,6 +24,12 @@ export interface Form<T> {
   /** Reads the fields from the document, where that has another shape. */
   fieldsOf?: (document: T) => object
 }
+
+/** The same form, refused also when the secrets that its document does not show have been replaced. */
+export const withSecrets = <T>(form: Form<T> & { opened: { secrets_version: string } }): Form<T> => ({
+  ...form,
+  wanted: { ...form.body, secrets_version: form.opened.secrets_version },
+})
 
 /**
  * Sends `body` unless a field of `wanted` is by now neither what the form was `opened` with nor what it is to become.

@@ -75,7 +75,7 @@ def verify(
     stop: Annotated[bool, typer.Option("--stop", help="No longer.")] = False,
 ) -> None:
     """Mark a provider as a verified publisher; for administrators of the portal."""
-    found = connected().post(f"providers/{quote(provider, safe='')}/verification/", {"verified": not stop})
+    found = connected().save("POST", f"providers/{quote(provider, safe='')}/verification/", {"verified": not stop})
     if output.options.json:
         output.document(found)
     else:

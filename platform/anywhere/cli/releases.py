@@ -14,12 +14,12 @@ from anywhere.cli.client import package_address
 from anywhere.cli.completion import ClusterOfService, Namespace, PackageName, ServiceName
 
 Version = Annotated[str, typer.Argument(help="The version.")]
-Successor = Annotated[str, typer.Option("--use", help="The version or package to use in its place.")]
+Successor = Annotated[str | None, typer.Option("--use", help="The version or package to use in its place.")]
 
 
-def _describe(package: str, version: str, **changes: str) -> None:
+def _describe(package: str, version: str, **changes: str | None) -> None:
     address = f"{package_address(package)}versions/{quote(version, safe='')}/"
-    found = connected().save("PATCH", address, changes)
+    found = connected().save("PATCH", address, {name: text for name, text in changes.items() if text is not None})
     if output.options.json:
         output.document(found)
     else:
@@ -43,8 +43,8 @@ def offer(package: PackageName, version: Version) -> None:
 def deprecate(
     package: PackageName,
     version: Version,
-    use: Successor = "",
-    reason: Annotated[str, typer.Option(help="Why; people read it before they install it.")] = "",
+    use: Successor = None,
+    reason: Annotated[str | None, typer.Option(help="Why; people read it before they install it.")] = None,
 ) -> None:
     """Say that a version should no longer be chosen; it can still be installed."""
     _describe(package, version, state="deprecated", successor=use, reason=reason)
@@ -54,7 +54,7 @@ def withdraw(
     package: PackageName,
     version: Version,
     reason: Annotated[str, typer.Option(help="Why; whoever has it installed reads it.")],
-    use: Successor = "",
+    use: Successor = None,
 ) -> None:
     """Stop new installs of a version. Services that have it keep it, and say what to do."""
     _describe(package, version, state="withdrawn", successor=use, reason=reason)

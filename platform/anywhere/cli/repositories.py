@@ -92,7 +92,7 @@ def change(
     given = {key: value for key, value in (body | _read(password_stdin, ca_file, key_file)).items() if value}
     if not given:
         raise errors.nothing_to_change("--password-stdin, --url or another option")
-    client.save("PATCH", f"repositories/{found['id']}/", given)
+    client.save("PATCH", f"repositories/{found['id']}/", given, given | {"secrets_version": found["secrets_version"]})
     return _follow(client, client.post(f"repositories/{found['id']}/refresh/"))
 
 

@@ -29,16 +29,23 @@ def updates(
     automatic: Annotated[
         bool | None, typer.Option("--automatic/--tell", help="Install them by themselves, or only tell of them.")
     ] = None,
-    window: Annotated[str, typer.Option(help='Only in these hours, such as "sat,sun 02:00-05:00 Europe/Berlin".')] = "",
+    window: Annotated[
+        str | None,
+        typer.Option(help='Only in these hours, such as "sat,sun 02:00-05:00 Europe/Berlin". Empty: at any time.'),
+    ] = None,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
     """Choose whether versions that are rolled out are installed by themselves. Without an option, show what holds."""
-    requested = {"automatic": automatic is not False, "window": window_of(window) if window else None}
+    hours = window_of(window) if window else None
     client = connected()
     address = f"services/{client.service(name, cluster, namespace)['id']}/updates/"
-    is_change = automatic is not None or window
-    found = client.save("POST", address, requested) if is_change else client.get(address)
+    if automatic is None and window is None:
+        found = client.get(address)
+    elif automatic and window is None:
+        found = client.edit("POST", address, lambda now: {"automatic": True, "window": now["window"]})
+    else:
+        found = client.save("POST", address, {"automatic": automatic is not False, "window": hours})
     if output.options.json:
         output.document(found)
         return

@@ -7,6 +7,7 @@ associated data, so every model that has such a field has a UUID primary key mad
 from __future__ import annotations
 
 import base64
+import hashlib
 import json
 import os
 from typing import Any
@@ -52,6 +53,11 @@ def unseal(blob: bytes, bound_to: str) -> Any:
             except InvalidTag:
                 raise CannotDecrypt("A stored secret does not belong to its row.") from None
     raise CannotDecrypt(f"The key {wanted.decode(errors='replace')!r} that sealed a stored secret is not given.")
+
+
+def version_of(blob: bytes | memoryview | None, *texts: str) -> str:
+    """Return a text that changes whenever a sealed value is written or a text differs, and reveals no secret."""
+    return hashlib.sha256(bytes(blob or b"") + json.dumps(texts).encode()).hexdigest()[:16]
 
 
 class SealedField(models.BinaryField):

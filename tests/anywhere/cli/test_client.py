@@ -65,7 +65,7 @@ class Server:
                 preconditions.append(self.headers.get("If-Match"))
                 self.do_GET()
 
-            do_DELETE = do_POST  # noqa: N815
+            do_DELETE = do_PATCH = do_PUT = do_POST  # noqa: N815
 
             def log_message(self, *arguments: Any) -> None:
                 """Write nothing."""
@@ -417,6 +417,37 @@ def test_an_edit_is_refused_when_somebody_has_just_set_the_same_field(serve):
     with pytest.raises(CliError) as refused:
         client(server).save("POST", "things/1/", {"name": "mine"})
     assert (refused.value.exit_code, "name" in refused.value.detail, len(server.changes)) == (REFUSED, True, 1)
+
+
+HOURS = {"days": ["sun"], "from": "02:00", "to": "05:00", "time_zone": "UTC"}
+ANYTHING = {
+    "id": "1", "name": "web", "namespace": "shop", "email": "", "time_zone": "UTC", "labels": {}, "version": "1.0.0",
+    "channel": "", "update": None, "automatic": True, "window": HOURS, "corrections": {}, "quiet_hours": None,
+}  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("arguments", "body"),
+    [
+        ("account --name Mira", {"name": "Mira"}),
+        ("alerts quiet web off", {"quiet_hours": None}),
+        ("catalog correct web --title Shop", {"title": "Shop"}),
+        ("catalog deprecate web 1.0.0 --use 2.0.0", {"state": "deprecated", "successor": "2.0.0"}),
+        ("catalog promote web 1.0.0 --channel edge", {"name": "edge", "version": "1.0.0"}),
+        ("catalog verify acme", {"verified": True}),
+        ("clusters set web --log-link=", {"log_link": ""}),
+        ("services follow web edge", {"channel": "edge"}),
+        ("services label web team=shop", {"labels": {"team": "shop"}}),
+        ("services updates web --automatic", {"automatic": True, "window": HOURS}),
+        ("services updates web --window=", {"automatic": True, "window": None}),
+    ],
+)
+def test_an_edit_names_the_etag_that_was_read_and_resets_nothing_else(serve, arguments, body):
+    server = serve(lambda path: (200, {**ANYTHING, "results": [ANYTHING]}))
+    command = start(server, *arguments.split(), "--json")
+    _, stderr = command.communicate(timeout=30)
+    assert (command.returncode, [sent for _, sent in server.changes]) == (0, [body]), stderr
+    assert server.preconditions == [f'"{len(server.seen) - 1}"']
 
 
 @pytest.mark.parametrize("verb", ["retry", "uninstall"])

@@ -13,6 +13,7 @@ const chat: Channel = {
   enabled: true,
   settings: { url: '' },
   secrets_set: ['url'],
+  secrets_version: 'v1',
   severities: ['critical', 'warning'],
   clusters: [],
   packages: [],

@@ -1,4 +1,5 @@
 import { screen, waitFor, within } from '@testing-library/react'
+import { editTexts } from '../../lib/save-form'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
@@ -67,6 +68,16 @@ test('withdrawing says what becomes of running services, needs a reason, and can
     { state: 'withdrawn', reason: 'It loses data.', successor: '2.0.0' },
     { state: 'listed', reason: '', successor: '' },
   ])
+})
+
+test('an Undo that would overwrite the change of somebody else is refused, and that is shown', async () => {
+  const done = answer('patch', `${place}versions/1.0.0/`, version('1.0.0', 'deprecated'))
+  answer('get', `${place}versions/1.0.0/`, () => version('1.0.0', done.length > 0 ? 'withdrawn' : 'listed'))
+  const { user } = renderAt('/p/acme/packages/shop')
+  await user.click(within(await choose(user, '1.0.0', 'Deprecate…')).getByRole('button', { name: 'Deprecate' }))
+  await user.click(await screen.findByRole('button', { name: 'Undo' }))
+  expect(await screen.findByText(editTexts.changed(['state']))).toBeInTheDocument()
+  expect(done).toHaveLength(1)
 })
 
 test('a channel is moved to another version, and removed after a question', async () => {

@@ -30,6 +30,7 @@ const charts: Repository = {
   everybody: false,
   signed_in: true,
   own_ca: false,
+  secrets_version: 'v1',
   plain_http: false,
   auth_host: '',
   checks: '',

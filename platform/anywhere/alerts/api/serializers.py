@@ -13,6 +13,7 @@ from anywhere.alerts.models import Alert, Channel, ChannelKind, Event, NoticeSta
 from anywhere.alerts.senders import SENDERS
 from anywhere.lib.api.clock_fields import HoursIn, TimeZoneField
 from anywhere.lib.api.serializers import In, Out
+from anywhere.lib.encryption import version_of
 
 STATES = ("open", "resolved")
 MAX_FILTERS = 100
@@ -220,6 +221,7 @@ class ChannelOut(Out):
     enabled = serializers.BooleanField()
     settings = serializers.SerializerMethodField()
     secrets_set = serializers.SerializerMethodField()
+    secrets_version = serializers.SerializerMethodField()
     severities = serializers.ListField(child=serializers.ChoiceField(choices=Severity.choices))
     clusters = serializers.ListField(child=serializers.UUIDField())
     packages = serializers.ListField(child=serializers.CharField())
@@ -238,6 +240,10 @@ class ChannelOut(Out):
     def get_secrets_set(self, row: Channel) -> list[str]:
         """Return the names of the secrets that are set."""
         return sorted(name for name, value in row.known_secrets().items() if value)
+
+    def get_secrets_version(self, row: Channel) -> str:
+        """Return a text that changes with the secrets."""
+        return version_of(row.secrets_blob)
 
 
 class DeliveredOut(Out):

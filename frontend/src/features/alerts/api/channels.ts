@@ -2,7 +2,7 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Channel, ChannelKind, Page } from '../../../api/types'
-import { saveForm } from '../../../lib/save-form'
+import { saveForm, withSecrets } from '../../../lib/save-form'
 
 export const channelsQuery = (org: string) =>
   queryOptions({
@@ -34,7 +34,7 @@ export function useChannels(org: string) {
     }),
     edit: useMutation({
       mutationFn: (form: { opened: Channel; body: ChannelDraft | Pick<Channel, 'enabled'> }) =>
-        saveForm<Channel>('patch', `channels/${form.opened.id}/`, form),
+        saveForm<Channel>('patch', `channels/${form.opened.id}/`, withSecrets(form)),
       ...done,
     }),
     remove: useMutation({ mutationFn: (id: string) => api.delete<void>(`channels/${id}/`), ...done }),

@@ -13,6 +13,7 @@ const channel: Channel = {
   enabled: true,
   settings: { to: ['a@example.com', 'b@example.com'] },
   secrets_set: [],
+  secrets_version: 'v1',
   severities: [],
   clusters: ['c1', 'c2'],
   packages: [],

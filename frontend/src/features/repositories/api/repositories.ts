@@ -3,7 +3,7 @@ import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query
 import { api } from '../../../api/client'
 import type { Operation, Page, Repository, RepositoryReport, Suggestion } from '../../../api/types'
 import { operationEnd } from '../../../lib/operation-end'
-import { saveForm } from '../../../lib/save-form'
+import { saveForm, withSecrets } from '../../../lib/save-form'
 
 export const repositoriesQuery = (org: string) =>
   queryOptions({
@@ -48,7 +48,7 @@ export function useRepositories(org: string) {
     }),
     change: useMutation({
       mutationFn: (form: { opened: Repository; body: RepositoryDraft }) =>
-        saveForm('patch', `repositories/${form.opened.id}/`, form),
+        saveForm('patch', `repositories/${form.opened.id}/`, withSecrets(form)),
       onSuccess: changed,
     }),
     /** Ends with the operation, so that its result can be shown. */
