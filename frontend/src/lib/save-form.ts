@@ -3,10 +3,12 @@ import { api, asProblem, lastTag, Problem } from '../api/client'
 import type { Json } from '../api/types'
 import { sameJson } from './form/values'
 
+const wordsOf = (field: string) => (field === 'secrets_version' ? 'the secrets' : field.replaceAll('_', ' '))
+
 export const editTexts = {
   title: 'This was changed in the meantime',
   changed: (fields: string[]) =>
-    `Nothing was saved: somebody else changed ${fields.map((field) => field.replace('secrets_version', 'secrets').replaceAll('_', ' ')).join(', ')}. ` +
+    `Nothing was saved: somebody else changed ${fields.map(wordsOf).join(', ')}. ` +
     'Reload the page, and make your change again.',
 }
 
