@@ -19,27 +19,19 @@ from services.live.metrics import read_metrics
 from services.rules.metrics.panels import KINDS, UNITS
 
 
-class NumbersOut(serializers.ListField):
-    """Numbers as they are: thousands of them, of which none needs a look."""
-
-    def to_representation(self, data: Any) -> Any:
-        """Return them."""
-        return data
-
-
 class NumbersRenderer(JSONRenderer):
     """JSON by orjson, which writes numbers several times as fast."""
 
     def render(self, data: Any, *_: Any, **__: Any) -> bytes:
         """Return the document; what orjson does not know is written as by the other addresses."""
-        return orjson.dumps(data, default=self.encoder_class().default)
+        return orjson.dumps(data, default=self.encoder_class().default, option=orjson.OPT_UTC_Z)
 
 
 class SeriesOut(Out):
     """A line of a plot: a value for each of `times`, null for a gap. `limit` marks a request, limit or size."""
 
     label = serializers.CharField()  # type: ignore[assignment]
-    values = NumbersOut(child=serializers.FloatField(allow_null=True))
+    values = serializers.ListField(child=serializers.FloatField(allow_null=True))
     limit = serializers.BooleanField()
 
 
@@ -106,7 +98,7 @@ class MetricsOut(Out):
     source = serializers.CharField(allow_blank=True)  # type: ignore[assignment]
     to = serializers.DateTimeField()
     step = serializers.IntegerField(help_text="Seconds between two times.")
-    times = NumbersOut(child=serializers.IntegerField(), help_text="In seconds since 1970; at most 300.")
+    times = serializers.ListField(child=serializers.IntegerField(), help_text="In seconds since 1970; at most 300.")
     panels = PanelOut(many=True)
     marks = MarkOut(many=True)
     now = NowOut()
@@ -136,4 +128,5 @@ class ServiceMetrics(ApiView):
         service = access.get_measured_service(request.user, id)
         start, end = read_span(request.query_params)
         panels = frozenset(filter(None, request.query_params.getlist("panel")))
-        return self.show(MetricsOut, read_metrics(service, start, end, panels))
+        # It has the shape of MetricsOut already; a serializer would visit each of its thousands of numbers.
+        return Response(read_metrics(service, start, end, panels))

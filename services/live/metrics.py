@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import UTC, datetime
-from functools import partial
+from functools import cache, partial
 from itertools import islice
 from typing import Any
 
@@ -24,13 +24,13 @@ from services.models import Service
 from services.rules.metrics.grid import Grid, Values
 from services.rules.metrics.hints import why_empty
 from services.rules.metrics.members import Members, members_of
-from services.rules.metrics.panels import SIZE_OF, Panel, Query, common_panels, package_panels, series_label
+from services.rules.metrics.panels import SIZE_OF, Panel, common_panels, package_panels, series_label
 from services.selectors.effective_values import merged_values
 from services.selectors.marks import marks
 from services.selectors.monitoring import Endpoint, endpoint_of, neighbours
 
 TOTAL_SECONDS = 12.0  # for everything together
-MAX_CONNECTIONS = 6
+THREADS = 6
 CACHE_SECONDS = 15
 VOLUME_CACHE_SECONDS = 60
 
@@ -50,16 +50,18 @@ def read_metrics(service: Service, start: float, end: float, wanted: Collection[
     """
     grid = Grid.covering(start, end)
     key = f"metrics:{service.pk}:{service.generation}:{service.version_id}:{service.cluster_id}:{grid}:{sorted(wanted)}"
-    found = kept(key, CACHE_SECONDS, partial(_read, service, grid, wanted))
+    read_marks = cache(partial(marks, service, grid.start, grid.end + grid.step))
+    found = kept(key, CACHE_SECONDS, partial(_read, service, grid, wanted, meanwhile=read_marks))
     return {
         "state": found["state"], "detail": found["detail"], "source": found["source"],
         "from": datetime.fromtimestamp(grid.start, UTC), "to": datetime.fromtimestamp(grid.end, UTC),
         "step": grid.step, "times": grid.times, "panels": found["panels"],
-        "marks": marks(service, grid.start, grid.end + grid.step), "now": found["now"], "hint": found.get("hint"),
+        "marks": read_marks(), "now": found["now"], "hint": found.get("hint"),
     }  # fmt: skip
 
 
-def _read(service: Service, grid: Grid, wanted: Collection[str]) -> dict[str, Any]:
+def _read(service: Service, grid: Grid, wanted: Collection[str], meanwhile: Callable[[], object]) -> dict[str, Any]:
+    """Return plots and usage; `meanwhile` is called while Prometheus works."""
     seen = service.objects_seen or {}
     members, endpoint, ends = members_of(seen), endpoint_of(service.cluster), time.monotonic() + TOTAL_SECONDS
     panels = _panels(service, members, grid.step) if endpoint and members.pods else []
@@ -68,9 +70,11 @@ def _read(service: Service, grid: Grid, wanted: Collection[str]) -> dict[str, An
     usage: Usage = usage_of(None, [])
     try:
         access = access_of(service.cluster)
-        with open_cluster(access, cancelled=lambda: time.monotonic() > ends) as gateways:
+        with open_cluster(access, cancelled=lambda: time.monotonic() > ends) as gateways, ContextPool(THREADS) as pool:
             source = Source(gateways.kubernetes, endpoint, service, others, ends) if endpoint else None
-            usage, answers = _ask(gateways.kubernetes, source, service, members, panels, grid)
+            asked = pool.submit(_ask, pool, source, panels, grid)
+            meanwhile()  # in this thread, which has its connections to the database and the cache already
+            usage, answers = _usage(gateways.kubernetes, service, members), asked.result()
             has_series = any(one.series for answered in answers for one in answered)
             measured = {} if has_series else _measured(gateways.kubernetes, service, members)
     except (GatewayError, ClusterNotReady) as error:
@@ -97,28 +101,20 @@ def _panels(service: Service, members: Members, step: int) -> list[Panel]:
     return common_panels(service.namespace, members, step) + own
 
 
-def _ask(
-    kubernetes: KubernetesGateway, source: Source | None, service: Service, members: Members, panels: Sequence[Panel],
-    grid: Grid,
-) -> tuple[Usage, list[list[Answered]]]:  # fmt: skip
-    """Return what is used now, which is the same for every range, and for each panel the answers to its queries."""
-    key = f"usage:{service.pk}:{service.generation}:{members}"
+def _ask(pool: ContextPool, source: Source | None, panels: Sequence[Panel], grid: Grid) -> list[list[Answered]]:
+    """Return for each panel the answers to its queries: by one request, or by one each when that does not work."""
     queries = [(query, panel.of_package) for panel in panels for query in panel.queries]
-    with ContextPool(MAX_CONNECTIONS) as pool:
-        found = pool.submit(_answers, pool, source, queries, grid)
-        # In this thread, which has its connection to the cache already.
-        usage = kept(key, CACHE_SECONDS, partial(read_usage, kubernetes, service.namespace, members))
-        answers = iter(found.result())
-        return usage, [list(islice(answers, len(panel.queries))) for panel in panels]
+    found: Iterable[Answered] = ()
+    if source and queries:
+        found = source.ask_together(queries, grid) or pool.map(lambda pair: source.ask(*pair, grid), queries)
+    answers = iter(found)
+    return [list(islice(answers, len(panel.queries))) for panel in panels]
 
 
-def _answers(
-    pool: ContextPool, source: Source | None, queries: Sequence[tuple[Query, bool]], grid: Grid
-) -> list[Answered]:
-    """Return the answer to each (query, of_package): by one request, or by one each when that does not work."""
-    if source is None or not queries:
-        return []
-    return source.ask_together(queries, grid) or list(pool.map(lambda pair: source.ask(*pair, grid), queries))
+def _usage(kubernetes: KubernetesGateway, service: Service, members: Members) -> Usage:
+    """Return what is used now, which is the same for every range."""
+    key = f"usage:{service.pk}:{service.generation}:{members}"
+    return kept(key, CACHE_SECONDS, partial(read_usage, kubernetes, service.namespace, members))
 
 
 def _measured(kubernetes: KubernetesGateway, service: Service, members: Members) -> dict[str, Fill]:

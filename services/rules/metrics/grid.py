@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -38,18 +37,28 @@ class Grid:
 
     def align(self, points: Sequence[Sequence[Any]]) -> Values:
         """Return a value for each time of [time, "value"] pairs, None where there is none or no finite number."""
-        count = (self.end - self.start) // self.step + 1
-        if len(points) == count and (points[0][0], points[-1][0]) == (self.start, self.end):  # the usual case: no gap
-            with suppress(ValueError, TypeError):  # JSON has no NaN and no Inf
-                numbers: list[Any] = orjson.loads(f"[{','.join([text for _, text in points])}]")
-                if len(numbers) == count and math.isfinite(sum(numbers)):
-                    return numbers
-        values: Values = [None] * count
+        times = range(self.start, self.end + 1, self.step)
+        values: Values = [None] * len(times)
+        if points and points[0][0] in times:  # the usual case: one run of finite numbers, which are parsed at once
+            first = times.index(points[0][0])
+            run = times[first : first + len(points)]
+            if len(run) == len(points) and run[-1] == points[-1][0] and (numbers := _finite_numbers(points)):
+                values[first : first + len(points)] = numbers
+                return values
         for moment, text in points:
             place, value = round((float(moment) - self.start) / self.step), float(text)
             if 0 <= place < len(values) and math.isfinite(value):
                 values[place] = value
         return values
+
+
+def _finite_numbers(points: Sequence[Sequence[Any]]) -> Values:
+    """Return the values of the points; none when one is not a finite number, which JSON does not have."""
+    try:
+        numbers = orjson.loads(f"[{','.join([text for _, text in points])}]")
+        return numbers if len(numbers) == len(points) and math.isfinite(sum(numbers)) else []
+    except (TypeError, ValueError):
+        return []
 
 
 def _points(start: float, end: float, step: int) -> int:

@@ -16,6 +16,7 @@ from catalog.actions import publish_archive
 from catalog.bundled import pack_folder
 from catalog.errors import InvalidPackage
 from practice.simulated import STDOUT, Pretended
+from services.api.metrics import MetricsOut
 from services.live import metrics
 from services.models import Sighting
 from services.selectors.monitoring import OWN_PROMETHEUS
@@ -386,6 +387,7 @@ def test_the_address_answers_as_described(there):
     document = answer.json()
     assert answer.status_code == 200 and document["step"] == 300 and document["from"] < document["to"]
     assert [panel["id"] for panel in document["panels"]] == ["cpu"]
+    assert document == MetricsOut(document).data and document["to"].endswith("Z")
 
 
 def through_rest(there, made):

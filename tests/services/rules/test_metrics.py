@@ -34,6 +34,8 @@ def test_gaps_are_null():
     assert grid.align(whole) == grid.times
     assert grid.align([*whole[:-1], [grid.end, "-Inf"]]) == [*grid.times[:-1], None]
     assert grid.align([[at + grid.step, text] for at, text in whole]) == [None, *grid.times[:-1]]
+    assert grid.align(whole[2:4]) == [None, None, 360, 390, None, None]
+    assert grid.align([whole[1], whole[3]]) == [None, 330, None, 390, None, None]
 
 
 def workload(kind, name, *pods):
