@@ -77,7 +77,7 @@ def _remove(space: str) -> None:
     """Return when no pod of the namespace runs any more."""
     kubectl("delete", "statefulsets,deployments,jobs", "--all", "-n", space, "--cascade=orphan")
     kubectl("delete", "replicasets", "--all", "-n", space, "--cascade=orphan")
-    kubectl("delete", "pods", "--all", "-n", space, "--grace-period=1")
+    kubectl("delete", "pods", "--all", "-n", space, "--grace-period=1", seconds=PATIENCE)  # a peer may take a minute
     kubectl("delete", "namespace", space, "--wait=false")
 
 

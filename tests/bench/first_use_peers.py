@@ -82,7 +82,7 @@ SUBMIT = (
     f"--conf spark.kubernetes.container.image={SPARK} "
     "--conf spark.driver.host=$(POD_IP) --conf spark.executor.instances=1 "
     "--conf spark.kubernetes.namespace={{ .Release.Namespace }} --conf spark.kubernetes.executor.request.cores=250m "
-    "/tmp/main.py"
+    "--conf spark.authenticate=true --conf spark.network.crypto.enabled=true /tmp/main.py"  # as the package has it
 )
 DRIVER = {"name": "driver", "image": SPARK, "env": _environment(PROGRAM=PROGRAM), "command": ["sh", "-c", SUBMIT]}
 PLAIN_SPARK_JOB = {
