@@ -106,7 +106,7 @@ def _ask(pool: ContextPool, source: Source | None, panels: Sequence[Panel], grid
     queries = [(query, panel.of_package) for panel in panels for query in panel.queries]
     found: Iterable[Answered] = ()
     if source and queries:
-        found = source.ask_together(queries, grid) or pool.map(lambda pair: source.ask(*pair, grid), queries)
+        found = source.ask_together(queries, grid) or pool.map(lambda pair: source.ask(pair[0], pair[1], grid), queries)
     answers = iter(found)
     return [list(islice(answers, len(panel.queries))) for panel in panels]
 
