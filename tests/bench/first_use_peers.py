@@ -1,8 +1,8 @@
 """Our packages, each with a chart of others that gives the same number of the same servers.
 
-Few charts of JupyterLab, Spark and MLServer work without an image or an operator of their own, and those wait before
-their first probe. So these packages also have a plain peer: our image with nothing but the server's command and a
-readiness probe of Kubernetes' defaults. All known charts of Spark jobs need an operator.
+Few charts of JupyterLab, Spark and MLServer work without an image or an operator of their own, and those have another
+shape or delay their first probe. So these packages also have a plain peer: our image with nothing but the server's
+command and a readiness probe of Kubernetes' defaults. No chart of a Spark job that needs no operator is known to us.
 """
 
 from __future__ import annotations

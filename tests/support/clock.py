@@ -28,6 +28,6 @@ class SkippingClock(Clock):
 
 
 def set_database_clock(hours: float) -> None:
-    """Have the database's clock be set forward: what was noted before seems that much earlier."""
+    """Simulate setting the database's clock forward by moving the stored times of all operations back."""
     moments = ("created_at", "started_at", "deadline_at", "next_attempt_at", "lease_expires_at")
     Operation.objects.update(**{name: F(name) - timedelta(hours=hours) for name in moments})

@@ -32,7 +32,7 @@ def off(kind: str, name: str = "") -> Iterator[None]:
 
 
 def _keep_routes(node: str) -> None:
-    """Give each route of this host through a node a fallback that stays while the node is off.
+    """Add a fallback for each route of this host through a node; it stays while the node is off.
 
     A tool that removes the route to a node's pods sends what clients still address to them to the default gateway.
     With the fallback these connections get no answer, as in a real network. It goes when the cluster's interface goes.
