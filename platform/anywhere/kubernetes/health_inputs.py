@@ -1,9 +1,12 @@
-"""What the health rules read of each kind: objects are cut to it, so that a whole cluster fits into memory."""
+"""Cuts objects to what the health rules read, so that a whole cluster fits into memory.
+
+A row of `kinds` names the fields with `keep`. The functions for single kinds are for what depends on an object's state.
+"""
 
 from __future__ import annotations
 
 import sys
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from functools import lru_cache
 from typing import Any
 
@@ -12,6 +15,7 @@ from anywhere.kubernetes.objects import is_running_and_ready
 from anywhere.lib import pod_resources
 
 Kept = dict[str, Any]
+Trim = Callable[[Mapping[str, Any]], Kept]
 MAX_MESSAGE = 1000
 _LABELS = ("pod-template-hash", "controller-revision-hash", "app.kubernetes.io/component")
 
@@ -76,40 +80,40 @@ def _trimmed(obj: Mapping[str, Any], spec: Kept, status: Kept) -> Kept:
     return {"apiVersion": api_version, "kind": kind, "metadata": metadata(obj), "spec": spec, "status": status}
 
 
-_COUNTS = ("observedGeneration", "replicas", "updatedReplicas", "readyReplicas", "availableReplicas")
+def keep(*, spec: str = "", status: str = "", conditions: tuple[str, ...] = ()) -> Trim:
+    """Return a function that keeps an object's metadata and these paths of its spec and status.
+
+    Paths are separated by spaces, their keys by dots; a path leads through every item of a list: "rules.host".
+    Of a list named `conditions` only these types are kept, or all when none is given.
+    """
+    of_spec, of_status = _tree(spec), _tree(status)
+
+    def select(value: Any, tree: Kept) -> Any:
+        if tree and isinstance(value, list):
+            return [select(item, tree) for item in value]
+        if not tree or not isinstance(value, Mapping):
+            return _intern(value)
+        return {
+            key: _conditions_of(value, *conditions) if key == "conditions" else select(value[key], below)
+            for key, below in tree.items()
+            if key in value
+        }
+
+    def trim(obj: Mapping[str, Any]) -> Kept:
+        kept_spec, kept_status = pick(obj.get("spec"), *of_spec), pick(obj.get("status"), *of_status)
+        return _trimmed(obj, select(kept_spec, of_spec), select(kept_status, of_status))
+
+    return trim
 
 
-def deployment(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of a Deployment."""
-    status = obj.get("status") or {}
-    kept = pick(status, *_COUNTS) | {"conditions": _conditions_of(status, "Progressing", "ReplicaFailure", "Available")}
-    return _trimmed(obj, pick(obj.get("spec"), "replicas", "paused"), kept)
-
-
-def stateful_set(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of a StatefulSet."""
-    spec = obj.get("spec") or {}
-    kept = pick(spec, "replicas", "updateStrategy")
-    templates = [
-        {"metadata": {"name": (t.get("metadata") or {}).get("name")}} for t in spec.get("volumeClaimTemplates") or ()
-    ]
-    if templates:
-        kept["volumeClaimTemplates"] = templates
-    status = pick(obj.get("status"), *_COUNTS, "currentReplicas", "currentRevision", "updateRevision")
-    return _trimmed(obj, kept, status)
-
-
-def daemon_set(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of a DaemonSet."""
-    keys = ("observedGeneration", "numberReady", "desiredNumberScheduled", "updatedNumberScheduled", "numberAvailable")
-    return _trimmed(obj, pick(obj.get("spec"), "updateStrategy"), pick(obj.get("status"), *keys))
-
-
-def job(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of a Job."""
-    status = obj.get("status") or {}
-    kept = pick(status, "failed", "succeeded", "active", "ready", "startTime") | {"conditions": _conditions_of(status)}
-    return _trimmed(obj, pick(obj.get("spec"), "suspend", "completions"), kept)
+def _tree(paths: str) -> Kept:
+    """Return {"a": {"b": {}, "c": {}}} for "a.b a.c"."""
+    tree: Kept = {}
+    for path in paths.split():
+        node = tree
+        for key in path.split("."):
+            node = node.setdefault(sys.intern(key), {})
+    return tree
 
 
 def claim(obj: Mapping[str, Any]) -> Kept:
@@ -127,40 +131,15 @@ def claim(obj: Mapping[str, Any]) -> Kept:
     return kept
 
 
-def _addresses(status: Any) -> Kept:
-    given = ((status or {}).get("loadBalancer") or {}).get("ingress") or ()
-    return {"loadBalancer": {"ingress": [pick(one, "ip", "hostname") for one in given]}} if given else {}
-
-
 def service(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of a Service."""
+    """Return what is read of a Service; ports and addresses matter only for a load balancer."""
     spec = obj.get("spec") or {}
     kept = pick(spec, "type")
     if spec.get("type") == "LoadBalancer":
         kept["ports"] = [pick(port, "name", "port") for port in spec.get("ports") or ()]
-    return _trimmed(obj, kept, _addresses(obj.get("status")))
-
-
-def ingress(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of an Ingress."""
-    spec = obj.get("spec") or {}
-    kept = {
-        "rules": [pick(rule, "host") for rule in spec.get("rules") or ()],
-        "tls": [{"hosts": list(one.get("hosts") or ())} for one in spec.get("tls") or ()],
-    }
-    return _trimmed(obj, kept, _addresses(obj.get("status")))
-
-
-def http_route(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of an HTTPRoute: where it leads, and what each Gateway says of it."""
-    spec = pick(obj.get("spec"), "parentRefs", "hostnames")
-    rules = (obj.get("spec") or {}).get("rules") or ()
-    spec["rules"] = [{"matches": [pick(match, "path") for match in rule.get("matches") or ()]} for rule in rules]
-    parents = [
-        pick(one, "parentRef") | {"conditions": _conditions_of(one, "Accepted", "ResolvedRefs")}
-        for one in (obj.get("status") or {}).get("parents") or ()
-    ]
-    return _trimmed(obj, spec, {"parents": parents})
+    given = ((obj.get("status") or {}).get("loadBalancer") or {}).get("ingress") or ()
+    status = {"loadBalancer": {"ingress": [pick(one, "ip", "hostname") for one in given]}} if given else {}
+    return _trimmed(obj, kept, status)
 
 
 def _container(one: Mapping[str, Any]) -> Kept:
@@ -249,22 +228,6 @@ def event(obj: Mapping[str, Any]) -> Kept:
     kept["involvedObject"] = pick(target, "kind", "name", "uid", "namespace")
     kept["metadata"] = metadata(obj)
     return kept
-
-
-def cron_job(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of a CronJob."""
-    status = obj.get("status") or {}
-    kept = pick(status, "lastScheduleTime", "lastSuccessfulTime")
-    if status.get("active"):
-        kept["active"] = [pick(one, "name") for one in status["active"]]
-    return _trimmed(obj, pick(obj.get("spec"), "suspend"), kept)
-
-
-def replica_set(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of a ReplicaSet or ReplicationController."""
-    status = obj.get("status") or {}
-    kept = pick(status, *_COUNTS) | {"conditions": _conditions_of(status, "ReplicaFailure")}
-    return _trimmed(obj, pick(obj.get("spec"), "replicas"), kept)
 
 
 _OLD_CONDITIONS = "autoscaling.alpha.kubernetes.io/conditions"  # where autoscaling/v1 has them

@@ -1,7 +1,6 @@
 """The registry of Kubernetes kinds: one row says everything that the portal knows of a kind. Pure.
 
-To add a kind: a row here, its rule in `health`, what the rule reads in `health_inputs`, and the rule's cases.
-A kind that the portal's account may not read yet also needs a right, with its reason, in `clusters/rules/access.py`.
+To add a kind: a row here, its rule in `health`, and the rule's cases.
 """
 
 from __future__ import annotations
@@ -23,10 +22,10 @@ from anywhere.kubernetes.health import (
     storage,
     workloads,
 )
+from anywhere.kubernetes.health_inputs import Trim, keep
 from anywhere.kubernetes.objects import Raw, kind_of, mapping_at, text_at, value_at
 
 HealthRule = Callable[[Raw, datetime | None], Health]
-Trim = Callable[[Raw], dict[str, Any]]
 
 
 @dataclass(frozen=True)
@@ -81,7 +80,8 @@ class Kind:
     `plural`: where it is not the kind in lowercase with an s. `older_versions` of the API are understood too.
     `owner`: the kind whose controller makes these objects, where it is always the same one.
     `health`: its rule; without one, an object is well when it is there. `trim`: what is kept of an object in memory.
-    `watched`: on every cluster; other kinds with a health rule only where a release has one.
+    `watched`: on every cluster, so accounts get the right to read it; other kinds with a health rule are watched only
+    where a release has one, with the rights that its install asked for.
     `awaited`: an operation waits until such an object works; for others it is enough that Helm applied them.
     `auxiliary`: it only supports other objects, so a service is well while it is starting.
     `pods`: which ones it asks for, None when it runs none.
@@ -107,36 +107,52 @@ class Kind:
 
 
 _RANDOM = "-[a-z0-9]{5}"  # what the API server appends to a generated name
+_COUNTS = "observedGeneration replicas updatedReplicas readyReplicas availableReplicas"
+_REPLICA_SET = keep(spec="replicas", status=f"{_COUNTS} conditions", conditions=("ReplicaFailure",))
 
 KINDS = (
     # Workloads. Of several with one name, the first kind is the one that a package speaks of.
     Kind(
-        "StatefulSet", "apps/v1", health=workloads.stateful_set, trim=health_inputs.stateful_set,
+        "StatefulSet", "apps/v1", health=workloads.stateful_set,
+        trim=keep(
+            spec="replicas updateStrategy volumeClaimTemplates.metadata.name",
+            status=f"{_COUNTS} currentReplicas currentRevision updateRevision",
+        ),
         watched=True, awaited=True, pods=Pods(count="replicas", rolled_out=True, name_suffix="-[0-9]+"),
     ),
     Kind(
-        "Deployment", "apps/v1", health=workloads.deployment, trim=health_inputs.deployment,
+        "Deployment", "apps/v1", health=workloads.deployment,
+        trim=keep(
+            spec="replicas paused", status=f"{_COUNTS} conditions",
+            conditions=("Progressing", "ReplicaFailure", "Available"),
+        ),
         watched=True, awaited=True, pods=Pods(count="replicas", rolled_out=True, name_suffix=f"-[a-z0-9]+{_RANDOM}"),
     ),
     Kind(
-        "DaemonSet", "apps/v1", health=workloads.daemon_set, trim=health_inputs.daemon_set,
+        "DaemonSet", "apps/v1", health=workloads.daemon_set,
+        trim=keep(
+            spec="updateStrategy",
+            status="observedGeneration numberReady desiredNumberScheduled updatedNumberScheduled numberAvailable",
+        ),
         watched=True, awaited=True,
         pods=Pods(rolled_out=True, name_suffix=_RANDOM),  # one pod stands for those of all nodes
     ),
     Kind(
-        "ReplicaSet", "apps/v1", owner="Deployment", health=workloads.replica_set, trim=health_inputs.replica_set,
+        "ReplicaSet", "apps/v1", owner="Deployment", health=workloads.replica_set, trim=_REPLICA_SET,
         awaited=True, pods=Pods(count="replicas", name_suffix=_RANDOM),
     ),
     Kind(
-        "ReplicationController", "v1", health=workloads.replica_set, trim=health_inputs.replica_set,
+        "ReplicationController", "v1", health=workloads.replica_set, trim=_REPLICA_SET,
         awaited=True, pods=Pods(count="replicas"),
     ),
     Kind(
-        "Job", "batch/v1", owner="CronJob", health=jobs.job, trim=health_inputs.job,
+        "Job", "batch/v1", owner="CronJob", health=jobs.job,
+        trim=keep(spec="suspend completions", status="failed succeeded active ready startTime conditions"),
         watched=True, awaited=True, pods=Pods(count="parallelism", lasting=False, name_suffix="-([0-9]+-)?[a-z0-9]{5}"),
     ),
     Kind(
-        "CronJob", "batch/v1", health=jobs.cron_job, trim=health_inputs.cron_job,
+        "CronJob", "batch/v1", health=jobs.cron_job,
+        trim=keep(spec="suspend", status="lastScheduleTime lastSuccessfulTime active.name"),
         pods=Pods(
             ("spec", "jobTemplate", "spec", "template"), default=0, lasting=False, name_suffix=f"-[0-9]+{_RANDOM}",
         ),
@@ -165,10 +181,17 @@ KINDS = (
     # Addresses.
     Kind("Service", "v1", health=network.service, trim=health_inputs.service, watched=True),
     Kind(
-        "Ingress", "networking.k8s.io/v1", "ingresses", health=network.ingress, trim=health_inputs.ingress,
+        "Ingress", "networking.k8s.io/v1", "ingresses", health=network.ingress,
+        trim=keep(spec="rules.host tls.hosts", status="loadBalancer.ingress.ip loadBalancer.ingress.hostname"),
         watched=True,
     ),
-    Kind("HTTPRoute", "gateway.networking.k8s.io/v1", health=network.http_route, trim=health_inputs.http_route),
+    Kind(
+        "HTTPRoute", "gateway.networking.k8s.io/v1", health=network.http_route,
+        trim=keep(
+            spec="parentRefs hostnames rules.matches.path", status="parents.parentRef parents.conditions",
+            conditions=("Accepted", "ResolvedRefs"),
+        ),
+    ),
     Kind("IngressClass", "networking.k8s.io/v1", "ingressclasses", namespaced=False),
     Kind("NetworkPolicy", "networking.k8s.io/v1", "networkpolicies"),
     Kind("Endpoints", "v1", "endpoints", owner="Service"),

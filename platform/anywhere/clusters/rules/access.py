@@ -10,14 +10,15 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import asdict, dataclass
 from functools import cache
+from itertools import product
 from typing import Any
 
 import yaml
 
-from anywhere.kubernetes.kinds import SCALABLE, groups, named, plurals
+from anywhere.kubernetes.kinds import KINDS, SCALABLE, Kind, group_of, groups, named, plurals
 
 SYSTEM_NAMESPACE = "anywhere-system"
 LABELS = {"app.kubernetes.io/name": "anywhere", "app.kubernetes.io/managed-by": "anywhere"}
@@ -76,7 +77,7 @@ def _rule_for(kinds: tuple[str, ...], verbs: tuple[str, ...], why: str, without:
 
 # Not `kinds.WORKLOADS`: that has another order and ReplicationController, so it would change the roles in clusters.
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
-NAMESPACED = (
+_NAMESPACED = (
     AccessRule(
         groups(*_WORKLOADS),
         plurals(*_WORKLOADS) + tuple(f"{named(kind).resource.plural}/scale" for kind in _WORKLOADS if kind in SCALABLE),
@@ -204,7 +205,7 @@ NAMESPACED = (
         "Packages with monitoring rules, certificates or routes fail when these parts are switched on.",
     ),
 )
-CLUSTER_WIDE = (
+_CLUSTER_WIDE = (
     _rule_for(
         ("Namespace",),
         (*READ, "create"),
@@ -255,6 +256,22 @@ CLUSTER_WIDE = (
         "They tell which parts of the cluster's API answer, and which priorities exist.",
     ),
 )
+
+
+def with_watch_rights(rules: tuple[AccessRule, ...], kinds: Iterable[Kind]) -> tuple[AccessRule, ...]:
+    """Return the rules, and one to read each watched kind that they do not cover."""
+    covered = {pair for rule in rules if "watch" in rule.verbs for pair in product(rule.api_groups, rule.resources)}
+    watched = [(group_of(kind.api_version), kind.resource.plural) for kind in kinds if kind.watched]
+    why = "The health of services is read from them."
+    return rules + tuple(
+        AccessRule((group,), (plural,), READ, why, NO_HEALTH)
+        for group, plural in watched
+        if (group, plural) not in covered
+    )
+
+
+NAMESPACED = with_watch_rights(_NAMESPACED, (kind for kind in KINDS if kind.namespaced))
+CLUSTER_WIDE = with_watch_rights(_CLUSTER_WIDE, (kind for kind in KINDS if not kind.namespaced))
 _COLLECTING = "Prometheus finds what to collect from; it has an account of its own, once you install monitoring."
 METRICS = (
     _rule_for(("Node", "Pod"), ("list", "watch"), _COLLECTING),

@@ -7,6 +7,7 @@ import yaml
 
 from anywhere.clusters.rules import access
 from anywhere.clusters.rules.access import CLUSTER_WIDE, NAMESPACED, AccessRule
+from anywhere.kubernetes.kinds import KINDS, Kind
 
 PLAN = access.plan("anywhere-1")
 EVERY_RULE = [*PLAN.rules, *PLAN.own_rules()]
@@ -109,3 +110,11 @@ def test_installing_needs_the_vital_rules():
     vital = {resource for rule in NAMESPACED if access.is_required(rule) for resource in rule.resources}
     assert {"deployments", "statefulsets", "secrets", "services", "pods"} <= vital
     assert "leases" not in vital
+
+
+def test_a_new_watched_kind_brings_the_right_to_read_it():
+    rows = [kind for kind in KINDS if kind.namespaced]
+    rows += [Kind("Rollout", "argoproj.io/v1alpha1", watched=True), Kind("Workflow", "argoproj.io/v1alpha1")]
+    *before, added = access.with_watch_rights(NAMESPACED, rows)
+    assert tuple(before) == NAMESPACED
+    assert added.as_policy() == {"apiGroups": ["argoproj.io"], "resources": ["rollouts"], "verbs": list(access.READ)}
