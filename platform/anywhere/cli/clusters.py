@@ -7,6 +7,7 @@ from shlex import quote
 from typing import Annotated, Any
 
 import typer
+from rich.text import Text
 
 from anywhere.cli import errors, files, joining, monitoring, output
 from anywhere.cli.auth import connected
@@ -127,6 +128,8 @@ def _print(cluster: dict[str, Any]) -> None:
         c["name"] + (" (default)" if c["is_default"] else "") for c in inventory.get("storage_classes") or []
     )
     output.out.print(f"Storage classes: {classes or 'none'}")
+    if cluster.get("log_link"):
+        output.out.print(Text(f"Log link: {cluster['log_link']}"), soft_wrap=True)
 
 
 def _lifetime(credential: dict[str, Any]) -> str:

@@ -9,7 +9,7 @@ from typing import Annotated, Any
 import typer
 from rich.text import Text
 
-from anywhere.cli import binds, completion, errors, labels, output
+from anywhere.cli import binds, completion, errors, labels, output, releases
 from anywhere.cli.auth import connected
 from anywhere.cli.binds import Binds
 from anywhere.cli.client import Client
@@ -72,14 +72,23 @@ def install(
     body |= {key: value for key, value in chosen.items() if value}
     address = {"package": "services/", "stack": "stacks/"}[what]
     operation = client.post(client.org + address, body)
+    _warn_if_deprecated(found, version)
     code = output.follow(client, operation, wait, timeout)
     if wait and code == errors.DONE and not output.options.json:
         with suppress(errors.CliError):  # it is installed, also when the portal does not answer now
-            _say_installed(client, address, operation["subject"]["id"])
+            _print_installed(client, address, operation["subject"]["id"])
     return code
 
 
-def _say_installed(client: Client, address: str, subject_id: str) -> None:
+def _warn_if_deprecated(package: dict[str, Any], version: str) -> None:
+    """Print on standard error what the publisher says of a deprecated version."""
+    for each in package.get("versions") or ():
+        if each["version"] == (version or package["version"]) and each.get("state") == "deprecated":
+            notice = f"Warning: {package['name']} {releases.version_text(each)}"
+            output.err.print(Text(notice, "yellow"), soft_wrap=True)
+
+
+def _print_installed(client: Client, address: str, subject_id: str) -> None:
     """Print the closing line; on standard error, since standard output may be piped to kubectl."""
     made = client.get(f"{address}{subject_id}/")
     way, verb = "Connect", ["connect"]

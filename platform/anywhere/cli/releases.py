@@ -93,7 +93,7 @@ def notes(
 
 def follow(
     name: ServiceName,
-    channel: Annotated[str, typer.Argument(help="The channel, such as stable; none to be offered the newest.")] = "",
+    channel: Annotated[str, typer.Argument(help="The channel, such as stable; leave it out to unsubscribe.")] = "",
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:

@@ -465,10 +465,26 @@ def test_a_cluster_is_shown_with_how_long_the_portal_may_be_off(serve):
         "id": "c1", "name": "home", "state": "registered", "is_practice": False, "inventory": None,
         "reachability": {"reachable": True}, "access": {"mode": "cluster", "limits": []},
         "credential": {"kind": "service-account", "expires_at": expires_at.isoformat()},
+        "log_link": "https://logs.example/?q=[b]{namespace}",
     }  # fmt: skip
     server = serve(lambda path: (200, cluster if path.endswith("/c1/") else {"results": [cluster], "next": None}))
     stdout, stderr = start(server, "clusters", "show", "home").communicate(timeout=30)
-    assert "22 h" in stdout, stderr
+    assert "22 h" in stdout and cluster["log_link"] in stdout, stderr
+
+
+@pytest.mark.parametrize(("options", "is_warned"), [([], False), (["--version", "1.0.0"], True)])
+def test_an_install_of_a_deprecated_version_warns_with_its_successor(serve, options, is_warned):
+    versions = [
+        {"version": "2.0.0", "state": "listed"},
+        {"version": "1.0.0", "state": "deprecated", "successor": "new"},
+    ]
+    package = {"kind": "package", "name": "web", "version": "2.0.0", "versions": versions}
+    answers = {"/packages/web/": package, "/clusters/": {"results": [{"id": "c1", "name": "home"}], "next": None}}
+    server = serve(lambda path: (200, next((one for part, one in answers.items() if part in path), OPERATION)))
+    command = start(server, "install", "web", "shop", "--cluster", "home", "--json", *options)
+    stdout, stderr = command.communicate(timeout=30)
+    assert (command.returncode, json.loads(stdout)) == (0, OPERATION), stderr
+    assert ("deprecated" in stderr and "new" in stderr) == is_warned
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
