@@ -12,8 +12,9 @@ import httpx2 as httpx
 import pytest
 from playwright.sync_api import Browser
 
-from tests.support.browser import Seat, chromium, seat, sign_in, wait_for
+from tests.support.browser import Seat, chromium, seat, sign_in
 from tests.support.portal import Portal, running_portal
+from tests.support.waiting import wait_for
 
 ENDED = ("succeeded", "failed", "cancelled", "superseded")
 

@@ -11,8 +11,9 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.browser import Seat, wait_for
+from tests.support.browser import Seat
 from tests.support.portal import EMAIL
+from tests.support.waiting import wait_for
 from tests.support.wording import area_text
 
 PATIENT = 60_000
@@ -90,7 +91,7 @@ def test_a_failure_is_told_shown_acknowledged_and_resolved(
     expect(all_well).to_have_count(0)
     delivered = critical.locator(".notices:has(> time)", has_text="On call")  # only what was sent has a time
     expect(delivered.first).to_be_visible(timeout=PATIENT)
-    wait_for(lambda: title in json.dumps(receiver.messages), "the webhook hears of it")
+    wait_for(lambda: title in json.dumps(receiver.messages), "the webhook hears of it", 60)
     critical.get_by_role("button", name=f"Acknowledge {title}").click()
     expect(critical).to_contain_text(area_text("alerts", "alertTexts.acknowledged", EMAIL), timeout=PATIENT)
 
@@ -98,5 +99,5 @@ def test_a_failure_is_told_shown_acknowledged_and_resolved(
     expect(page.get_by_role("region", name="Resolved")).to_contain_text(title, timeout=LONG)
     expect(critical).to_have_count(0)
     expect(all_well).to_contain_text(area_text("alerts", "alertTexts.sentTo", ["On call"]))
-    wait_for(lambda: "resolved" in json.dumps(receiver.messages[-1]), "the webhook hears of its end")
+    wait_for(lambda: "resolved" in json.dumps(receiver.messages[-1]), "the webhook hears of its end", 60)
     assert seat.troubles == []

@@ -15,7 +15,8 @@ from anywhere.kubernetes.health import images
 from anywhere.launcher.places import ROOT
 from services.errors import service_name_taken
 from services.operations.failures import revision_applied
-from tests.support.browser import Seat, wait_for
+from tests.support.browser import Seat
+from tests.support.waiting import wait_for
 from tests.support.wording import ANY, area_text, exported, like, operation_title, shared
 
 pytestmark = pytest.mark.smoke
@@ -72,7 +73,7 @@ def test_a_failed_install_names_its_cause_and_a_retry_mends_it(
 
     api.behave(cluster, fail=None)
     service = f"services/{failed['subject']['id']}/"
-    wait_for(lambda: api.call("GET", service)["health"]["verdict"] == "healthy", "the pod finds its image")
+    wait_for(lambda: api.call("GET", service)["health"]["verdict"] == "healthy", "the pod finds its image", 60)
     page.get_by_role("button", name="Retry").click()
     page.wait_for_url(lambda url: failed["id"] not in url and "/operations/" in url)
     expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("retry", "sessions"), timeout=PATIENT)

@@ -8,7 +8,8 @@ from typing import Any
 
 from playwright.sync_api import expect
 
-from tests.support.browser import Seat, wait_for
+from tests.support.browser import Seat
+from tests.support.waiting import wait_for
 from tests.support.wording import ANY, area_text, like
 
 PATIENT = 60_000

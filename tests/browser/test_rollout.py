@@ -13,9 +13,9 @@ import pytest
 
 from tests.browser.conftest import Api
 from tests.catalog.archives import chart
-from tests.support.browser import wait_for
 from tests.support.charts import deployment
 from tests.support.portal import Portal, running_portal
+from tests.support.waiting import wait_for
 
 SERVICES = 20
 CHART = "apiVersion: v2\nname: shop\nversion: {version}\nappVersion: '1'\ndescription: A shop.\n"
@@ -45,7 +45,7 @@ def publish(api: Api, version: str, image: str, hold: bool = True, provider: str
     body = {"archive": archive, "hold": hold}
     upload = api.call("POST", f"providers/{provider}/versions/", body)
     path = f"providers/{provider}/uploads/{upload['id']}/"
-    done = wait_for(lambda: (u := api.call("GET", path))["state"] in ("succeeded", "failed") and u, "the upload")
+    done = wait_for(lambda: (u := api.call("GET", path))["state"] in ("succeeded", "failed") and u, "the upload", 60)
     assert done["state"] == "succeeded", done
 
 

@@ -11,7 +11,8 @@ from playwright.sync_api import Page, Response, expect
 
 from practice import ports
 from services.errors import page_of_uninstalled
-from tests.support.browser import Seat, sign_in, wait_for
+from tests.support.browser import Seat, sign_in
+from tests.support.waiting import wait_for
 
 PATIENT = 60_000
 AT_ITS_OWN_HOST = re.compile(r"^http://notes-[a-z0-9]+\.apps\.localhost:\d+/lab$")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import time
 import uuid
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -25,6 +25,7 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Ref
 from anywhere.operations import runner
 from anywhere.operations.models import Operation
 from tests.support import factories
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.django_db(transaction=True)]
 RBAC = "rbac.authorization.k8s.io/v1"
@@ -69,13 +70,6 @@ def carried_out(operation: Operation) -> Operation:
     return ended
 
 
-def eventually(holds: Callable[[], bool], seconds: float = 30) -> None:
-    ends = time.monotonic() + seconds
-    while not holds():
-        assert time.monotonic() < ends, "it did not come true"
-        time.sleep(0.5)
-
-
 def test_an_administrators_kubeconfig_registers_the_cluster_and_is_not_needed_again(
     admin, admin_kubeconfig, acme, alice
 ):
@@ -118,9 +112,9 @@ def test_an_administrators_kubeconfig_registers_the_cluster_and_is_not_needed_ag
         Ref("v1", "ServiceAccount", name, "anywhere-system"),
         Ref(RBAC, "Role", f"{name}-self", "anywhere-system"),
     ):
-        eventually(lambda ref=ref: admin.find(ref) is None)
+        wait_for(lambda ref=ref: admin.find(ref) is None, seconds=30)
     with connect(before) as gateways:
-        eventually(lambda: is_refused(gateways.kubernetes))
+        wait_for(lambda: is_refused(gateways.kubernetes), seconds=30)
 
 
 def is_refused(kubernetes: KubernetesGateway) -> bool:
@@ -172,7 +166,7 @@ def test_a_namespaces_administrator_registers_that_namespace(admin, admin_kubeco
     name = Credential.objects.get().service_account
     carried_out(actions.request_remove(cluster, alice))
     for ref in (Ref("v1", "ServiceAccount", name, space), Ref(RBAC, "Role", name, space)):
-        eventually(lambda ref=ref: admin.find(ref) is None)
+        wait_for(lambda ref=ref: admin.find(ref) is None, seconds=30)
     assert admin.find(Ref("v1", "ConfigMap", "ours", space)) is not None
 
 

@@ -6,10 +6,8 @@ import base64
 import json
 import ssl
 import subprocess
-import time
 import urllib.error
 import urllib.request
-from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -100,17 +98,6 @@ class Helm:
         )
         assert (done.returncode == 0) is ok, done.stdout + done.stderr
         return done.stdout + done.stderr
-
-
-def eventually(claim: Callable[[], Any], seconds: float = 10.0) -> Any:
-    """What a claim gives as soon as that is true; fails when it is not in time."""
-    deadline = time.monotonic() + seconds
-    while True:
-        found = claim()
-        if found or time.monotonic() > deadline:
-            assert found, "it did not become so in time"
-            return found
-        time.sleep(0.05)
 
 
 def workload(

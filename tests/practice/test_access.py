@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from .session import Session, eventually
+from tests.support.waiting import wait_for
+
+from .session import Session
 
 RBAC = "/apis/rbac.authorization.k8s.io/v1"
 MAPS = "/api/v1/namespaces/default/configmaps"
@@ -84,6 +86,6 @@ def test_a_token_ends_with_its_account(practice: Session) -> None:
 
 
 def test_a_short_token_is_refused(practice: Session) -> None:
-    eventually(lambda: practice.call("GET", "/api/v1/namespaces/default/serviceaccounts/default").code == 200)
+    wait_for(lambda: practice.call("GET", "/api/v1/namespaces/default/serviceaccounts/default").code == 200)
     path = "/api/v1/namespaces/default/serviceaccounts/default/token"
     assert practice.call("POST", path, {"spec": {"expirationSeconds": 60}}).code == 422

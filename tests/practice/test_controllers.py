@@ -6,7 +6,9 @@ from typing import Any
 
 import pytest
 
-from .session import Session, eventually, workload
+from tests.support.waiting import wait_for
+
+from .session import Session, workload
 
 APPS = "/apis/apps/v1/namespaces/default"
 CORE = "/api/v1/namespaces/default"
@@ -31,7 +33,7 @@ def ready(practice: Session, path: str, count: int) -> dict[str, Any]:
             and found
         )
 
-    return eventually(done)
+    return wait_for(done)
 
 
 def test_a_deployment_rolls_pod_by_pod(practice: Session) -> None:
@@ -62,10 +64,10 @@ def test_pods_pass_through_every_state(practice: Session) -> None:
     practice.make(
         f"{CORE}/pods", {"metadata": {"name": "a"}, "spec": {"containers": [{"name": "m", "image": "nginx"}]}}
     )
-    eventually(lambda: waiting(practice).get("reason") == "ContainerCreating")
-    running = eventually(lambda: practice.pods()[0]["status"]["phase"] == "Running" and practice.pods()[0])
+    wait_for(lambda: waiting(practice).get("reason") == "ContainerCreating")
+    running = wait_for(lambda: practice.pods()[0]["status"]["phase"] == "Running" and practice.pods()[0])
     assert {c["type"]: c["status"] for c in running["status"]["conditions"]}["Ready"] == "False"
-    eventually(lambda: practice.pods()[0]["status"]["containerStatuses"][0]["ready"])
+    wait_for(lambda: practice.pods()[0]["status"]["containerStatuses"][0]["ready"])
     told = {e["reason"] for e in practice.get(f"{CORE}/events")["items"]}
     assert told == {"Scheduled", "Pulling", "Pulled", "Created", "Started"}
     assert (
@@ -84,7 +86,7 @@ def test_a_stateful_set_makes_its_pods_in_order_and_keeps_claims(practice: Sessi
     assert [p["metadata"]["name"] for p in pods] == ["db-0", "db-1", "db-2"]
     path = f"{APPS}/statefulsets/db"
     practice.call("PATCH", f"{path}/scale", {"spec": {"replicas": 1}}, MERGE)
-    eventually(lambda: [p["metadata"]["name"] for p in practice.pods()] == ["db-0"])
+    wait_for(lambda: [p["metadata"]["name"] for p in practice.pods()] == ["db-0"])
     claims = practice.get(f"{CORE}/persistentvolumeclaims")["items"]
     assert [c["metadata"]["name"] for c in claims] == ["data-db-0", "data-db-1", "data-db-2"]
     refused = practice.call("PATCH", path, {"spec": {"serviceName": "other"}}, MERGE)
@@ -107,7 +109,7 @@ def test_a_daemon_set_runs_on_every_node(practice: Session) -> None:
     body = workload("agent", kind="DaemonSet")
     body["spec"].pop("replicas")
     practice.make(f"{APPS}/daemonsets", body)
-    eventually(lambda: practice.get(f"{APPS}/daemonsets/agent").get("status", {}).get("numberReady") == 3)
+    wait_for(lambda: practice.get(f"{APPS}/daemonsets/agent").get("status", {}).get("numberReady") == 3)
     assert {p["spec"]["nodeName"] for p in practice.pods()} == {"practice-1", "practice-2", "practice-3"}
 
 
@@ -128,14 +130,14 @@ def test_a_job_ends_as_its_command_does(practice: Session, command: str, kind: s
         status = practice.get("/apis/batch/v1/namespaces/default/jobs/once").get("status", {})
         return kind in [c["type"] for c in status.get("conditions", []) if c["status"] == "True"]
 
-    eventually(ended)
+    wait_for(ended)
 
 
 def test_a_pod_that_asks_too_much_is_not_scheduled(practice: Session) -> None:
     body = workload("big")
     body["spec"]["template"]["spec"]["containers"][0]["resources"] = {"requests": {"memory": "64Gi"}}
     practice.make(f"{APPS}/deployments", body)
-    message = eventually(lambda: practice.events("FailedScheduling"))[0]
+    message = wait_for(lambda: practice.events("FailedScheduling"))[0]
     assert message.startswith("0/3 nodes are available: 3 Insufficient memory. ")
     condition = next(c for c in practice.pods()[0]["status"]["conditions"] if c["type"] == "PodScheduled")
     assert (condition["status"], condition["reason"], condition["message"]) == ("False", "Unschedulable", message)
@@ -165,15 +167,15 @@ def test_an_unknown_storage_class_leaves_the_claim_pending(practice: Session) ->
         f"{CORE}/pods",
         {"metadata": {"name": "a"}, "spec": {"volumes": volumes, "containers": [{"name": "m", "image": "nginx"}]}},
     )
-    assert eventually(lambda: practice.events("ProvisioningFailed")) == ['storageclass.storage.k8s.io "nope" not found']
-    message = eventually(lambda: practice.events("FailedScheduling"))[0]
+    assert wait_for(lambda: practice.events("ProvisioningFailed")) == ['storageclass.storage.k8s.io "nope" not found']
+    message = wait_for(lambda: practice.events("FailedScheduling"))[0]
     assert message == "0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. not found"
     practice.make(
         "/apis/storage.k8s.io/v1/storageclasses",
         {"metadata": {"name": "nope"}, "provisioner": "practice.anywhere/volumes"},
     )
     practice.call("PATCH", f"{CORE}/persistentvolumeclaims/data", {"metadata": {"labels": {"a": "b"}}}, MERGE)
-    eventually(lambda: practice.pods()[0]["status"]["phase"] == "Running")
+    wait_for(lambda: practice.pods()[0]["status"]["phase"] == "Running")
 
 
 def test_a_claim_grows_where_its_class_allows_it(practice: Session) -> None:
@@ -186,10 +188,10 @@ def test_a_claim_grows_where_its_class_allows_it(practice: Session) -> None:
                 "spec": {"storageClassName": kind, "resources": {"requests": {"storage": "1Gi"}}},
             },
         )
-        eventually(lambda: practice.get(f"{path}/{name}")["status"]["phase"] == "Bound")  # noqa: B023
+        wait_for(lambda: practice.get(f"{path}/{name}")["status"]["phase"] == "Bound")  # noqa: B023
     bigger = {"spec": {"resources": {"requests": {"storage": "2Gi"}}}}
     assert practice.call("PATCH", f"{path}/grows", bigger, MERGE).code == 200
-    eventually(lambda: practice.get(f"{path}/grows")["status"]["capacity"] == {"storage": "2Gi"})
+    wait_for(lambda: practice.get(f"{path}/grows")["status"]["capacity"] == {"storage": "2Gi"})
     refused = practice.call("PATCH", f"{path}/stays", bigger, MERGE)
     assert refused.code == 403
     assert "the storageclass that provisions the pvc must support resize" in refused.body["message"]
@@ -209,12 +211,12 @@ def test_a_claim_in_use_stays_until_its_pod_goes(practice: Session) -> None:
         f"{CORE}/pods",
         {"metadata": {"name": "a"}, "spec": {"volumes": volumes, "containers": [{"name": "m", "image": "nginx"}]}},
     )
-    eventually(lambda: practice.pods()[0]["status"].get("phase") == "Running")
+    wait_for(lambda: practice.pods()[0]["status"].get("phase") == "Running")
     practice.call("DELETE", f"{CORE}/persistentvolumeclaims/data")
     assert "deletionTimestamp" in practice.get(f"{CORE}/persistentvolumeclaims/data")["metadata"]
     practice.call("DELETE", f"{CORE}/pods/a")
-    eventually(lambda: practice.call("GET", f"{CORE}/persistentvolumeclaims/data").code == 404)
-    eventually(lambda: practice.get("/api/v1/persistentvolumes")["items"] == [])
+    wait_for(lambda: practice.call("GET", f"{CORE}/persistentvolumeclaims/data").code == 404)
+    wait_for(lambda: practice.get("/api/v1/persistentvolumes")["items"] == [])
 
 
 def test_a_service_has_an_address_and_the_ready_pods(practice: Session) -> None:
@@ -226,14 +228,14 @@ def test_a_service_has_an_address_and_the_ready_pods(practice: Session) -> None:
             "spec": {"type": "LoadBalancer", "selector": {"app": "web"}, "ports": [{"port": 80}]},
         },
     )
-    service = eventually(lambda: (found := practice.get(f"{CORE}/services/web"))["status"]["loadBalancer"] and found)
+    service = wait_for(lambda: (found := practice.get(f"{CORE}/services/web"))["status"]["loadBalancer"] and found)
     assert service["spec"]["clusterIP"].startswith("10.96.") and service["spec"]["ports"][0]["nodePort"] >= 30000
-    eventually(lambda: [len(s.get("addresses", [])) for s in practice.get(f"{CORE}/endpoints/web")["subsets"]] == [2])
+    wait_for(lambda: [len(s.get("addresses", [])) for s in practice.get(f"{CORE}/endpoints/web")["subsets"]] == [2])
     practice.make(
         "/apis/networking.k8s.io/v1/namespaces/default/ingresses",
         {"metadata": {"name": "web"}, "spec": {"rules": [{"host": "a.test"}]}},
     )
-    found = eventually(
+    found = wait_for(
         lambda: (
             practice.get("/apis/networking.k8s.io/v1/namespaces/default/ingresses/web")
             .get("status", {})
@@ -248,7 +250,7 @@ def test_pod_security_is_enforced_where_the_namespace_says_so(practice: Session)
         "/api/v1/namespaces",
         {"metadata": {"name": "strict", "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}},
     )
-    eventually(lambda: practice.call("GET", "/api/v1/namespaces/strict/serviceaccounts/default").code == 200)
+    wait_for(lambda: practice.call("GET", "/api/v1/namespaces/strict/serviceaccounts/default").code == 200)
     refused = practice.call(
         "POST",
         "/api/v1/namespaces/strict/pods",
@@ -262,7 +264,7 @@ def test_a_missing_secret_is_told(practice: Session) -> None:
     body = workload("web")
     body["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "login"}}]
     practice.make(f"{APPS}/deployments", body)
-    eventually(
+    wait_for(
         lambda: waiting(practice) == {"reason": "CreateContainerConfigError", "message": 'secret "login" not found'}
     )
     practice.make(f"{CORE}/secrets", {"metadata": {"name": "login"}, "stringData": {"a": "b"}})
@@ -273,14 +275,14 @@ def test_a_missing_secret_is_told(practice: Session) -> None:
 def test_a_cluster_told_to_fail_does(practice: Session, fail: str, reason: str) -> None:
     practice.configure(fail=fail)
     practice.make(f"{APPS}/deployments", workload("web"))
-    eventually(lambda: waiting(practice).get("reason") == reason)
+    wait_for(lambda: waiting(practice).get("reason") == reason)
     assert practice.events("BackOff")
 
 
 def test_a_cluster_without_quota_left_makes_no_pods(practice: Session) -> None:
     practice.configure(fail="quota")
     practice.make(f"{APPS}/statefulsets", workload("db", 1, "StatefulSet", serviceName="db"))
-    message = eventually(lambda: practice.events("FailedCreate"))[0]
+    message = wait_for(lambda: practice.events("FailedCreate"))[0]
     assert message.startswith(
         'create Pod db-0 in StatefulSet db failed error: pods "db-0" is forbidden: exceeded quota: '
     )
@@ -289,7 +291,7 @@ def test_a_cluster_without_quota_left_makes_no_pods(practice: Session) -> None:
 
 def test_a_crashing_container_tells_its_code_and_last_lines(practice: Session) -> None:
     practice.make(f"{APPS}/deployments", workload("web", image="docker.io/library/postgres:crash"))
-    eventually(lambda: waiting(practice).get("reason") == "CrashLoopBackOff")
+    wait_for(lambda: waiting(practice).get("reason") == "CrashLoopBackOff")
     pod = practice.pods()[0]
     assert pod["status"]["containerStatuses"][0]["lastState"]["terminated"]["exitCode"] == 1
     logs = practice.call("GET", f"{CORE}/pods/{pod['metadata']['name']}/log?previous=true").body
@@ -303,7 +305,7 @@ def test_a_rollout_that_stands_still_is_told_after_its_deadline(practice: Sessio
         status = practice.get(f"{APPS}/deployments/web").get("status", {})
         return {c.get("reason", "") for c in status.get("conditions", [])}
 
-    eventually(lambda: "ProgressDeadlineExceeded" in reasons())
+    wait_for(lambda: "ProgressDeadlineExceeded" in reasons())
 
 
 def test_a_broken_pod_holds_its_stateful_set_until_it_is_removed(practice: Session) -> None:
@@ -316,10 +318,10 @@ def test_a_broken_pod_holds_its_stateful_set_until_it_is_removed(practice: Sessi
         practice.call("PATCH", path, {"spec": {"template": {"spec": {"containers": containers}}}}, MERGE)
 
     use("nginx:missing")
-    eventually(lambda: any(p["status"]["phase"] == "Pending" for p in practice.pods()))
+    wait_for(lambda: any(p["status"]["phase"] == "Pending" for p in practice.pods()))
     use("nginx:1.30")
     generation = practice.get(path)["metadata"]["generation"]
-    eventually(lambda: practice.get(path)["status"]["observedGeneration"] == generation)
+    wait_for(lambda: practice.get(path)["status"]["observedGeneration"] == generation)
     assert practice.get(f"{CORE}/pods/db-1")["spec"]["containers"][0]["image"] == "nginx:missing"
     practice.call("DELETE", f"{CORE}/pods/db-1", {"gracePeriodSeconds": 0})
     found = ready(practice, path, 2)
@@ -340,11 +342,11 @@ def test_a_pod_below_the_partition_comes_back_as_it_was(practice: Session) -> No
         pods = [p for p in practice.pods() if p["status"]["phase"] == "Running"]
         return {p["metadata"]["name"]: p["spec"]["containers"][0]["image"] for p in pods} == images
 
-    eventually(shown)
+    wait_for(shown)
     before = practice.get(f"{CORE}/pods/db-0")["metadata"]["uid"]
     practice.call("DELETE", f"{CORE}/pods/db-0")
-    eventually(lambda: before not in [p["metadata"]["uid"] for p in practice.pods()])
-    eventually(shown)
+    wait_for(lambda: before not in [p["metadata"]["uid"] for p in practice.pods()])
+    wait_for(shown)
 
 
 def test_an_autoscaler_holds_its_bounds_and_a_budget_counts(practice: Session) -> None:
@@ -366,14 +368,14 @@ def test_an_autoscaler_holds_its_bounds_and_a_budget_counts(practice: Session) -
     )
     ready(practice, f"{APPS}/deployments/web", 3)
     budget = "/apis/policy/v1/namespaces/default/poddisruptionbudgets/web"
-    eventually(lambda: practice.get(budget)["status"]["disruptionsAllowed"] == 1)
+    wait_for(lambda: practice.get(budget)["status"]["disruptionsAllowed"] == 1)
     pods = [p["metadata"]["name"] for p in practice.pods()]
     practice.call("PATCH", budget, {"spec": {"minAvailable": 3}}, MERGE)
-    eventually(lambda: practice.get(budget)["status"]["disruptionsAllowed"] == 0)
+    wait_for(lambda: practice.get(budget)["status"]["disruptionsAllowed"] == 0)
     refused = practice.call("POST", f"{CORE}/pods/{pods[0]}/eviction", {})
     assert (refused.code, refused.body["details"]["causes"][0]["reason"]) == (429, "DisruptionBudget")
     practice.call("PATCH", budget, {"spec": {"minAvailable": 1}}, MERGE)
-    eventually(lambda: practice.get(budget)["status"]["disruptionsAllowed"] == 2)
+    wait_for(lambda: practice.get(budget)["status"]["disruptionsAllowed"] == 2)
     assert practice.call("POST", f"{CORE}/pods/{pods[0]}/eviction", {}).code == 201
 
 
@@ -386,4 +388,4 @@ def test_a_scheduled_job_is_made_when_it_is_due(practice: Session) -> None:
     assert made["spec"]["concurrencyPolicy"] == "Allow"
     past = {"status": {"lastScheduleTime": "2026-01-01T00:00:00Z"}}
     assert practice.call("PATCH", f"{jobs}/cronjobs/tick/status", past, MERGE).code == 200
-    eventually(lambda: [j.get("status", {}).get("succeeded") for j in practice.get(f"{jobs}/jobs")["items"]] == [1])
+    wait_for(lambda: [j.get("status", {}).get("succeeded") for j in practice.get(f"{jobs}/jobs")["items"]] == [1])

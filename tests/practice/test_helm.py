@@ -6,8 +6,9 @@ import json
 from pathlib import Path
 
 from practice import client
+from tests.support.waiting import wait_for
 
-from .session import Helm, Session, eventually
+from .session import Helm, Session
 
 STATEFUL = """
 apiVersion: apps/v1
@@ -83,7 +84,7 @@ def test_a_chart_installs_changes_rolls_back_is_tested_and_goes(
     assert [row["status"] for row in history] == ["superseded", "superseded", "deployed"]
     run_helm("uninstall", "one", "--wait", "--timeout", "30s", "-n", "apps")
     assert practice.get("/apis/apps/v1/namespaces/apps/deployments")["items"] == []
-    assert eventually(lambda: [p["metadata"]["name"] for p in practice.pods("apps")] == ["one-demo-test-connection"])
+    assert wait_for(lambda: [p["metadata"]["name"] for p in practice.pods("apps")] == ["one-demo-test-connection"])
 
 
 def test_a_stateful_chart_keeps_its_claims(run_helm: Helm, practice: Session, tmp_path: Path) -> None:

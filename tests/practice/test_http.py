@@ -7,7 +7,9 @@ from typing import Any
 
 import pytest
 
-from .session import Session, eventually, workload
+from tests.support.waiting import wait_for
+
+from .session import Session, workload
 
 MAPS = "/api/v1/namespaces/default/configmaps"
 APPLY = "application/apply-patch+yaml"
@@ -206,7 +208,7 @@ def test_custom_resources_are_served_once_they_are_defined(practice: Session) ->
     }
     path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
     practice.make(path, definition)
-    conditions = eventually(lambda: practice.get(f"{path}/boats.sea.test").get("status", {}).get("conditions"))
+    conditions = wait_for(lambda: practice.get(f"{path}/boats.sea.test").get("status", {}).get("conditions"))
     assert ("Established", "True") in [(c["type"], c["status"]) for c in conditions]
     boats = "/apis/sea.test/v1/namespaces/default/boats"
     made = practice.make(boats, {"metadata": {"name": "one"}, "spec": {"sails": 2}, "status": {"ignored": True}})
@@ -221,9 +223,9 @@ def test_custom_resources_are_served_once_they_are_defined(practice: Session) ->
 def test_deletion_follows_the_policy(practice: Session) -> None:
     for name, policy in (("fore", "Foreground"), ("back", "Background"), ("left", "Orphan")):
         practice.make(DEPLOYMENTS, workload(name))
-        eventually(lambda: [p for p in practice.pods() if p["metadata"]["labels"]["app"] == name])  # noqa: B023
+        wait_for(lambda: [p for p in practice.pods() if p["metadata"]["labels"]["app"] == name])  # noqa: B023
         practice.call("DELETE", f"{DEPLOYMENTS}/{name}", {"propagationPolicy": policy})
-    eventually(lambda: {p["metadata"]["labels"]["app"] for p in practice.pods()} == {"left"})
+    wait_for(lambda: {p["metadata"]["labels"]["app"] for p in practice.pods()} == {"left"})
     sets = practice.get("/apis/apps/v1/namespaces/default/replicasets")["items"]
     assert [s["spec"]["selector"]["matchLabels"]["app"] for s in sets] == ["left"]
     assert "ownerReferences" not in sets[0]["metadata"]
@@ -232,11 +234,11 @@ def test_deletion_follows_the_policy(practice: Session) -> None:
 def test_a_namespace_goes_with_all_it_holds(practice: Session) -> None:
     practice.make("/api/v1/namespaces", {"metadata": {"name": "team"}})
     practice.make("/apis/apps/v1/namespaces/team/deployments", workload("a", 2))
-    eventually(lambda: len(practice.pods("team")) == 2)
+    wait_for(lambda: len(practice.pods("team")) == 2)
     practice.call("DELETE", "/api/v1/namespaces/team")
     refused = practice.call("POST", "/api/v1/namespaces/team/configmaps", config("a"))
     assert refused.code in (403, 404)
-    eventually(lambda: practice.call("GET", "/api/v1/namespaces/team").code == 404)
+    wait_for(lambda: practice.call("GET", "/api/v1/namespaces/team").code == 404)
     assert practice.get("/apis/apps/v1/deployments")["items"] == []
 
 

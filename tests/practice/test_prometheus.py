@@ -8,7 +8,9 @@ from urllib.parse import urlencode
 
 import yaml
 
-from .session import Session, eventually, workload
+from tests.support.waiting import wait_for
+
+from .session import Session, workload
 
 PROXY = "/api/v1/namespaces/monitoring/services/http:prometheus:9090/proxy/api/v1"
 ROOT = Path(__file__).parents[2]
@@ -25,13 +27,13 @@ def ask(practice: Session, expression: str, **times: int) -> list:
 def started(practice: Session, name: str = "web", **spec) -> None:
     """Return when the pods of a new StatefulSet run."""
     practice.make("/apis/apps/v1/namespaces/default/statefulsets", workload(name, 2, "StatefulSet", **spec))
-    eventually(lambda: sum(pod["status"].get("phase") == "Running" for pod in practice.pods()) >= 2)
+    wait_for(lambda: sum(pod["status"].get("phase") == "Running" for pod in practice.pods()) >= 2)
 
 
 def test_each_pod_has_series_that_begin_with_it_and_stay_the_same(practice: Session) -> None:
     started(practice)
     now = int(time.time()) + 60
-    found = eventually(lambda: ask(practice, CPU % "web-[0-9]+", end=now, step=1))
+    found = wait_for(lambda: ask(practice, CPU % "web-[0-9]+", end=now, step=1))
     assert [one["metric"] for one in found] == [{"pod": "web-0"}, {"pod": "web-1"}]
     assert all(now - 120 < moment <= time.time() and 0 < float(value) < 1 for moment, value in found[0]["values"])
     again = ask(practice, CPU % "web-[0-9]+", end=now, step=1)[0]["values"]

@@ -17,9 +17,10 @@ import kubernetes
 import pytest
 
 from practice import client
+from tests.support.waiting import wait_for
 
 from .conftest import PracticeServer
-from .session import Session, eventually, workload
+from .session import Session, workload
 
 MAPS = "/api/v1/namespaces/default/configmaps"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
@@ -38,12 +39,12 @@ def test_a_killed_server_comes_back_with_everything(own_server: PracticeServer, 
     practice = own_server.cluster(tmp_path)
     practice.configure(latency_ms=1)
     practice.make(DEPLOYMENTS, workload("web", 2))
-    eventually(lambda: len(practice.pods()) == 2)
+    wait_for(lambda: len(practice.pods()) == 2)
     version = int(practice.get("/api/v1/pods")["metadata"]["resourceVersion"])
     own_server.end(signal.SIGKILL)
     own_server.start()
     assert client.settings(own_server.home, practice.id)["latency_ms"] == 1
-    eventually(lambda: practice.get(f"{DEPLOYMENTS}/web")["status"].get("readyReplicas") == 2)
+    wait_for(lambda: practice.get(f"{DEPLOYMENTS}/web")["status"].get("readyReplicas") == 2)
     assert int(practice.get("/api/v1/pods")["metadata"]["resourceVersion"]) > version
     with practice.open("GET", f"/api/v1/pods?watch=true&resourceVersion={version}") as answer:
         assert json.loads(answer.readline())["object"]["code"] == 410
@@ -148,7 +149,7 @@ def test_the_kubernetes_client_works(practice: Session) -> None:
     def is_ready() -> bool:
         return apps.read_namespaced_deployment("web", "default").status.ready_replicas == 2
 
-    eventually(is_ready)
+    wait_for(is_ready)
     version = core.list_namespaced_pod("default").metadata.resource_version
     core.delete_collection_namespaced_pod("default", label_selector="app=web")
     watch = kubernetes.watch.Watch()

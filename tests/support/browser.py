@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import shutil
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any
@@ -126,12 +125,3 @@ def sign_in(page: Page) -> None:
     page.get_by_label("Password").fill(PASSWORD)
     page.get_by_role("button", name="Sign in").click()
     page.get_by_role("heading", name="Sign in").wait_for(state="detached")
-
-
-def wait_for(claim: Callable[[], Any], what: str, seconds: float = 60) -> Any:
-    """Return the first true answer of the claim."""
-    end = time.monotonic() + seconds
-    while not (answer := claim()):
-        assert time.monotonic() < end, f"not in {seconds} s: {what}"
-        time.sleep(0.2)
-    return answer

@@ -6,7 +6,6 @@ import json
 import os
 import subprocess
 import sys
-import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -14,6 +13,7 @@ from typing import Any
 from anywhere.launcher.places import ROOT
 from tests.support import forked
 from tests.support.portal import EMAIL, PASSWORD, Portal
+from tests.support.waiting import wait_for
 
 
 class CommandLine:
@@ -48,15 +48,9 @@ class CommandLine:
         """Return the JSON the command printed."""
         return json.loads(self.run(*arguments, "--json", **options))
 
-    def wait_for(self, claim: Callable[[], Any], seconds: float = 60, what: str = "") -> Any:
-        """Return the first true answer of the claim; fail when there is none in time."""
-        end = time.monotonic() + seconds
-        while True:
-            answer = claim()
-            if answer:
-                return answer
-            assert time.monotonic() < end, f"not in {seconds} s: {what or claim}"
-            time.sleep(0.5)
+    def wait_for(self, condition: Callable[[], Any], seconds: float = 60, what: str = "the condition") -> Any:
+        """Return the first true result of the condition; the default limit suits an operation of a whole portal."""
+        return wait_for(condition, what, seconds)
 
     def health(self, name: str) -> dict[str, Any]:
         """Return the health of a service."""

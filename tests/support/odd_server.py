@@ -8,7 +8,6 @@ import ipaddress
 import socket
 import ssl
 import threading
-import time
 from collections.abc import Callable
 from pathlib import Path
 
@@ -135,11 +134,3 @@ def make_certificates(folder: Path, name: str, issuer: str = "") -> tuple[bytes,
         + key.private_bytes(serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
     )
     return ca.sign(root_key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM), path
-
-
-def wait_for(claim: Callable[[], object], seconds: float = 10.0) -> None:
-    """Return when the claim is true; fail when it is not in time."""
-    ends = time.monotonic() + seconds
-    while not claim():
-        assert time.monotonic() < ends, "it did not become so in time"
-        time.sleep(0.02)

@@ -23,8 +23,9 @@ from anywhere.helm.errors import InvalidChart
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import Stopped
-from tests.practice.session import Session, eventually
+from tests.practice.session import Session
 from tests.support.charts import write_chart
+from tests.support.waiting import wait_for
 
 SPY = """#!/usr/bin/env python3
 import json, os, sys
@@ -356,7 +357,7 @@ def test_an_install_whose_helm_was_killed_while_it_waited_is_done_by_another(
         assert gateways.helm.begin_install(request)
         (held,) = gateways.helm._held.values()  # type: ignore[attr-defined]
         os.killpg(held.pipes.process.pid, signal.SIGKILL)
-        eventually(lambda: not _has_reader(held.word))
+        wait_for(lambda: not _has_reader(held.word))
         assert gateways.helm.install_or_upgrade(request).revision == 1
 
 

@@ -14,7 +14,7 @@ import pytest
 from anywhere.helm import process
 from anywhere.helm.process import ProcessLimits
 from anywhere.kubernetes.errors import Stopped, TimedOut, TooLarge
-from tests.support.odd_server import wait_for
+from tests.support.waiting import wait_for
 
 ENV = {"PATH": "/usr/bin:/bin"}
 

@@ -37,7 +37,8 @@ from anywhere.kubernetes.errors import (
 from anywhere.kubernetes.gateway import Ref
 from anywhere.lib import helm_yaml
 from anywhere.lib.addresses import AddressPolicy
-from tests.support.odd_server import Conversation, OddServer, Speak, make_certificates, wait_for
+from tests.support.odd_server import Conversation, OddServer, Speak, make_certificates
+from tests.support.waiting import wait_for
 
 LOOPBACK = AddressPolicy(allow_loopback=True)
 Serve = Callable[..., OddServer]

@@ -9,7 +9,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 from typing import Any
@@ -21,6 +21,7 @@ import pytest
 from anywhere.launcher.places import ROOT
 from anywhere.launcher.run import PREPARATION
 from tests.support.portal import EMAIL, OF_THE_TEST_RUN, Portal, free_ports
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.long
 
@@ -35,13 +36,6 @@ def portal() -> Iterator[Portal]:
         made.stop()
         if made.process is not None:
             made.process.kill()
-
-
-def wait_for(true: Callable[[], object], seconds: float = 30) -> None:
-    deadline = time.monotonic() + seconds
-    while not true():
-        assert time.monotonic() < deadline, "it did not happen in time"
-        time.sleep(0.1)
 
 
 def status(portal: Portal, path: str = "/readyz") -> int:
@@ -100,8 +94,8 @@ def test_no_secret_is_in_an_argument(portal: Portal) -> None:
 def test_a_killed_process_is_back_and_the_portal_ready_again(portal: Portal, pattern: str) -> None:
     first = portal.find(pattern)[0]
     os.kill(first, signal.SIGKILL)
-    wait_for(lambda: (found := portal.find(pattern)) and first not in found)
-    wait_for(lambda: status(portal) == 200)
+    wait_for(lambda: (found := portal.find(pattern)) and first not in found, seconds=30)
+    wait_for(lambda: status(portal) == 200, seconds=30)
 
 
 @pytest.mark.parametrize("pattern", [r"postgres -D|bin/postgres", r"valkey-server"])
@@ -109,9 +103,9 @@ def test_a_killed_database_is_back_with_what_it_held(portal: Portal, pattern: st
     client = portal.client()
     first = portal.find(pattern)[0]
     os.kill(first, signal.SIGKILL)
-    wait_for(lambda: (found := portal.find(pattern)) and first not in found)
-    wait_for(lambda: status(portal) == 200)
-    wait_for(lambda: client.get("/api/v1/account/").status_code == 200)
+    wait_for(lambda: (found := portal.find(pattern)) and first not in found, seconds=30)
+    wait_for(lambda: status(portal) == 200, seconds=30)
+    wait_for(lambda: client.get("/api/v1/account/").status_code == 200, seconds=30)
 
 
 def inside(portal: Portal, home: Path) -> subprocess.CompletedProcess[str]:
@@ -148,7 +142,7 @@ def test_the_end_of_the_supervisor_ends_everything_and_the_next_start_is_clean(p
     assert portal.process is not None
     portal.process.kill()
     portal.process.wait()
-    wait_for(lambda: not portal.processes(), 15)
+    wait_for(lambda: not portal.processes(), seconds=15)
     portal.start()
     assert portal.client().get("/api/v1/account/").status_code == 200
 
@@ -174,7 +168,7 @@ def test_servers_of_ones_own_take_the_place_of_ours() -> None:
         portal = Portal(Path(folder) / "home", free_ports(), given)
         try:
             portal.start()
-            wait_for(lambda: status(portal) == 200)
+            wait_for(lambda: status(portal) == 200, seconds=30)
             assert portal.client().get("/api/v1/account/").json()["email"] == EMAIL
             assert portal.find(r"postgres -D|bin/postgres|valkey-server") == []
             assert not (portal.home / "postgres").exists() and not (portal.home / "valkey").exists()

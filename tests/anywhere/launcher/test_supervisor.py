@@ -7,7 +7,6 @@ import signal
 import subprocess
 import sys
 import textwrap
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -16,6 +15,7 @@ import pytest
 from anywhere.launcher import kernel
 from anywhere.launcher.program import Program
 from anywhere.launcher.supervisor import Supervisor, describe_exit
+from tests.support.waiting import wait_for
 
 ENVIRONMENT = {"PATH": os.environ["PATH"]}
 SLEEPER = [sys.executable, "-c", "import time; time.sleep(60)"]
@@ -42,12 +42,12 @@ def program(name: str, command: list[str], **more: object) -> Program:
     return Program(name, command, ENVIRONMENT, **more)  # type: ignore[arg-type]
 
 
-def wait_for(true: Callable[[], bool], seconds: float = 10, meanwhile: Callable[[], object] = lambda: None) -> None:
-    deadline = time.monotonic() + seconds
-    while not true():
-        assert time.monotonic() < deadline, "it did not happen in time"
-        meanwhile()
-        time.sleep(0.02)
+def supervise_until(supervisor: Supervisor, condition: Callable[[], bool]) -> None:
+    def checked() -> bool:
+        supervisor.check_programs()
+        return condition()
+
+    wait_for(checked)
 
 
 def is_running(pid: int) -> bool:
@@ -61,7 +61,7 @@ def test_a_killed_process_is_started_again_and_it_is_reported(supervisor: Superv
     child = supervisor.start(program("web", SLEEPER))
     first = child.process.pid
     os.kill(first, signal.SIGKILL)
-    wait_for(lambda: child.process is not None and child.process.pid != first, meanwhile=supervisor.check_programs)
+    supervise_until(supervisor, lambda: child.process is not None and child.process.pid != first)
     assert child.restarts == 1
     (line,) = messages
     assert all(part in line for part in ("web", "SIGKILL", "0.2 s"))
@@ -71,7 +71,7 @@ def test_a_process_that_keeps_ending_is_started_less_and_less_often(
     supervisor: Supervisor, messages: list[str]
 ) -> None:
     child = supervisor.start(program("worker", [sys.executable, "-c", "raise SystemExit(3)"]))
-    wait_for(lambda: child.restarts >= 3, meanwhile=supervisor.check_programs)
+    supervise_until(supervisor, lambda: child.restarts >= 3)
     assert all(f"{pause} s" in line for line, pause in zip(messages, ("0.2", "0.4", "0.8"), strict=False))
     assert describe_exit(3) in messages[0]
 
@@ -155,7 +155,7 @@ def test_a_grandchild_in_its_own_session_ends_when_its_parent_is_killed(
 ) -> None:
     parent, grandchild = pids_of_family(tmp_path)
     os.kill(parent, signal.SIGKILL)
-    wait_for(lambda: not is_running(grandchild), 8)
+    wait_for(lambda: not is_running(grandchild), seconds=8)
     again, _ = pids_of_family(tmp_path, line=1)
     assert again != parent
 
@@ -164,7 +164,7 @@ def test_a_stop_leaves_no_process_behind(own_process: subprocess.Popen[bytes], t
     family = pids_of_family(tmp_path)
     own_process.send_signal(signal.SIGTERM)
     assert own_process.wait(10) == 0
-    wait_for(lambda: not any(is_running(pid) for pid in family), 5)
+    wait_for(lambda: not any(is_running(pid) for pid in family), seconds=5)
 
 
 def test_children_end_when_the_supervisor_itself_is_killed(
@@ -174,7 +174,7 @@ def test_children_end_when_the_supervisor_itself_is_killed(
     own_process.kill()
     own_process.wait()
     try:
-        wait_for(lambda: not is_running(parent), 8)
+        wait_for(lambda: not is_running(parent), seconds=8)
     finally:
         kernel.kill(grandchild)
 

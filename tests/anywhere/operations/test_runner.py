@@ -30,6 +30,7 @@ from anywhere.operations.models import Operation, OperationEvent, State
 from anywhere.operations.run import Run
 from tests.support import factories
 from tests.support.clock import set_database_clock
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -173,9 +174,9 @@ def test_the_heartbeat_keeps_a_long_operation(kind, settings, in_thread):
     operation = asked(kind(lambda run: go_on.wait(10)))
     thread = in_thread(runner.run, str(operation.pk))
     row = Operation.objects.filter(pk=operation.pk)
-    wait_until(row.filter(state=State.RUNNING).exists)
+    wait_for(row.filter(state=State.RUNNING).exists)
     first_expiry = row.get().lease_expires_at
-    wait_until(row.alias(now=Now()).filter(now__gt=first_expiry).exists)
+    wait_for(row.alias(now=Now()).filter(now__gt=first_expiry).exists)
     assert lease.acquire(str(operation.pk), "another", 60) is None
     go_on.set()
     thread.join(10)
@@ -189,19 +190,12 @@ def test_a_running_operation_is_cancelled_at_once(kind, in_thread):
 
     operation = asked(kind(waits), a_service())
     thread = in_thread(runner.run, str(operation.pk))
-    wait_until(lambda: Operation.objects.get(pk=operation.pk).state == "running")
+    wait_for(lambda: Operation.objects.get(pk=operation.pk).state == "running")
     assert actions.cancel(operation).state == State.CANCELLING
     thread.join(5)
     operation.refresh_from_db()
     assert (operation.state, operation.error["code"]) == ("cancelled", "operation.cancelled")
     assert [s["state"] for s in operation.steps] == ["cancelled", "skipped"]
-
-
-def wait_until(claim, seconds: float = 10) -> None:
-    end = time.monotonic() + seconds
-    while not claim():
-        assert time.monotonic() < end, "it did not come true in time"
-        time.sleep(0.02)
 
 
 def test_a_waiting_operation_is_cancelled_without_a_worker(kind):
@@ -230,7 +224,7 @@ def test_the_newest_intent_stops_a_running_one_and_follows_it(kind, in_thread):
 
     first = asked(kind(waits), subject)
     thread = in_thread(runner.run, str(first.pk))
-    wait_until(lambda: Operation.objects.get(pk=first.pk).state == "running")
+    wait_for(lambda: Operation.objects.get(pk=first.pk).state == "running")
     second = asked(kind(both_steps), subject)
     assert runner.run(str(second.pk)) == "not_owner", "two must not run on one subject"
     thread.join(5)
@@ -441,7 +435,7 @@ def test_a_live_worker_keeps_its_operation_when_the_clock_is_set(kind, settings,
     go_on = threading.Event()
     operation = asked(kind(lambda run: go_on.wait(10)))
     thread = in_thread(runner.run, str(operation.pk))
-    wait_until(lambda: Operation.objects.get(pk=operation.pk).state == "running")
+    wait_for(lambda: Operation.objects.get(pk=operation.pk).state == "running")
     celery_sent.clear()
     set_database_clock(1)
     assert (sweeper.sweep(), celery_sent) == (0, [])
@@ -458,7 +452,7 @@ def test_a_dead_workers_operation_is_taken_up_soon_although_the_clock_was_set(ki
     assert lease.acquire(str(operation.pk), "a worker that dies", 60) is not None
     set_database_clock(hours)
     lose_messages()
-    wait_until(lambda: sweeper.sweep() == 1, 12)
+    wait_for(lambda: sweeper.sweep() == 1, seconds=12)
     assert runner.run(str(operation.pk)) == "succeeded"
 
 

@@ -16,21 +16,16 @@ import yaml
 from kubernetes import client
 
 from catalog.rules.values import holds
+from tests.support.waiting import wait_for
 
 # Has `helm template` look at the cluster, without asking whether what is there was made by Helm.
 LOOKING = ("--dry-run=server", "--is-upgrade")
 SLOW = 900  # seconds for all parts to start: several Java processes on a machine with two cores
 
 
-def eventually(question: Callable[[], object], what: str, seconds: float = 180) -> object:
-    """The first answer that is true; an assertion with the last one when the time is over."""
-    deadline = time.monotonic() + seconds
-    while True:
-        answer = question()
-        if answer:
-            return answer
-        assert time.monotonic() < deadline, f"{what}: not within {seconds} s"
-        time.sleep(0.5)
+def eventually(condition: Callable[[], object], what: str, seconds: float = 180) -> object:
+    """Return the first true result of the condition; the default limit suits the start of a server on a cluster."""
+    return wait_for(condition, what, seconds)
 
 
 @dataclass
@@ -105,15 +100,16 @@ class Release:
         return asked | {(item.metadata.name, item.metadata.resource_version) for item in found}
 
     @contextlib.contextmanager
-    def written_by(self, version: str, deployment: str = "") -> Iterator[None]:
+    def written_by(self, version: str, workload: str = "") -> Iterator[None]:
         """While the block runs, another version of the server counts as the one that wrote the data last.
 
-        Of a chart that keeps none, as the one that a Deployment runs.
+        Of a chart that does not record it, as the one that a workload runs: "deployment/NAME" or "stateful_set/NAME".
         """
-        if deployment:
+        if workload:
             apps = client.AppsV1Api(self.api.api_client)
-            read, patch = apps.read_namespaced_deployment, apps.patch_namespaced_deployment
-            where, part, known = (deployment, self.namespace), "labels", "app.kubernetes.io/version"
+            kind, _, name = workload.partition("/")
+            read, patch = getattr(apps, f"read_namespaced_{kind}"), getattr(apps, f"patch_namespaced_{kind}")
+            where, part, known = (name, self.namespace), "labels", "app.kubernetes.io/version"
         else:
             read, patch = self.api.read_namespaced_secret, self.api.patch_namespaced_secret
             where, part, known = (f"{self.name}-auth", self.namespace), "annotations", "anywhere/server-version"

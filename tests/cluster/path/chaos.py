@@ -10,7 +10,6 @@ import signal
 import subprocess
 import time
 import uuid
-from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -163,12 +162,3 @@ def _left(portal: Portal) -> list[str]:
     leftovers = [f"helm {pid} runs" for pid in helms(portal)]
     leftovers += [str(file) for file in (portal.home / "run").rglob("kubeconfig")]
     return leftovers + [f"{name} is not back" for name, pattern in PROCESSES.items() if not portal.find(pattern)]
-
-
-def eventually(claim: Callable[[], Any], what: str, seconds: float) -> Any:
-    """Return the first true answer of a claim; fail when there is none in time."""
-    end = time.monotonic() + seconds
-    while not (answer := claim()):
-        assert time.monotonic() < end, f"not in {seconds:g} s: {what}"
-        time.sleep(0.3)
-    return answer

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from playwright.sync_api import Page, expect
 
-from tests.support.browser import chromium, seat, sign_in, wait_for
+from tests.support.browser import chromium, seat, sign_in
 from tests.support.command_line import CommandLine
+from tests.support.waiting import wait_for
 
 SLOWLY = 240_000  # milliseconds; the first start of the page and of a kernel on a busy machine
 

@@ -14,11 +14,11 @@ from pathlib import Path
 import pytest
 
 from anywhere.launcher.kernel import kill
-from tests.cluster.path.chaos import eventually
 from tests.cluster.path.conftest import publish
 from tests.cluster.path.test_health import SERVICE, chart
 from tests.cluster.path.told import Told, telling_portal
 from tests.support.portal import Portal
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 MAY_CRASH = """\
@@ -54,10 +54,10 @@ def test_a_crash_is_told_once_and_its_repair_once(
     with telling_portal(kubeconfig, tmp_path) as told:
         box, hook = told.box, told.hook
         _install_and_break(told, kubectl, name, tmp_path)
-        eventually(lambda: box.mails and hook.requests, "the crash is told", 300)
+        wait_for(lambda: box.mails and hook.requests, "the crash is told", 300)
         kubectl("-n", name, "delete", "configmap", "mode")
         kubectl("-n", name, "delete", "pod", "--selector", f"app={name}", "--wait=false")
-        eventually(lambda: len(box.mails) > 1 and len(hook.requests) > 1, "the repair is told", 180)
+        wait_for(lambda: len(box.mails) > 1 and len(hook.requests) > 1, "the repair is told", 180)
         time.sleep(20)  # nothing else follows
 
         text = box.mails[0].get_body(("plain",)).get_content()  # type: ignore[union-attr]
@@ -105,7 +105,7 @@ def test_a_portal_killed_while_it_sends_delivers_each_notice_with_one_id(
         def states() -> list[str]:
             return [one["state"] for one in told.api.call("GET", f"alerts/{alert['id']}/")["notices"]]
 
-        eventually(lambda: states() == ["delivered"] * 2, "the one notice of each channel is delivered", 240)
+        wait_for(lambda: states() == ["delivered"] * 2, "the one notice of each channel is delivered", 240)
         assert first and interrupted() == [first, first]
         assert len({identity for identity, _ in requests()}) == len(set(mails())) == 1
 

@@ -12,9 +12,10 @@ from typing import Any
 import pytest
 
 from tests.charts.chart import find_helm
-from tests.cluster.path.chaos import Api, assert_one_release, eventually
+from tests.cluster.path.chaos import Api, assert_one_release
 from tests.support.charts import write_chart
 from tests.support.command_line import CommandLine
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 Kubectl = Callable[..., str]
@@ -196,4 +197,4 @@ def test_an_autoscaler_keeps_its_number_and_begins_at_the_one_there_is(
     aw.json("services", "change", name, "--set", "note=b", "--wait")
     assert (replicas(), was_scaled_down()) == (4, False), "a change leaves the number alone"
     aw.json("services", "change", name, "--set", "autoscaled=false", "--set", "size=2", "--wait")
-    eventually(lambda: replicas() == 2, "without an autoscaler the release says the number", 20)
+    wait_for(lambda: replicas() == 2, "without an autoscaler the release says the number", 20)

@@ -19,10 +19,10 @@ from tests.cluster.charts import s3_client
 from tests.cluster.charts.cassandra_client import CHEAP
 from tests.cluster.charts.kafka_client import SIGNED_IN
 from tests.cluster.charts.spark_client import COPY, TINY, serve_jars
-from tests.cluster.path.chaos import eventually
 from tests.support.browser import chromium, seat
 from tests.support.command_line import CommandLine
 from tests.support.ingress import gateway
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 Kubectl = Callable[..., str]
@@ -128,7 +128,7 @@ def test_a_spark_job_takes_records_from_kafka_to_cassandra_and_the_object_store_
     def copied() -> bool:
         return f"COPIED {RECORDS} {sum(range(RECORDS))}\n" in kubectl("-n", name, "logs", *driver)
 
-    eventually(copied, "the job says what it copied", 600)
+    wait_for(copied, "the job says what it copied", 600)
     assert images_of_spark(kubectl, name) == {OFFICIAL}
     counted = query(kubectl, name, f"{name}-cassandra", "SELECT count(*) FROM jobs")
     assert str(RECORDS) in counted.split(), counted

@@ -11,11 +11,11 @@ from urllib.parse import urlsplit
 import pytest
 import yaml
 
-from tests.cluster.path.chaos import eventually
 from tests.cluster.path.joining import account_of
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
 from tests.support.relay import relay
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 
@@ -62,7 +62,7 @@ def test_the_context_is_chosen_and_the_cluster_read_and_removed(
     account = ("-n", "anywhere-system", "get", "serviceaccount", account_of(command.portal, kubeconfig))
     assert kubectl(*account)
     assert json.loads(command.run("clusters", "remove", "home", "--json"))["state"] == "succeeded"
-    eventually(lambda: not kubectl(*account, "--ignore-not-found"), "our account is gone", 30)
+    wait_for(lambda: not kubectl(*account, "--ignore-not-found"), "our account is gone", 30)
     assert command.json("clusters", "list") == []
 
 

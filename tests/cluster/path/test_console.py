@@ -9,10 +9,10 @@ from collections.abc import Callable
 import httpx2 as httpx
 import pytest
 
-from tests.cluster.path.chaos import eventually
 from tests.support.command_line import CommandLine
 from tests.support.console import ConsolePerson
 from tests.support.portal import Portal
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 LEFT = "for each in /proc/[0-9]*; do tr '\\0' ' ' <$each/cmdline; echo; done 2>/dev/null | grep -c 'sleep 4[01]99'; :"
@@ -59,7 +59,7 @@ def test_psql_reads_data_and_nothing_is_left_running(
                 entries = owner.get(f"/api/v1/organizations/{organization}/audit/?q=console").json()["results"]
             assert {entry["detail"].get("why") for entry in entries} == {None, "exited", "left"}
             assert "planets" not in str(entries) and "sleep" not in str(entries)
-    eventually(portal.is_ready, "the killed process is back", 120)
+    wait_for(portal.is_ready, "the killed process is back", 120)
 
 
 def test_the_commands_of_kafka_are_signed_in(portal: Portal, aw: CommandLine, name: str, viewer: str) -> None:

@@ -13,9 +13,10 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
-from tests.cluster.path.chaos import VICTIMS, Api, assert_nothing_left, assert_one_release, eventually, helms, kill
+from tests.cluster.path.chaos import VICTIMS, Api, assert_nothing_left, assert_one_release, helms, kill
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 Kubectl = Callable[..., str]
@@ -70,7 +71,7 @@ def survive(portal: Portal, kubeconfig: str, victims: list[str], chance: random.
         assert_one_release(kubeconfig, name)
         assert api.service(name)["operation"]["id"] == operation["id"]
     for name in names:
-        eventually(
+        wait_for(
             lambda name=name: api.service(name)["health"]["verdict"] == "healthy", f"{name} is seen healthy", 60
         )  # fmt: skip
     assert_nothing_left(portal, api, kubeconfig, names)
@@ -103,7 +104,7 @@ def test_a_new_worker_removes_the_kubeconfig_of_a_dead_one_without_any_work(port
     left.parent.mkdir(parents=True)
     left.write_text("{}")
     assert kill(portal, "worker")
-    eventually(lambda: not left.exists(), "it is removed", 60)
+    wait_for(lambda: not left.exists(), "it is removed", 60)
 
 
 def test_everything_killed_at_once_leaves_nothing_behind(
@@ -112,7 +113,7 @@ def test_everything_killed_at_once_leaves_nothing_behind(
     api, name = Api(portal), f"k-{secrets.token_hex(3)}"
     names.append(name)
     operation = api.install("valkey", name, plan="small")
-    eventually(lambda: helms(portal), "helm runs", 20)
+    wait_for(lambda: helms(portal), "helm runs", 20)
     for victim in VICTIMS:
         kill(portal, victim, wait=0)
     assert api.ended(operation["id"], CONVERGES_IN)["state"] == "succeeded"

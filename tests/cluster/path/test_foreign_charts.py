@@ -10,10 +10,11 @@ import httpx2 as httpx
 import pytest
 
 from tests.cluster.path import foreign
-from tests.cluster.path.chaos import Api, assert_one_release, eventually, kill
+from tests.cluster.path.chaos import Api, assert_one_release, kill
 from tests.support.command_line import CommandLine
 from tests.support.ingress import gateway
 from tests.support.portal import Portal
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 Kubectl = Callable[..., str]
@@ -28,7 +29,7 @@ def kinds(kubectl: Kubectl, namespace: str) -> list[str]:
 
 def assert_gone(kubectl: Kubectl, name: str) -> None:
     """Claim that nothing of a release is left in its namespace."""
-    eventually(lambda: kinds(kubectl, name) in ([], [f"configmap/{name}-prepared"]), "everything is gone", 60)
+    wait_for(lambda: kinds(kubectl, name) in ([], [f"configmap/{name}-prepared"]), "everything is gone", 60)
 
 
 @pytest.mark.slow
@@ -80,7 +81,7 @@ def test_a_queue_with_volumes_jobs_and_hooks(
     kubectl(*inside, "touch", "/data/there")
     aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 60, "and so is that it is ready again")
     aw.json("services", "change", name, "--set", "console.enabled=false", "--wait")
-    eventually(lambda: "console" not in " ".join(kinds(kubectl, name)), "the part is gone", 60)
+    wait_for(lambda: "console" not in " ".join(kinds(kubectl, name)), "the part is gone", 60)
     assert_one_release(kubeconfig, name)
     kept = aw.json("services", "uninstall", name, "--wait")["result"]["data_kept"]
     assert sorted(claim["name"] for claim in kept) == [f"data-{name}-queue-0", f"data-{name}-queue-1"]
@@ -92,7 +93,7 @@ def test_a_helm_killed_in_a_hook_before_the_install_runs_the_hook_again(
 ) -> None:
     operation = api.install(package(foreign.shop), name)
     job = f"job.batch/{name}-pre-install"
-    eventually(lambda: job in kubectl("-n", name, "get", "jobs", "-o", "name", check=False), "the hook runs", 30)
+    wait_for(lambda: job in kubectl("-n", name, "get", "jobs", "-o", "name", check=False), "the hook runs", 30)
     assert kill(portal, "helm")
     assert api.ended(operation["id"], 120)["state"] == "succeeded"
     assert_one_release(kubeconfig, name)
@@ -115,13 +116,13 @@ def test_the_host_of_an_ingress_is_shown_and_followed(
     ingress = kubectl("-n", name, "get", "ingress", "-o", "name").strip()
     patch = [{"op": "replace", "path": "/spec/rules/0/host", "value": f"moved-{name}.test"}]
     kubectl("-n", name, "patch", ingress, "--type=json", "-p", json.dumps(patch))
-    eventually(lambda: hosts() == [f"moved-{name}.test"], "the new host is shown", 15)
+    wait_for(lambda: hosts() == [f"moved-{name}.test"], "the new host is shown", 15)
     address = f"http://{gateway(kubectl, name)}/"
 
     def is_served() -> bool:  # the ingress controller follows the change by itself
         answer = httpx.get(address, headers={"Host": f"moved-{name}.test"}, timeout=10)
         return answer.status_code == 200 and "nginx" in answer.text
 
-    eventually(is_served, "the new host is served", 30)
+    wait_for(is_served, "the new host is served", 30)
     aw.run("services", "uninstall", name, "--wait")
     assert_gone(kubectl, name)

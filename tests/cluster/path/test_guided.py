@@ -9,9 +9,10 @@ from typing import Any
 import pytest
 
 from tests.cluster.path import foreign
-from tests.cluster.path.chaos import Api, assert_one_release, eventually, helm_history, kill
+from tests.cluster.path.chaos import Api, assert_one_release, helm_history, kill
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 Kubectl = Callable[..., str]
@@ -66,7 +67,7 @@ def test_nodes_come_and_go_by_commands(
     # a worker killed in the middle of moving data
     service = api.service(name)
     operation = api.call("POST", f"services/{service['id']}/scale/", {"replicas": 1})
-    eventually(lambda: f"begin {name}-2" in marks(), "the first node moves its data", 60)
+    wait_for(lambda: f"begin {name}-2" in marks(), "the first node moves its data", 60)
     live = api.operation(operation["id"])
     step = next(s for s in live["steps"] if s["title"] == f"Move the data off {name}-2")
     assert step["state"] == "running"

@@ -10,9 +10,10 @@ from typing import Any
 
 import pytest
 
-from tests.cluster.path.chaos import Api, eventually
+from tests.cluster.path.chaos import Api
 from tests.support.charts import write_chart
 from tests.support.command_line import CommandLine
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 Kubectl = Callable[..., str]
@@ -116,10 +117,10 @@ def test_an_install_that_works_late_gets_its_address_and_clears_the_alarm(
     assert alarms(api, name)
 
     kubectl("-n", name, "create", "configmap", "settings", "--from-literal=A=1")
-    eventually(lambda: last(aw, name)["kind"] == "finish", "its late start is noticed", 90)
+    wait_for(lambda: last(aw, name)["kind"] == "finish", "its late start is noticed", 90)
     [point] = aw.json("services", "connect", name)["endpoints"]
     assert (point["host"].split(".")[0], point["port"]) == (name, 8080)
-    eventually(lambda: last(aw, name)["state"] == "succeeded" and not alarms(api, name), "the alarm is cleared", 10)
+    wait_for(lambda: last(aw, name)["state"] == "succeeded" and not alarms(api, name), "the alarm is cleared", 10)
 
 
 def test_a_backup_that_failed_once_is_forgotten_after_a_good_one(
@@ -170,12 +171,12 @@ def test_a_volume_that_does_not_grow_is_no_success(
     operation = aw.json("services", "change", name, "--set", "size=2Gi")
     claim = f"data-{name}-0"
     asked = ("-n", name, "get", "pvc", claim, "-o", "jsonpath={.spec.resources.requests.storage}")
-    eventually(lambda: kubectl(*asked) in ("2Gi", "2147483648"), "the claim asks for more", 60)
+    wait_for(lambda: kubectl(*asked) in ("2Gi", "2147483648"), "the claim asks for more", 60)
     aw.wait_for(lambda: aw.health(name)["code"] == "storage.resizing", 30, "it is on its way")
     why = {"type": "ControllerResizeError", "status": "True", "message": "the pool is full", "reason": "Full"}
     status = json.dumps({"status": {"conditions": [why]}})  # what a driver's resizer writes
     kubectl("-n", name, "patch", "pvc", claim, "--subresource=status", "--type=merge", "-p", status)
-    ended = eventually(lambda: (it := last(aw, name))["state"] not in ("queued", "running") and it, "it ends", 60)
+    ended = wait_for(lambda: (it := last(aw, name))["state"] not in ("queued", "running") and it, "it ends", 60)
     assert (ended["id"], ended["state"], ended["error"]["code"]) == (operation["id"], "failed", "storage.cannot_grow")
     assert "the pool is full" in ended["error"]["detail"]
     aw.wait_for(lambda: aw.health(name)["verdict"] == "degraded", 30, "the service says so, too")

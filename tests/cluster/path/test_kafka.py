@@ -12,9 +12,9 @@ import pytest
 from confluent_kafka import Consumer, KafkaError, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
-from tests.cluster.path.chaos import eventually
 from tests.support.command_line import CommandLine
 from tests.support.power import turn
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 Kubectl = Callable[..., str]
@@ -40,7 +40,7 @@ class Client:
         """Make the topic: three partitions, each on so many nodes."""
         admin = AdminClient(self.login)
         admin.create_topics([NewTopic(TOPIC, 3, copies)])[TOPIC].result(60)
-        eventually(lambda: self.in_sync() == copies, "all replicas in sync", 60)
+        wait_for(lambda: self.in_sync() == copies, "all replicas in sync", 60)
 
     def in_sync(self) -> int:
         """Return the smallest number of replicas in sync of a partition."""
@@ -109,14 +109,14 @@ def test_no_acknowledged_record_is_lost_with_a_pod_and_three_do_not_become_one(
 
     def lose_pod() -> None:
         kubectl("-n", name, "delete", "pod", f"{name}-2", "--grace-period=0", "--force", "--wait=false")
-        eventually(lambda: seen.append(aw.health(name)["verdict"]) or seen[-1] != "healthy", "it is seen", 30)
+        wait_for(lambda: seen.append(aw.health(name)["verdict"]) or seen[-1] != "healthy", "it is seen", 30)
 
     records = [f"pod-{number}" for number in range(RECORDS)]
     assert kafka.write(records, {300: lose_pod}) == set(records)
     assert kafka.read(RECORDS) == set(records)
     assert seen[-1] in ("degraded", "progressing")
     aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 180, "it is healthy again")
-    eventually(lambda: kafka.in_sync() == 3, "three replicas in sync", 120)
+    wait_for(lambda: kafka.in_sync() == 3, "three replicas in sync", 120)
 
     opened = aw.json("services", "change", name, "--set", "networkPolicy.clients=anywhere", "--dry-run")
     assert [change["object"]["kind"] for change in opened["changes"]] == ["NetworkPolicy"], "no secret is another one"
@@ -142,5 +142,5 @@ def test_no_acknowledged_record_is_lost_when_a_node_loses_its_power(
     finally:
         turn("node", "on", node)
     aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 300, "it is healthy again")
-    eventually(lambda: kafka.in_sync() == 3, "three replicas in sync", 180)
+    wait_for(lambda: kafka.in_sync() == 3, "three replicas in sync", 180)
     assert kafka.read(RECORDS) == set(records)

@@ -9,12 +9,13 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.cluster.path.chaos import Api, eventually
+from tests.cluster.path.chaos import Api
 from tests.cluster.path.life_ways import Rest
 from tests.cluster.path.told import install_monitoring
 from tests.support.charts import deployment
 from tests.support.command_line import CommandLine
 from tests.support.stacks import PACKAGE
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]  # the image of Prometheus is not on every cluster of tests
 
@@ -41,7 +42,7 @@ def test_a_service_shows_its_series(aw: CommandLine, api: Api, monitored: str, n
         }
         return panels if panels.keys() >= {"cpu", "memory", "commands", "clients"} else None
 
-    panels = eventually(filled, "CPU, memory and the panels of the package have values", 240)
+    panels = wait_for(filled, "CPU, memory and the panels of the package have values", 240)
     assert not any(panel["problem"] for panel in panels.values())
 
 
@@ -93,6 +94,6 @@ def test_an_organization_does_not_get_the_series_of_another(
         panels = {panel["id"]: panel for panel in api.call("GET", f"{theirs.service}metrics/")["panels"]}
         return panels if panels.get("own", {}).get("series") else None
 
-    panels = eventually(filled, "the panel of its own pods has values", 240)
+    panels = wait_for(filled, "the panel of its own pods has values", 240)
     assert panels["whole"]["problem"] and not panels["whole"]["series"]
     assert not [one["label"] for panel in panels.values() for one in panel["series"] if name in one["label"]]

@@ -9,12 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster.path.chaos import eventually
 from tests.cluster.path.conftest import publish
 from tests.cluster.path.test_alerts import name  # noqa: F401  (a namespace without the portal that others share)
 from tests.cluster.path.test_health import SERVICE, chart
 from tests.cluster.path.told import Told, telling_portal
 from tests.support.power import off
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 SERVICES = 3
@@ -61,7 +61,7 @@ def test_a_node_that_is_off_is_told_once(
             alert = told.api.call("GET", f"alerts/{alert['alert']}/")
             assert [service["name"] for service in alert["affected"]] == [f"s{number}" for number in range(SERVICES)]
             assert (alert["affected_count"], alert["severity"]) == (SERVICES, "critical")
-        eventually(lambda: len(told.hook.requests) > 1 and len(told.box.mails) > 1, "its return is told", 300)
+        wait_for(lambda: len(told.hook.requests) > 1 and len(told.box.mails) > 1, "its return is told", 300)
         time.sleep(60)  # nothing else follows
         assert [event for event, _ in _told(told)] == ["opened", "resolved"]
         assert len(told.box.mails) == len(told.hook.requests) == 2

@@ -12,10 +12,11 @@ from typing import Any
 
 import pytest
 
-from tests.cluster.path.chaos import Api, assert_nothing_left, assert_one_release, eventually
+from tests.cluster.path.chaos import Api, assert_nothing_left, assert_one_release
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
 from tests.support.power import off
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 SHOWN_WITHIN = 30.0
@@ -62,7 +63,7 @@ def outlast(portal: Portal, kubeconfig: str, name: str, practice: str, *, begins
     with off("api"):
         gone = time.monotonic()
         beside = install_on(api, practice)
-        eventually(lambda: reachability(api)["reachable"] is False, "it is shown unreachable", SHOWN_WITHIN)
+        wait_for(lambda: reachability(api)["reachable"] is False, "it is shown unreachable", SHOWN_WITHIN)
         shown = time.monotonic() - gone
         time.sleep(max(0.0, lasts - (time.monotonic() - gone)))
     back = time.monotonic()
@@ -73,8 +74,8 @@ def outlast(portal: Portal, kubeconfig: str, name: str, practice: str, *, begins
     assert shown <= SHOWN_WITHIN
     assert beside <= usual * 1.5 + 3, "an install elsewhere waits for nobody"
     assert ended["state"] == "succeeded", ended["error"]
-    eventually(lambda: reachability(api)["reachable"] is True, "it is shown reachable again", 30)
-    eventually(lambda: api.service(name)["health"]["verdict"] == "healthy", "it is seen healthy", 60)
+    wait_for(lambda: reachability(api)["reachable"] is True, "it is shown reachable again", 30)
+    wait_for(lambda: api.service(name)["health"]["verdict"] == "healthy", "it is seen healthy", 60)
     assert_one_release(kubeconfig, name)
     assert_nothing_left(portal, api, kubeconfig, [name])
 
@@ -99,9 +100,9 @@ def test_what_runs_is_unknown_while_the_cluster_is_away_and_known_again_after(
     api = Api(portal)
     operation = api.install("valkey", name, plan="small")
     assert api.ended(operation["id"], 120)["state"] == "succeeded"
-    eventually(lambda: api.service(name)["health"]["verdict"] == "healthy", "it is seen healthy", 60)
+    wait_for(lambda: api.service(name)["health"]["verdict"] == "healthy", "it is seen healthy", 60)
     with off("api"):
-        eventually(lambda: api.service(name)["health"]["verdict"] == "unknown", "it is shown unknown", SHOWN_WITHIN)
+        wait_for(lambda: api.service(name)["health"]["verdict"] == "unknown", "it is shown unknown", SHOWN_WITHIN)
         assert api.service(name)["health"]["reason"]
         asked = api.call(
             "POST", f"services/{api.service(name)['id']}/uninstall/", {"delete_data": True, "confirm": name}

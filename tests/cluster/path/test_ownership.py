@@ -8,8 +8,9 @@ from typing import Any
 import pytest
 
 from tests.cluster.path import foreign
-from tests.cluster.path.chaos import Api, eventually
+from tests.cluster.path.chaos import Api
 from tests.support.command_line import CommandLine
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 Kubectl = Callable[..., str]
@@ -32,7 +33,7 @@ def test_every_volume_survives_an_uninstall_that_keeps_the_data(
         volumes,
         False,
     )
-    eventually(lambda: not kubectl("-n", name, "get", "pods", "-o", "name").strip(), "its pods are gone", 60)
+    wait_for(lambda: not kubectl("-n", name, "get", "pods", "-o", "name").strip(), "its pods are gone", 60)
     assert claims(kubectl, name) == volumes
 
     aw.json("install", chart, name, "--cluster", "real", "--set", "word=second", "--wait")

@@ -16,8 +16,8 @@ import pytest
 import yaml
 
 from tests.charts.chart import ROOT, find_helm
-from tests.cluster.path.chaos import eventually
 from tests.cluster.path.told import Told, install_monitoring, telling_portal
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 AT_ONCE = 4
@@ -207,15 +207,15 @@ def _tell(told: Told, kubectl: Callable[..., str], fault: Fault, name: str) -> N
         subprocess.run([find_helm(), "-n", name, "test", name], capture_output=True, check=False, timeout=300)
         return _shows_load(told.api.call("GET", f"services/{service}/metrics/"), fault.package)
 
-    eventually(is_filled, f"each panel of the dashboard has values, and {load.panel} is above {load.idle:g}", 420)
+    wait_for(is_filled, f"each panel of the dashboard has values, and {load.panel} is above {load.idle:g}", 420)
     change(fault.begin)
-    eventually(lambda: ("opened", f"rule.{fault.alert}") in events(), f"{fault.alert} is told", 600)
+    wait_for(lambda: ("opened", f"rule.{fault.alert}") in events(), f"{fault.alert} is told", 600)
     (alert,) = [one for one in told.aw.json("alerts") if one["code"] == f"rule.{fault.alert}"]
     assert (alert["source"], alert["service"]["name"]) == ("package", name) and alert["next"]
-    eventually(lambda: is_mailed(alert["severity"].capitalize(), alert["title"]), "by mail too", 60)
+    wait_for(lambda: is_mailed(alert["severity"].capitalize(), alert["title"]), "by mail too", 60)
     change(fault.end)
-    eventually(lambda: ("resolved", f"rule.{fault.alert}") in events(), f"the end of {fault.alert} is told", 600)
-    eventually(lambda: is_mailed("Resolved", alert["title"]), "by mail too", 60)
+    wait_for(lambda: ("resolved", f"rule.{fault.alert}") in events(), f"the end of {fault.alert} is told", 600)
+    wait_for(lambda: is_mailed("Resolved", alert["title"]), "by mail too", 60)
 
 
 def _run_long_job(kubectl: Callable[..., str], name: str) -> None:

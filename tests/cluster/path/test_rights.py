@@ -15,6 +15,7 @@ from tests.cluster.path import foreign
 from tests.cluster.path.chaos import Api
 from tests.cluster.path.conftest import publish
 from tests.support.command_line import CommandLine
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 GADGET = """\
@@ -39,22 +40,12 @@ def chart(kubectl: Callable[..., str], api: Api, tmp_path: Path) -> Iterator[str
     kubectl("delete", "crd", f"gadgets.{name}.example.com", "--ignore-not-found", check=False)
 
 
-def until(found: Callable[[], object], seconds: float) -> object:
-    """Return what is found, once it is."""
-    end = time.monotonic() + seconds
-    while time.monotonic() < end:
-        if answer := found():
-            return answer
-        time.sleep(1)
-    raise AssertionError("It did not come.")
-
-
 def test_an_install_waits_for_rights_and_goes_on_once_they_are_granted(
     chart: str, aw: CommandLine, api: Api, kubectl: Callable[..., str], name: str
 ) -> None:
     operation = aw.json("install", chart, name, "--cluster", "real")
     address = f"operations/{operation['id']}/"
-    manifest = str(until(lambda: api.call("GET", address)["steps"][0]["manifest"], 60))
+    manifest = str(wait_for(lambda: api.call("GET", address)["steps"][0]["manifest"], seconds=60))
     assert api.call("GET", address)["state"] == "running"
     assert {"ClusterRole", "ClusterRoleBinding"} == {one["kind"] for one in yaml.safe_load_all(manifest)}
     try:
@@ -86,6 +77,6 @@ def test_the_command_hands_the_manifest_to_kubectl_and_goes_on(
 def test_an_install_that_waits_for_rights_can_be_cancelled(chart: str, aw: CommandLine, api: Api, name: str) -> None:
     operation = aw.json("install", chart, name, "--cluster", "real")
     address = f"operations/{operation['id']}/"
-    until(lambda: api.call("GET", address)["steps"][0]["manifest"], 60)
+    wait_for(lambda: api.call("GET", address)["steps"][0]["manifest"], seconds=60)
     api.call("POST", f"{address}cancel/")
     assert api.ended(operation["id"], 60)["state"] == "cancelled"

@@ -6,13 +6,13 @@ import json
 import os
 import secrets
 import subprocess
-import time
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 import httpx2 as httpx
 import pytest
+
+from tests.support.waiting import wait_for
 
 ROOT = Path(__file__).parents[3]
 REGISTRY = os.environ.get("ANYWHERE_TEST_REGISTRY", "localhost:5000")  # where the cluster's nodes pull from
@@ -38,15 +38,6 @@ def image() -> str:
     return tag
 
 
-def wait_for(true: Callable[[], Any], seconds: float) -> Any:
-    """Return the first true answer."""
-    deadline = time.monotonic() + seconds
-    while not (found := true()):
-        assert time.monotonic() < deadline, "it did not happen in time"
-        time.sleep(0.5)
-    return found
-
-
 def finished(client: httpx.Client, operation: dict[str, Any], seconds: float = 180) -> dict[str, Any]:
     """Return an operation once it has succeeded."""
 
@@ -55,6 +46,6 @@ def finished(client: httpx.Client, operation: dict[str, Any], seconds: float = 1
         now = answer.json() if answer.status_code == 200 else {"state": "unknown"}
         return now if now["state"] in ("succeeded", "failed", "cancelled", "superseded") else None
 
-    done: dict[str, Any] = wait_for(final, seconds)
+    done: dict[str, Any] = wait_for(final, seconds=seconds)
     assert done["state"] == "succeeded", json.dumps(done["error"], indent=2)
     return done

@@ -18,8 +18,9 @@ import httpx2 as httpx
 import pytest
 
 from tests.charts.chart import find_helm
-from tests.cluster.portal.conftest import finished, wait_for
+from tests.cluster.portal.conftest import finished
 from tests.support.compose import compose_services
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.portal]
 PASSWORD = "correct-horse-battery"
@@ -108,7 +109,8 @@ def space(compose: dict[str, dict[str, Any]]) -> Iterator[Space]:
         space.apply(*(item for name in SERVERS for item in objects(name, compose[name])))
         space.run("wait", "--for=condition=Ready", "pod", *SERVERS, "--timeout=120s")
         wait_for(
-            lambda: "accepting" in space.run("exec", "postgres", "--", "sh", "-c", "pg_isready -h postgres || :"), 90
+            lambda: "accepting" in space.run("exec", "postgres", "--", "sh", "-c", "pg_isready -h postgres || :"),
+            seconds=90,
         )
         space.apply(*objects("prepare", compose["prepare"]))
         space.run("wait", "--for=jsonpath={.status.phase}=Succeeded", "pod/prepare", "--timeout=290s")
@@ -123,7 +125,7 @@ def space(compose: dict[str, dict[str, Any]]) -> Iterator[Space]:
 def test_the_parts_find_each_other_and_install_a_service(space: Space) -> None:
     with httpx.Client(base_url=f"http://{space.address('events')}:8000", headers={"Host": "127.0.0.1:8000"}) as http:
         http.timeout = 60
-        wait_for(lambda: _status(http, "/readyz") == 200, 240)
+        wait_for(lambda: _status(http, "/readyz") == 200, seconds=240)
         login = {"email": "admin@anywhere.local", "password": PASSWORD}
         http.headers["Authorization"] = f"Bearer {http.post('/api/v1/auth/tokens/', json=login).json()['token']}"
         organization = http.get("/api/v1/account/").json()["organizations"][0]["slug"]

@@ -20,7 +20,8 @@ import redis
 
 from tests.charts.chart import ROOT as CHARTS
 from tests.charts.chart import find_helm
-from tests.cluster.portal.conftest import ROOT, finished, run, wait_for
+from tests.cluster.portal.conftest import ROOT, finished, run
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.portal]
 INGRESS = os.environ.get("ANYWHERE_TEST_INGRESS", "10.100.0.1")
@@ -97,7 +98,7 @@ def client(portal: Place) -> Iterator[httpx.Client]:
     """An HTTP client that came through the ingress and is signed in as the first administrator."""
     login = {"email": "admin@anywhere.local", "password": portal.secret("anywhere-keys", "admin-password")}
     with httpx.Client(base_url=f"http://{INGRESS}", headers={"Host": HOST}, timeout=30) as http:
-        wait_for(lambda: http.get("/readyz").status_code == 200, 60)
+        wait_for(lambda: http.get("/readyz").status_code == 200, seconds=60)
         answer = http.post("/api/v1/auth/tokens/", json=login)
         assert answer.status_code == 201, answer.text
         http.headers["Authorization"] = f"Bearer {answer.json()['token']}"
@@ -158,7 +159,9 @@ def test_it_installs_valkey_there_and_a_real_client_uses_it(
         login = {"username": shown.get("username"), "password": shown["password"]}
         server = redis.Redis(host=pod, port=6379, socket_timeout=5, **login)
         assert server.set("from", "the portal") and server.get("from") == b"the portal"
-        wait_for(lambda: client.get(f"/api/v1/services/{service}/").json()["health"]["verdict"] == "healthy", 60)
+        wait_for(
+            lambda: client.get(f"/api/v1/services/{service}/").json()["health"]["verdict"] == "healthy", seconds=60
+        )
         gone = client.post(f"/api/v1/services/{service}/uninstall/", json={"delete_data": True, "confirm": name})
         assert gone.status_code == 202, gone.text
         finished(client, gone.json())

@@ -20,9 +20,10 @@ from anywhere.helm.gateway import ReleaseRequest
 from practice import client
 from services.models import Service
 from tests.practice.conftest import PracticeServer
-from tests.practice.session import Session, eventually, workload
+from tests.practice.session import Session, workload
 from tests.support import factories
 from tests.support.charts import write_chart
+from tests.support.waiting import wait_for
 
 
 @pytest.fixture(scope="module")
@@ -79,7 +80,7 @@ def install(service: Service, practice: Session, tmp_path: Path) -> Callable[...
         request = ReleaseRequest(service.name, service.namespace, chart, wanted, owner=str(service.pk))
         with open_cluster(access_of(service.cluster)) as gateways:
             gateways.helm.install_or_upgrade(request)
-        eventually(lambda: len([p for p in practice.pods() if p["status"]["phase"] == "Running"]) > pods)
+        wait_for(lambda: len([p for p in practice.pods() if p["status"]["phase"] == "Running"]) > pods)
 
     return do
 

@@ -20,7 +20,8 @@ from services.api import forward_socket
 from services.api.sockets import serve
 from services.live import port_stream
 from services.models import PortForward, Service
-from tests.practice.session import Session, eventually
+from tests.practice.session import Session
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("_database")]
 SESSION = "5b0c7a52-6a3e-4d5e-9b0f-0a4f5d9f7f11"
@@ -74,7 +75,7 @@ def web(service: Service, install: Any, practice: Session) -> Service:
     service.binding = {"endpoints": [point]}
     service.save(update_fields=["binding"])
     slices = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices"
-    eventually(lambda: any(one["endpoints"] for one in practice.call("GET", slices).body["items"]))
+    wait_for(lambda: any(one["endpoints"] for one in practice.call("GET", slices).body["items"]))
     return service
 
 

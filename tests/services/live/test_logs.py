@@ -16,8 +16,8 @@ from anywhere.kubernetes.watch import ClusterStream
 from services.api import log_stream as api
 from services.live import log_counts, log_stalls, logs
 from services.models import Service
-from tests.practice.session import eventually
 from tests.support.log_reader import Reader
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("_database")]
 SECRET = "healthz"  # a word that the containers print
@@ -226,7 +226,7 @@ def test_lines_and_errors_are_counted_without_storing_them(service, practice, in
         found = log_counts.read_log_counts(service, now - 3600, time.time())
         return found if found["lines"][-1] else None
 
-    found = eventually(read)
+    found = wait_for(read)
     assert found["state"] == "ready" and log_counts.COUNTED in found["detail"]
     assert found["lines"][0] is None and found["known_from"] >= now - 120
     practice.configure(fail="unreachable")

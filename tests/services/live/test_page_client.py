@@ -8,7 +8,7 @@ from asgiref.sync import sync_to_async
 from services import errors
 from services.live.page_client import PageClient, check_answers
 from services.live.page_visits import target_of
-from tests.practice.session import eventually
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("_database")]
 
@@ -24,7 +24,7 @@ async def test_a_page_is_read_from_a_ready_pod(service, install, practice):
     spec = {"selector": {"app": "web"}, "ports": [{"name": "http", "port": 80, "targetPort": 3000}]}
     made = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}, "spec": spec}
     await sync_to_async(practice.make)(f"/api/v1/namespaces/{service.namespace}/services", made)
-    await sync_to_async(eventually)(lambda: has_ready_pods(practice, service.namespace))
+    await sync_to_async(wait_for)(lambda: has_ready_pods(practice, service.namespace))
     point = {"name": "http", "service": "web", "port": 80, "scope": "inside", "protocol": "http"}
     service.binding = {"endpoints": [point], "secret": "none"}
     target = await sync_to_async(target_of)(service, "web-80")

@@ -7,8 +7,8 @@ from asgiref.sync import sync_to_async
 
 from catalog.rules.values import MASK
 from support.models import SupportRequest
-from tests.practice.session import eventually
 from tests.support import factories
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("_database")]
 SECRET = "healthz"  # the containers of a practice cluster print it
@@ -36,7 +36,7 @@ async def test_the_provider_reads_logs_without_secrets_and_that_is_recorded(serv
             assert SECRET not in answer.content.decode()
             return any(MASK in line["text"] for line in answer.json()["lines"])
 
-        eventually(masked_logs)
+        wait_for(masked_logs)
         assert {view.what for view in SupportRequest.objects.get().views.all()} == {"logs"}
 
     await sync_to_async(read)()
