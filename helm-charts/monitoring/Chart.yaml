@@ -2,7 +2,7 @@ apiVersion: v2
 name: monitoring
 description: Prometheus for one cluster, with the history of every service's CPU, memory, disk and own numbers.
 type: application
-version: 1.3.0
+version: 1.3.1
 appVersion: "v3.5.3"
 kubeVersion: ">=1.29.0-0"
 dependencies:

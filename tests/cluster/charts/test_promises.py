@@ -160,24 +160,27 @@ def test_its_nodes_say_what_they_are(made: Release) -> None:
             for pod, output in made.told(node["component"], what).items():
                 assert output.isdigit() if what == "lag" else output.isalpha(), (pod, output)
                 asked += 1
-    assert asked or made.chart.name in {"model-server", "object-store"}, "these nodes are all alike"
+    assert asked or made.chart.name in {"model-server", "monitoring", "object-store"}, "these nodes are all alike"
 
 
 def test_an_earlier_series_is_refused_once_a_later_one_runs(made: Release) -> None:
     chart = made.chart.name
-    later = {"jupyter": "2099-01-01", "postgresql": "18.99"}.get(chart, "99.9.9")
-    with made.written_by(later, "the-model-server-version-2" if chart == "model-server" else ""):
+    later = {"jupyter": "2099-01-01", "monitoring": "v99.9.9", "postgresql": "18.99"}.get(chart, "99.9.9")
+    workloads = {"model-server": "deployment/the-model-server-version-2", "monitoring": "stateful_set/the-monitoring"}
+    with made.written_by(later, workloads.get(chart, "")):
         message = made.refused(values(chart))
-    assert later.rpartition(".")[0] in message and ("cannot" in message or "is older" in message), message
+    series = later.removeprefix("v").rpartition(".")[0]
+    assert series in message and ("cannot" in message or "is older" in message), message
 
 
 def test_no_major_version_is_skipped(made: Release) -> None:
     """A chart knows the versions of one or two series; data of the one before the last are refused in words."""
-    chart, major = made.chart.name, int(re.match(r"\d+", made.values()["serverVersion"])[0])
-    assert "serverVersion" in made.refused(overlay([values(chart), {"serverVersion": f"{major + 2}.0.0"}]))
+    chart, (prefix, number) = made.chart.name, re.match(r"(v?)(\d+)", made.values()["serverVersion"]).groups()
+    major = int(number)
+    assert "serverVersion" in made.refused(overlay([values(chart), {"serverVersion": f"{prefix}{major + 2}.0.0"}]))
     rules = {guard["rule"] for guard in package(chart)["guards"]}
     assert ("no-skip-major" in rules) != (chart in {"postgresql", "jupyter"}), "refused at all, or dates"
-    if "no-skip-major" in rules and major > 2:
+    if "no-skip-major" in rules and major > 2 and chart != "monitoring":  # which has never taken another major version
         with made.written_by(f"{major - 2}.0.0"):
             assert f"from {major - 2} to {major} one major version at a time" in made.refused(values(chart))
 
