@@ -12,6 +12,7 @@ from tests.support import embedded
 BENCHES = (
     "first_screen",
     "services_list",
+    "reverse_proxy",
     "watcher",
     "click_to_deployed",
     "alert_storm",

@@ -1,4 +1,4 @@
-"""G1: from POST to done, beside `helm upgrade --install --wait` of the same chart on the same cluster, interleaved.
+"""From POST to done, beside `helm upgrade --install --wait` of the same chart on the same cluster, interleaved.
 
 The cluster is the practice cluster with workloads that are ready at once, so what is measured is what we add.
 """
@@ -62,12 +62,12 @@ def _measure(portal: Portal, client: Any, folder: Path) -> Iterator[Result]:
     ours, posts, peers = ours[2:], posts[2:], peers[2:]  # the first pairs warm both up
     added = [a - b for a, b in zip(ours, peers, strict=True)]
     median, late = percentile(added, 0.5), percentile(added, 0.95)
-    yield Result("G1 click to deployed, median", percentile(ours, 0.5), percentile(peers, 0.5), "ms",
+    yield Result("click to deployed, median", percentile(ours, 0.5), percentile(peers, 0.5), "ms",
                  f"≤ +{MEDIAN_MS:.0f} ms", median <= MEDIAN_MS, f"added {median:+.0f} ms at the median")  # fmt: skip
-    yield Result("G1 click to deployed, p95", percentile(ours, 0.95), percentile(peers, 0.95), "ms",
+    yield Result("click to deployed, p95", percentile(ours, 0.95), percentile(peers, 0.95), "ms",
                  f"≤ +{P95_MS:.0f} ms", late <= P95_MS, f"added {late:+.0f} ms at p95")  # fmt: skip
     post = percentile(posts, 0.95)
-    yield Result("G1 answer 202, p95", post, None, "ms", f"≤ {POST_MS:.0f} ms", post <= POST_MS)
+    yield Result("answer 202, p95", post, None, "ms", f"≤ {POST_MS:.0f} ms", post <= POST_MS)
 
 
 def _practice_kubeconfig(home: Path) -> Any:

@@ -1,4 +1,4 @@
-"""G8: what the browser loads for the first screen, compressed; the peer is the whole app."""
+"""What the browser loads for the first screen, compressed; the peer is the whole app."""
 
 from __future__ import annotations
 
@@ -27,4 +27,4 @@ def measure() -> Iterator[Result]:
     assert first, "index.html names no scripts"
     whole = sum(compressed(f) for f in (DIST / "assets").rglob("*") if f.suffix in {".js", ".css"})
     size = sum(compressed(f) for f in first)
-    yield Result("G8 first screen, JS and CSS", size / 1024, whole / 1024, "KB gz", "≤ 200 KB", size <= LIMIT)
+    yield Result("first screen, JS and CSS", size / 1024, whole / 1024, "KB gz", "≤ 200 KB", size <= LIMIT)

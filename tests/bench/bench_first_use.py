@@ -1,4 +1,4 @@
-"""G7: from the request until a service answers, beside another chart of the same shape and server.
+"""From the request until a service answers, beside another chart of the same shape and server.
 
 On the cluster of $KUBECONFIG. $ANYWHERE_PEER_CHARTS is a folder with the charts to compare with, each with its
 dependencies: kafka, postgres and valkey of github.com/CloudPirates-io/helm-charts, seaweedfs of
@@ -36,7 +36,7 @@ def measure() -> Iterator[Result]:
     """Return the mean seconds of both sides for each pair."""
     peers = os.environ.get("ANYWHERE_PEER_CHARTS", "")
     if not os.environ.get("KUBECONFIG") or not peers:
-        print("  G7 time to first use: left out, it needs $KUBECONFIG and $ANYWHERE_PEER_CHARTS", flush=True)
+        print("  time to first use: left out, it needs $KUBECONFIG and $ANYWHERE_PEER_CHARTS", flush=True)
         return
     home = Path("/tmp") / f"anywhere-bench-{secrets.token_hex(4)}"
     portal = Portal(home, free_ports()).start()
@@ -49,7 +49,7 @@ def measure() -> Iterator[Result]:
                 elif (Path(peers) / pair.peer).exists():
                     yield _compare(client, pair, Path(peers) / pair.peer)
                 else:
-                    print(f"  G7 first use of {pair.package}: left out, {peers} has no {pair.peer}", flush=True)
+                    print(f"  first use of {pair.package}: left out, {peers} has no {pair.peer}", flush=True)
     finally:
         portal.stop()
         shutil.rmtree(home, ignore_errors=True)
@@ -69,7 +69,7 @@ def _compare(client: Any, pair: Pair, chart: Path) -> Result:
         if number:
             ours, theirs = ours + took["ours"] / ROUNDS, theirs + took["theirs"] / ROUNDS
     note = f"peer: the chart {pair.peer}" if isinstance(pair.peer, str) else "peer: plain workloads"
-    name = f"G7 first use of {pair.package}, plan {pair.plan}"
+    name = f"first use of {pair.package}, plan {pair.plan}"
     return Result(name, ours, theirs, "s", f"≤ {GOAL:g} of the peer", ours <= GOAL * theirs, note)
 
 

@@ -1,4 +1,4 @@
-"""G5: how many charts of one ConfigMap are installed a second, beside `xargs -P8 helm upgrade --install --wait`.
+"""How many charts of one ConfigMap are installed a second, beside `xargs -P8 helm upgrade --install --wait`.
 
 On the cluster of $KUBECONFIG, in turns, each into a namespace that is there. Nothing may be lost or done twice.
 The first round of both sides is not timed: a portal that has just started loads code and opens its connections in it.
@@ -34,7 +34,7 @@ TEMPLATE = (
 def measure() -> Iterator[Result]:
     """Return installs a second of both sides, and how many of ours are missing or were applied more than once."""
     if not os.environ.get("KUBECONFIG"):
-        print("  G5 install throughput: left out, it needs the cluster of $KUBECONFIG", flush=True)
+        print("  install throughput: left out, it needs the cluster of $KUBECONFIG", flush=True)
         return
     spaces: list[str] = []
     try:
@@ -63,9 +63,9 @@ def _measure(client: Any, folder: Path, spaces: list[str]) -> Iterator[Result]:
                 peers += took
     charts = CHARTS * ROUNDS
     rate, peer = charts / ours, charts / peers
-    yield Result("G5 install throughput", rate, peer, "installs/s", f"≥ {GOAL:g} of helm", rate >= GOAL * peer,
+    yield Result("install throughput", rate, peer, "installs/s", f"≥ {GOAL:g} of helm", rate >= GOAL * peer,
                  f"{charts} charts of one ConfigMap, {AT_ONCE} helms at once")  # fmt: skip
-    yield Result("G5 installs lost or done twice", wrong, None, "installs", "0", wrong == 0)
+    yield Result("installs lost or done twice", wrong, None, "installs", "0", wrong == 0)
 
 
 def _portal(client: Any, archive: Path, space: str) -> float:

@@ -1,4 +1,4 @@
-"""G6: the list of services at 10 000 rows, worst first, beside a page of a bare ModelViewSet; queries must not grow."""
+"""The list of services at 10 000 rows, worst first, beside a page of a bare ModelViewSet; queries must not grow."""
 
 from __future__ import annotations
 
@@ -47,13 +47,13 @@ def _measure() -> Iterator[Result]:
         ours.append(_timed(lambda: client.get(address, headers={"Accept-Encoding": "gzip"})))
         peer.append(_timed(bare))
     p95 = percentile(ours, 0.95)
-    yield Result("G6 list of services, p95", p95, percentile(peer, 0.95), "ms", f"≤ {LIMIT_MS:.0f} ms", p95 <= LIMIT_MS,
+    yield Result("list of services, p95", p95, percentile(peer, 0.95), "ms", f"≤ {LIMIT_MS:.0f} ms", p95 <= LIMIT_MS,
                  "peer: bare ModelViewSet of 10 columns")  # fmt: skip
     sent = len(client.get(address, headers={"Accept-Encoding": "gzip"}).content) / 1024
     whole = len(client.get(f"/api/v1/organizations/{organization.slug}/services/?limit=50").content) / 1024
-    yield Result("G6 size of a page as it is sent", sent, whole, "KiB", "≤ 10 KiB", sent <= 10,
+    yield Result("size of a page as it is sent", sent, whole, "KiB", "≤ 10 KiB", sent <= 10,
                  "peer: the whole documents, not compressed")  # fmt: skip
-    yield Result("G6 queries of a page", many, few, "queries", "the same at 10 and 10 000 rows", many == few)
+    yield Result("queries of a page", many, few, "queries", "the same at 10 and 10 000 rows", many == few)
 
 
 def _timed(call: Any) -> float:

@@ -1,4 +1,4 @@
-"""G2 and G4: a full look at 1 000 releases, and what the watcher weighs, beside `helm list` and `helm status`.
+"""and G4: a full look at 1 000 releases, and what the watcher weighs, beside `helm list` and `helm status`.
 
 The practice cluster holds 1 000 releases of one Deployment with two pods each, and ten revisions of each. The first
 start ever reads each release once; a full resync lists everything again and judges every service.
@@ -67,8 +67,9 @@ def measure() -> list[Result]:
 
 
 def _figure(what: str, ours: float, unit: str, most: float | None = None, peer: float | None = None) -> Result:
-    name = what if what.startswith("G4") else f"G2 {what}"
-    return Result(name, ours, peer, unit, f"≤ {most:g} {unit}" if most else "none", most is None or ours <= most)
+    return Result(
+        f"watcher, {what}", ours, peer, unit, f"≤ {most:g} {unit}" if most else "none", most is None or ours <= most
+    )
 
 
 @contextmanager
@@ -170,8 +171,8 @@ def _cold(server: Any, session: Any) -> list[Result]:
         process.terminate()
         process.wait(20)
     return [
-        _figure("G4 watcher at 1 000 releases: memory at its highest", peak, "MB", 120.0),
-        _figure("G4 watcher at 1 000 releases: memory at rest", now, "MB"),
+        _figure("1 000 releases: memory at its highest", peak, "MB", 120.0),
+        _figure("1 000 releases: memory at rest", now, "MB"),
         _figure("first start ever, every release read once: time", wall, "s"),
         _figure("first start ever: CPU, the program's own start included", cpu, "s"),
         _figure("first start ever: API calls", calls, "calls"),
