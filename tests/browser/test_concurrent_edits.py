@@ -13,6 +13,7 @@ from tests.catalog.archives import CHART, chart
 from tests.support.browser import Seat
 from tests.support.chart_repository import HttpRepository, served
 from tests.support.portal import free_ports
+from tests.support.waiting import wait_for
 from tests.support.wording import exported
 
 WAIT = 60_000
@@ -102,6 +103,31 @@ def test_release_notes_and_the_version_of_a_channel_do_too(sit: Callable[..., Se
     dialog.get_by_role("button", name="Save").click()
     expect(dialog.get_by_role("alert")).to_contain_text(refusal("release_notes"), timeout=WAIT)
     assert api.call("GET", f"{package}versions/1.0.0/")["release_notes"] == "Theirs."
+
+
+def test_the_channel_that_a_service_follows_does_too(sit: Callable[..., Seat], api: Any, org: str) -> None:
+    api.call("POST", "providers/", {"organization": org, "slug": "printers", "name": "Printers"})
+    archive = base64.b64encode(chart()).decode()
+    api.finished(api.call("POST", "providers/printers/versions/", {"archive": archive}))
+    for name in ("stable", "edge"):
+        api.call("POST", "providers/printers/packages/web/channels/", {"name": name, "version": "1.0.0"})
+    service = api.finished(api.install(org, "printers/web", "site", api.practice(org, "press")))["subject"]["id"]
+    address = f"services/{service}/channel/"
+    page = sit().open(f"/o/{org}/services/{service}")
+    choice = page.get_by_label("Channel", exact=True)
+    choice.select_option("stable")
+    expect(page.get_by_role("button", name="Undo")).to_be_visible(timeout=WAIT)
+    assert api.call("GET", address) == {"channel": "stable"}
+    page.get_by_role("button", name="Undo").click()
+    wait_for(lambda: api.call("GET", address) == {"channel": ""}, "it follows none again", 60)
+
+    choice.select_option("stable")
+    wait_for(lambda: api.call("GET", address) == {"channel": "stable"}, "it follows stable", 60)
+    api.call("POST", address, {"channel": "edge"})
+    page.get_by_role("button", name="Undo").click()
+    expect(page.get_by_text(refusal("channel"))).to_be_visible(timeout=WAIT)
+    expect(choice).to_have_value("edge", timeout=WAIT)
+    assert api.call("GET", address) == {"channel": "edge"}
 
 
 def test_labels_and_the_name_of_a_cluster_do_too(sit: Callable[..., Seat], api: Any, org: str) -> None:

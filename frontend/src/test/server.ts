@@ -43,6 +43,7 @@ const always = [
   http.get('*/api/v1/services/:id/support/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/packages/:name/prices/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/jobs/', () => HttpResponse.json(page([]))),
+  http.get('*/packages/:name/channels/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/services/:id/updates/', () =>
     HttpResponse.json({ automatic: false, window: null, allowed_by: null, problem: '', last: null }),
   ),

@@ -264,7 +264,9 @@ function Ready({
         }
         lead={
           <>
-            <OperationBadge state={operation.state} /> <SubjectLink operation={operation} org={org} />
+            <OperationBadge state={operation.state} />
+            {operation.subject.type !== 'none' && ' '}
+            <SubjectLink operation={operation} org={org} />
             {operation.requested_by ? `, started by ${operation.requested_by}` : ', started by Anywhere'}{' '}
             <Moment at={operation.created_at} />
             {over ? '.' : '. You can leave this page: it goes on.'}

@@ -24,9 +24,10 @@ export function ChannelsCard({ item, reference }: { item: Package; reference: st
     each.channels.map((channel) => ({ name: channel, at: each.version })),
   )
   channels.sort((a, b) => a.name.localeCompare(b.name))
-  const promote = (channel: string, version: string, before?: string) =>
+  const promote = (channel: string, version: string) => {
+    const before = channels.find((each) => each.name === channel)?.at
     move.mutate(
-      { name: channel, version, before: before ?? channels.find((each) => each.name === channel)?.at },
+      { name: channel, version, before },
       {
         onSuccess: () => {
           setName('')
@@ -38,6 +39,7 @@ export function ChannelsCard({ item, reference }: { item: Package; reference: st
         },
       },
     )
+  }
   const problem = move.error ? asProblem(move.error) : null
   return (
     <section className="card" aria-labelledby={`${id}-title`}>
@@ -56,7 +58,7 @@ export function ChannelsCard({ item, reference }: { item: Package; reference: st
               aria-label={`Version of ${channel.name}`}
               value={channel.at}
               disabled={move.isPending || !isOwner}
-              onChange={(event) => promote(channel.name, event.target.value, channel.at)}
+              onChange={(event) => promote(channel.name, event.target.value)}
             >
               {[...new Set([channel.at, ...offered.map(({ version }) => version)])].map((version) => (
                 <option key={version}>{version}</option>

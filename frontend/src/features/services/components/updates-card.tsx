@@ -14,6 +14,7 @@ import { useMayChange } from '../../../lib/session'
 import { useRollbackService } from '../api/rollback-service'
 import { updatesQuery, useChooseUpdates } from '../api/updates'
 import { choiceText, days, lastUpdateText, usualWindow, type Weekday } from '../rules/updates'
+import { ChannelChoice } from './channel-choice'
 
 function ChooseUpdates({
   service,
@@ -182,6 +183,7 @@ export function UpdatesCard({ service, org }: { service: Service; org: string })
             </>
           )}
         </QueryView>
+        <ChannelChoice service={service} />
       </div>
     </section>
   )

@@ -59,6 +59,7 @@ export const serviceTexts = {
     `Last: ${what.charAt(0).toLowerCase()}${what.slice(1)}${detail ? `, ${detail}` : ''}`,
   upToDate: 'up to date',
   behind: (amount: string) => `${amount} behind`,
+  follows: (service: string, channel: string) => `${service} follows ${channel || 'the newest version'}.`,
   toldOfUpdates: 'You are told of updates and install them yourself.',
   dataKept: (cluster: string, namespace: string) =>
     `Its data is kept in ${cluster}, namespace ${namespace}: ` +

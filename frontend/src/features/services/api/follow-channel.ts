@@ -1,0 +1,24 @@
+/** The channels of a package, and the one that a service follows. */
+import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
+import { api } from '../../../api/client'
+import type { Page, ReleaseChannel } from '../../../api/types'
+import { packageAddress } from '../../../lib/packages'
+import { saveForm } from '../../../lib/save-form'
+import { serviceQuery } from '../../../lib/subjects'
+
+export const channelsQuery = (reference: string) =>
+  queryOptions({
+    queryKey: ['packages', 'channels', reference],
+    queryFn: ({ signal }) => api.get<Page<ReleaseChannel>>(`${packageAddress(reference)}channels/`, { signal }),
+  })
+
+/** "" is no channel. Changes are sent in the order in which they were made. */
+export function useFollowChannel(id: string) {
+  const queryClient = useQueryClient()
+  return useMutation({
+    scope: { id: `channel of ${id}` },
+    mutationFn: ({ channel, before }: { channel: string; before: string }) =>
+      saveForm('post', `services/${id}/channel/`, { opened: { channel: before }, body: { channel } }),
+    onSettled: () => queryClient.invalidateQueries({ queryKey: serviceQuery(id).queryKey }),
+  })
+}
