@@ -18,7 +18,7 @@ creates:
   - 1 StatefulSet with one pod, and its ServiceAccount
   - 1 volume with the history, which stays when the service is uninstalled
   - 2 Services, one for questions and one that names the pod
-  - 1 Secret for applications to bind to
+  - 2 Secrets, one that records the version of the history and one for applications to bind to
   - 1 ConfigMap, 1 PodDisruptionBudget and up to 3 NetworkPolicies
 guards:
   - path: serverVersion

@@ -75,7 +75,8 @@ def test_what_a_person_is_told_names_the_binding_secret_and_holds_no_secret(char
     notes = release["info"]["notes"]
     assert ("shop-binding" in notes) is ("binding" in chart.package)
     secrets = of_kind(documents(release["manifest"]), "Secret")
-    kept = [value for item in secrets if item["metadata"]["name"] == "shop-auth" for value in item["data"].values()]
+    stored = [item.get("data", {}) for item in secrets if item["metadata"]["name"] == "shop-auth"]
+    kept = [value for data in stored for value in data.values()]
     generated_secrets = [value for value in kept if len(value) >= 24]
     assert generated_secrets or not chart.values.get("auth")
     assert not [value for value in generated_secrets if value in notes or base64.b64decode(value).decode() in notes]
@@ -291,6 +292,7 @@ def test_secrets_agree_also_when_they_are_generated_and_stay(chart: Chart) -> No
     assert kept or not chart.values.get("auth")
     if kept:
         assert kept["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
+    if chart.values.get("auth"):
         shared = kept["data"].keys() & secrets["shop-binding"]["data"].keys()
         assert shared
         assert all(kept["data"][key] == secrets["shop-binding"]["data"][key] for key in shared)
@@ -324,7 +326,7 @@ def test_what_the_portal_makes_leaves_nothing_to_chance(chart: Chart, write_valu
 
 def test_a_seed_makes_the_same_secrets_every_time(chart: Chart, write_values: Callable) -> None:
     if "seed" not in chart.values.get("auth", {}):
-        assert not [item for item in chart.defaults if item["metadata"]["name"] == "shop-auth"]
+        assert not [item for item in chart.defaults if item["metadata"]["name"] == "shop-auth" and "data" in item]
         return
 
     def made(release: str = "shop", **auth: str) -> str:

@@ -6,18 +6,10 @@
 {{- div (mul (include "common.mebibytes" .Values.persistence.size | int64) 3) 4 -}}MB
 {{- end }}
 
-{{/* The version that runs, without its "v". Nothing until its pod is ready: a version that does not start can be taken back. */}}
-{{- define "monitoring.runningVersion" -}}
-{{- $live := include "common.live" (dict "context" .) | fromJson -}}
-{{- $status := dig "status" dict $live -}}
-{{- if and (dig "readyReplicas" 0 $status) (eq (dig "currentRevision" "" $status) (dig "updateRevision" "" $status)) -}}
-{{- dig "metadata" "labels" "app.kubernetes.io/version" "" $live | trimPrefix "v" -}}
-{{- end -}}
-{{- end }}
-
 {{- define "monitoring.refuse" -}}
 {{- include "common.refuseMove" . -}}
-{{- include "common.refuseDowngrade" (dict "context" . "old" (include "monitoring.runningVersion" .) "title" "Prometheus") -}}
+{{- $before := dict "context" . "old" (include "common.dataVersion" . | trimPrefix "v") "title" "Prometheus" -}}
+{{- include "common.refuseDowngrade" (merge (dict "why" "an earlier version may not read the history that a later one has written." "way" "Stay with this version, or install the earlier one under another name and begin a new history.") $before) -}}
 {{- if lt (include "common.mebibytes" .Values.resources.memory | int64) 256 -}}
 {{- fail (printf "\n\nresources.memory is %s, too little for Prometheus. Give it 256Mi or more.\n" .Values.resources.memory) -}}
 {{- end -}}

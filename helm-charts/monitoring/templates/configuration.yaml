@@ -15,6 +15,13 @@ metadata:
     {{- include "common.labels" . | nindent 4 }}
 automountServiceAccountToken: false
 ---
+# It has no data. It stays with the volume and records which version wrote the history.
+apiVersion: v1
+kind: Secret
+metadata:
+  {{- include "common.keptMetadata" . | nindent 2 }}
+type: Opaque
+---
 {{ include "common.binding" (dict "context" . "type" "prometheus" "entries" (dict
   "host" (include "common.host" .)
   "port" "9090"

@@ -100,16 +100,15 @@ class Release:
         return asked | {(item.metadata.name, item.metadata.resource_version) for item in found}
 
     @contextlib.contextmanager
-    def written_by(self, version: str, workload: str = "") -> Iterator[None]:
+    def written_by(self, version: str, deployment: str = "") -> Iterator[None]:
         """While the block runs, another version of the server counts as the one that wrote the data last.
 
-        Of a chart that does not record it, as the one that a workload runs: "deployment/NAME" or "stateful_set/NAME".
+        Of a chart that keeps none, as the one that a Deployment runs.
         """
-        if workload:
+        if deployment:
             apps = client.AppsV1Api(self.api.api_client)
-            kind, _, name = workload.partition("/")
-            read, patch = getattr(apps, f"read_namespaced_{kind}"), getattr(apps, f"patch_namespaced_{kind}")
-            where, part, known = (name, self.namespace), "labels", "app.kubernetes.io/version"
+            read, patch = apps.read_namespaced_deployment, apps.patch_namespaced_deployment
+            where, part, known = (deployment, self.namespace), "labels", "app.kubernetes.io/version"
         else:
             read, patch = self.api.read_namespaced_secret, self.api.patch_namespaced_secret
             where, part, known = (f"{self.name}-auth", self.namespace), "annotations", "anywhere/server-version"

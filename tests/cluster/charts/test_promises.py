@@ -166,8 +166,7 @@ def test_its_nodes_say_what_they_are(made: Release) -> None:
 def test_an_earlier_series_is_refused_once_a_later_one_runs(made: Release) -> None:
     chart = made.chart.name
     later = {"jupyter": "2099-01-01", "monitoring": "v99.9.9", "postgresql": "18.99"}.get(chart, "99.9.9")
-    workloads = {"model-server": "deployment/the-model-server-version-2", "monitoring": "stateful_set/the-monitoring"}
-    with made.written_by(later, workloads.get(chart, "")):
+    with made.written_by(later, "the-model-server-version-2" if chart == "model-server" else ""):
         message = made.refused(values(chart))
     series = later.removeprefix("v").rpartition(".")[0]
     assert series in message and ("cannot" in message or "is older" in message), message
