@@ -11,6 +11,7 @@ from anywhere.helm.gateway import OWNER_LABEL
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.health_inputs import Kept
 from anywhere.kubernetes.kinds import pod_count
+from anywhere.kubernetes.objects import text_at
 from anywhere.kubernetes.release_health.event_causes import seen_at
 from anywhere.kubernetes.release_health.workload_pods import controller_of, is_made_by_deployment, mounted_claims
 from services.watcher.sources import RELEASE
@@ -299,7 +300,7 @@ class ObjectCache:
             if obj["kind"] == "StatefulSet":
                 for template in obj["spec"].get("volumeClaimTemplates") or ():
                     for number in range(pod_count(obj)):
-                        yield f"{template['metadata']['name']}-{obj['metadata']['name']}-{number}"
+                        yield f"{text_at(template, 'metadata', 'name')}-{obj['metadata']['name']}-{number}"
 
 
 def _is_expected(reference: Reference) -> bool:

@@ -32,6 +32,7 @@ def single_process(portal: Portal) -> Iterator[str]:
     environment = dict(variable.split("=", 1) for variable in variables if variable)
     port = free_ports()
     options = ["--interface", "asginl", "--loop", "asyncio", "--http", "1", "--log-level", "warning"]
+    options += ["--workers-kill-timeout", "2"]
     command = [sys.executable, "-m", "granian", *options, "--port", str(port), "anywhere.web.asgi:application"]
     with subprocess.Popen(command, env=environment, stdout=subprocess.DEVNULL) as process:
         try:

@@ -1,4 +1,4 @@
-"""and G4: a full look at 1 000 releases, and what the watcher weighs, beside `helm list` and `helm status`.
+"""A full look at 1 000 releases, and what the watcher weighs, beside `helm list` and `helm status`.
 
 The practice cluster holds 1 000 releases of one Deployment with two pods each, and ten revisions of each. The first
 start ever reads each release once; a full resync lists everything again and judges every service.

@@ -14,7 +14,7 @@ from tests.support.browser import Seat
 from tests.support.chart_repository import HttpRepository, served
 from tests.support.portal import free_ports
 from tests.support.waiting import wait_for
-from tests.support.wording import exported
+from tests.support.wording import area_text, exported
 
 WAIT = 60_000
 
@@ -121,8 +121,15 @@ def test_the_channel_that_a_service_follows_does_too(sit: Callable[..., Seat], a
     page.get_by_role("button", name="Undo").click()
     wait_for(lambda: api.call("GET", address) == {"channel": ""}, "it follows none again", 60)
 
+    choice.select_option("edge")  # passed on the way, as with arrow keys
     choice.select_option("stable")
-    wait_for(lambda: api.call("GET", address) == {"channel": "stable"}, "it follows stable", 60)
+    expect(page.get_by_text(area_text("services", "serviceTexts.follows", "site", "stable"))).to_be_visible(
+        timeout=WAIT
+    )
+    assert api.call("GET", address) == {"channel": "stable"}
+    page.reload()
+    choice.select_option("")
+    wait_for(lambda: api.call("GET", address) == {"channel": ""}, "it follows none", 60)
     api.call("POST", address, {"channel": "edge"})
     page.get_by_role("button", name="Undo").click()
     expect(page.get_by_text(refusal("channel"))).to_be_visible(timeout=WAIT)

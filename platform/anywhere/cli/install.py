@@ -48,6 +48,7 @@ def install(
     """Install a package or a stack on a cluster. The values of a stack are by member: --set kafka.replicas=3."""
     client = connected()
     found = client.package(package)
+    _warn_if_deprecated(found, version)
     what = found["kind"]
     if without and what != "stack":
         raise errors.without_needs_stack(package)
@@ -72,7 +73,6 @@ def install(
     body |= {key: value for key, value in chosen.items() if value}
     address = {"package": "services/", "stack": "stacks/"}[what]
     operation = client.post(client.org + address, body)
-    _warn_if_deprecated(found, version)
     code = output.follow(client, operation, wait, timeout)
     if wait and code == errors.DONE and not output.options.json:
         with suppress(errors.CliError):  # it is installed, also when the portal does not answer now

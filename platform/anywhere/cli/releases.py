@@ -32,7 +32,9 @@ def version_text(version: dict[str, Any]) -> str:
     beside = ", ".join([*channels, *([state] if state != "listed" else [])])
     text = version["version"] + (f" ({beside})" if beside else "")
     reason = f": {version['reason']}" if version.get("reason") else ""
-    return text + reason + (f" Use {version['successor']}." if version.get("successor") else "")
+    if not version.get("successor"):
+        return text + reason
+    return f"{text}{reason.rstrip('.')}. Use {version['successor']}."
 
 
 def offer(package: PackageName, version: Version) -> None:

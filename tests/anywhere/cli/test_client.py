@@ -476,7 +476,7 @@ def test_a_cluster_is_shown_with_how_long_the_portal_may_be_off(serve):
 def test_an_install_of_a_deprecated_version_warns_with_its_successor(serve, options, is_warned):
     versions = [
         {"version": "2.0.0", "state": "listed"},
-        {"version": "1.0.0", "state": "deprecated", "successor": "new"},
+        {"version": "1.0.0", "state": "deprecated", "successor": "web-next"},
     ]
     package = {"kind": "package", "name": "web", "version": "2.0.0", "versions": versions}
     answers = {"/packages/web/": package, "/clusters/": {"results": [{"id": "c1", "name": "home"}], "next": None}}
@@ -484,7 +484,7 @@ def test_an_install_of_a_deprecated_version_warns_with_its_successor(serve, opti
     command = start(server, "install", "web", "shop", "--cluster", "home", "--json", *options)
     stdout, stderr = command.communicate(timeout=30)
     assert (command.returncode, json.loads(stdout)) == (0, OPERATION), stderr
-    assert ("deprecated" in stderr and "new" in stderr) == is_warned
+    assert ("deprecated" in stderr and "web-next" in stderr) == is_warned
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])

@@ -260,11 +260,12 @@ _CLUSTER_WIDE = (
 
 def with_watch_rights(rules: tuple[AccessRule, ...], kinds: Iterable[Kind]) -> tuple[AccessRule, ...]:
     """Return the rules, and one to read each watched kind that they do not cover."""
-    covered = {pair for rule in rules if "watch" in rule.verbs for pair in product(rule.api_groups, rule.resources)}
+    reading = [rule for rule in rules if set(READ) <= set(rule.verbs) and not rule.resource_names]
+    covered = {pair for rule in reading for pair in product(rule.api_groups, rule.resources)}
     watched = [(group_of(kind.api_version), kind.resource.plural) for kind in kinds if kind.watched]
     why = "The health of services is read from them."
     return rules + tuple(
-        AccessRule((group,), (plural,), READ, why, NO_HEALTH)
+        AccessRule((group,), (plural,), READ, why, f"The health of {plural} is unknown.")
         for group, plural in watched
         if (group, plural) not in covered
     )

@@ -118,3 +118,4 @@ def test_a_new_watched_kind_brings_the_right_to_read_it():
     *before, added = access.with_watch_rights(NAMESPACED, rows)
     assert tuple(before) == NAMESPACED
     assert added.as_policy() == {"apiGroups": ["argoproj.io"], "resources": ["rollouts"], "verbs": list(access.READ)}
+    assert not access.is_required(added)

@@ -1,7 +1,8 @@
 /** The channels of a package, and the one that a service follows. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
-import { api } from '../../../api/client'
+import { api, asProblem } from '../../../api/client'
 import type { Page, ReleaseChannel } from '../../../api/types'
+import { toast } from '../../../components/toasts'
 import { packageAddress } from '../../../lib/packages'
 import { saveForm } from '../../../lib/save-form'
 import { serviceQuery } from '../../../lib/subjects'
@@ -19,6 +20,8 @@ export function useFollowChannel(id: string) {
     scope: { id: `channel of ${id}` },
     mutationFn: ({ channel, before }: { channel: string; before: string }) =>
       saveForm('post', `services/${id}/channel/`, { opened: { channel: before }, body: { channel } }),
+    // Here, since Undo in a toast may be chosen after the page was left.
+    onError: (error) => toast(`The channel was not changed. ${asProblem(error).detail || asProblem(error).title}`),
     onSettled: () => queryClient.invalidateQueries({ queryKey: serviceQuery(id).queryKey }),
   })
 }

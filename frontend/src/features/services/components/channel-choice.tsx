@@ -2,7 +2,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useId } from 'react'
 import type { Service } from '../../../api/types'
-import { ProblemPanel } from '../../../components/problem-panel'
 import { toast } from '../../../components/toasts'
 import { referenceOf } from '../../../lib/packages'
 import { useMayChange } from '../../../lib/session'
@@ -14,7 +13,7 @@ export function ChannelChoice({ service }: { service: Service }): ReactElement |
   const follow = useFollowChannel(service.id)
   const mayChange = useMayChange()
   const id = useId()
-  const followed = service.channel ?? ''
+  const followed = follow.isPending ? follow.variables.channel : (service.channel ?? '')
   const published = data?.results.map(({ name }) => name) ?? []
   const channels = [...new Set([followed, ...published])].filter(Boolean).sort()
   if (channels.length === 0) return null
@@ -26,23 +25,20 @@ export function ChannelChoice({ service }: { service: Service }): ReactElement |
     )
   }
   return (
-    <>
-      <div className="row">
-        <label htmlFor={id}>Channel</label>
-        <select
-          id={id}
-          className="in auto"
-          value={follow.isPending ? follow.variables.channel : followed}
-          disabled={!mayChange}
-          onChange={(event) => choose(event.target.value)}
-        >
-          <option value="">None: the newest version</option>
-          {channels.map((channel) => (
-            <option key={channel}>{channel}</option>
-          ))}
-        </select>
-      </div>
-      {follow.error ? <ProblemPanel problem={follow.error} alert /> : null}
-    </>
+    <div className="row">
+      <label htmlFor={id}>Channel</label>
+      <select
+        id={id}
+        className="in auto"
+        value={followed}
+        disabled={!mayChange}
+        onChange={(event) => choose(event.target.value)}
+      >
+        <option value="">None: the newest version</option>
+        {channels.map((channel) => (
+          <option key={channel}>{channel}</option>
+        ))}
+      </select>
+    </div>
   )
 }
