@@ -7,10 +7,11 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 from urllib.parse import urlsplit
 
-from anywhere.kubernetes.kinds import pod_count
+from anywhere.kubernetes.kinds import REPLICATED, pod_count
+from anywhere.kubernetes.objects import hook_events
 from catalog.rules.definition import CATEGORIES
 from catalog.rules.derived_form import REPLICA_KEYS, is_count
-from catalog.rules.requests import HOOK, workload_kinds
+from catalog.rules.requests import workload_kinds
 
 _CATEGORY_HINTS = {
     "databases": "database sql postgres mysql mariadb mongo couchdb cassandra db",
@@ -105,12 +106,12 @@ def complete(
     rendered = list(objects)
     counts: dict[str, int] = {}
     for obj in rendered:
-        if "test" not in str(((obj.get("metadata") or {}).get("annotations") or {}).get(HOOK, "")):  # by hand only
+        if not any("test" in event for event in hook_events(obj)):  # by hand only
             counts[str(obj.get("kind"))] = counts.get(str(obj.get("kind")), 0) + 1
     result["creates"] = [f"{count} {kind if count == 1 else _plural(kind)}" for kind, count in sorted(counts.items())]
     kinds = workload_kinds(rendered)
     # A chart may have a number of replicas that it does not use yet.
-    numbers = {pod_count(obj) for obj in rendered if obj.get("kind") in ("Deployment", "StatefulSet")}
+    numbers = {pod_count(obj) for obj in rendered if obj.get("kind") in REPLICATED}
     path = next((path for path in REPLICA_KEYS if is_count(values.get(path)) and values[path] in numbers), None)
     if path:
         keeps_data = "StatefulSet" in kinds

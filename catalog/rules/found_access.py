@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from anywhere.kubernetes.kinds import conventional_pod_spec
+from anywhere.kubernetes.objects import is_hook
 from catalog.rules import config_files
 
 Object = Mapping[str, Any]
@@ -84,11 +85,7 @@ def find_access(objects: Iterable[Object], of_subcharts: Iterable[Object] = (), 
 
 
 def _without_hooks(objects: Iterable[Object]) -> list[Object]:
-    return [obj for obj in objects if obj.get("metadata") and not _is_hook(obj)]
-
-
-def _is_hook(obj: Object) -> bool:
-    return "helm.sh/hook" in (obj["metadata"].get("annotations") or {})
+    return [obj for obj in objects if obj.get("metadata") and not is_hook(obj)]
 
 
 def _find_address(own: Sequence[Object], found: FoundAccess) -> None:

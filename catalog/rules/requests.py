@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from anywhere.kubernetes.kinds import POD_KINDS, WORKLOADS, pod_count, pod_spec
+from anywhere.kubernetes.kinds import LASTING, POD_KINDS, pod_count, pod_spec
+from anywhere.kubernetes.objects import is_hook
 from anywhere.lib import pod_resources
 from anywhere.lib.quantities import number
-
-HOOK = "helm.sh/hook"
 
 
 def total_requests(objects: Iterable[Mapping[str, Any]]) -> dict[str, float | int]:
@@ -18,16 +17,15 @@ def total_requests(objects: Iterable[Mapping[str, Any]]) -> dict[str, float | in
     least = autoscaler_minimums(objects)
     total = {"cpu": 0.0, "memory": 0.0, "storage": 0.0, "pods": 0.0}
     for obj in objects:
-        metadata, spec = obj.get("metadata") or {}, obj.get("spec") or {}
-        if HOOK in (metadata.get("annotations") or {}):
+        if is_hook(obj):
             continue
         if obj.get("kind") == "PersistentVolumeClaim":
-            total["storage"] += _storage(spec)
-        elif obj.get("kind") in (*WORKLOADS, "Pod"):
+            total["storage"] += number(pod_resources.requested_storage(obj))
+        elif obj.get("kind") in LASTING:
             count = minimum_replicas(obj, pod_count(obj), least)
             _add_pods(total, pod_spec(obj) or {}, count)
-            for claim in spec.get("volumeClaimTemplates") or []:
-                total["storage"] += count * _storage(claim.get("spec") or {})
+            for claim in (obj.get("spec") or {}).get("volumeClaimTemplates") or []:
+                total["storage"] += count * number(pod_resources.requested_storage(claim))
     return {
         "cpu": round(total["cpu"], 3),
         "memory": int(total["memory"]),
@@ -47,10 +45,6 @@ def minimum_replicas(obj: Mapping[str, Any], count: int, least: Mapping[tuple[st
     """Return how many pods of a workload count: `count`, or what its load leaves of it; one without pods stays so."""
     name = (obj.get("metadata") or {}).get("name")
     return count and max(count, least.get((str(obj.get("kind")), str(name)), 0))
-
-
-def _storage(claim: Mapping[str, Any]) -> float:
-    return number(((claim.get("resources") or {}).get("requests") or {}).get("storage"))
 
 
 def _add_pods(total: dict[str, float], pod: Mapping[str, Any], count: int) -> None:

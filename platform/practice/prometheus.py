@@ -132,7 +132,7 @@ def _pod(pod: Obj) -> _Subject:
 
 
 def _claim(claim: Obj) -> _Subject:
-    size = quantity(((claim["spec"].get("resources") or {}).get("requests") or {}).get("storage"))
+    size = quantity(pod_resources.requested_storage(claim))
     since = seconds(claim["metadata"]["creationTimestamp"])
     return _Subject("persistentvolumeclaim", claim["metadata"]["name"], since, {"storage": size})
 

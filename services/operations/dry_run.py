@@ -16,6 +16,7 @@ from functools import partial
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Conflict, Forbidden, GatewayError, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from anywhere.kubernetes.objects import hook_events
 from anywhere.lib.log_context import ContextPool
 from catalog.rules.requests import autoscaler_minimums, minimum_replicas
 from services.operations.volume_expansion import HELM_FIELD_MANAGER
@@ -42,13 +43,13 @@ def questions(objects: Sequence[Object], release: str, upgrade: bool = False) ->
     least = autoscaler_minimums(objects)
     accounts = {demands.name_of(obj) for obj in objects if obj.get("kind") == "ServiceAccount"}
     for obj in objects:
-        hook = ((obj.get("metadata") or {}).get("annotations") or {}).get("helm.sh/hook")
-        if hook and not HOOK_EVENTS[upgrade] & {event.strip() for event in hook.split(",")}:
+        events = hook_events(obj)
+        if events and not HOOK_EVENTS[upgrade] & events:
             continue
-        yield Question(obj, is_transient=bool(hook), needs_owner=not upgrade)
+        yield Question(obj, is_transient=bool(events), needs_owner=not upgrade)
         count = minimum_replicas(obj, kinds.pod_count(obj), least)
         if pod := _pod_from_workload(obj, accounts):
-            yield Question(pod, count, demands.name_of(obj), is_transient=bool(hook))
+            yield Question(pod, count, demands.name_of(obj), is_transient=bool(events))
         for claim in _claims_from_templates(obj):
             yield Question(claim, count, demands.name_of(obj))
 

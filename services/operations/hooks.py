@@ -13,6 +13,7 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import Object
 from anywhere.kubernetes.health import Cause
+from anywhere.kubernetes.objects import hook_events
 from anywhere.kubernetes.release_health import cause, service_health
 from anywhere.lib import redact
 from anywhere.operations.errors import OperationFailed
@@ -38,13 +39,8 @@ def timeout_for(service: Service) -> int:
 
 def awaited_hooks(objects: Sequence[Object]) -> list[Object]:
     """Return the hooks among rendered objects that run something when a release is installed or upgraded."""
-    found = []
-    for obj in objects:
-        annotations = (obj.get("metadata") or {}).get("annotations") or {}
-        events = {event.strip() for event in str(annotations.get("helm.sh/hook", "")).split(",")}
-        if obj.get("kind") in AWAITED_KINDS and events & INSTALL_AND_UPGRADE_EVENTS:
-            found.append(obj)
-    return found
+    awaited = (obj for obj in objects if obj.get("kind") in AWAITED_KINDS)
+    return [obj for obj in awaited if hook_events(obj) & INSTALL_AND_UPGRADE_EVENTS]
 
 
 class HookWatcher(threading.Thread):

@@ -14,6 +14,7 @@ from anywhere.clusters.rules.findings import Finding
 from anywhere.helm.errors import InvalidChart
 from anywhere.kubernetes.errors import Conflict, Forbidden, GatewayError, Invalid, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from anywhere.kubernetes.objects import is_hook
 from anywhere.lib import redact
 from anywhere.lib.log_context import ContextPool
 from anywhere.operations.errors import OperationFailed
@@ -122,7 +123,7 @@ def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comp
         if isinstance(exc, failures.LookupForbidden) and admission.denied_right(exc.detail):
             return Comparison([], [], [_waits_for_rights(exc.detail)], is_known=False)
         return Comparison([], [_refusal(exc.code, exc.detail)])
-    objects = [obj for obj in rendered.objects if not demands.is_hook(obj)]
+    objects = [obj for obj in rendered.objects if not is_hook(obj)]
     wanted = [_with_namespace(gateways.kubernetes, obj, service.namespace) for obj in objects]
     before = applied_objects(gateways, service.name, service.namespace)
     wanted = _with_external_replicas(external_scaling.find_externally_scaled(gateways, service, wanted, before), wanted)

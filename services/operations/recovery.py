@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
-from typing import Any
 
 from django.db.models import QuerySet
 
@@ -14,6 +13,7 @@ from anywhere.clusters.models import Cluster, Credential
 from anywhere.helm.gateway import DEPLOYED, FAILED, UNINSTALLING, Release
 from anywhere.kubernetes.errors import Forbidden, GatewayError
 from anywhere.kubernetes.gateway import Ref
+from anywhere.kubernetes.objects import hook_events
 from anywhere.lib.times import parse_time
 from anywhere.operations.errors import OperationFailed
 from anywhere.operations.models import Operation
@@ -136,7 +136,7 @@ def _delete_install_without_objects(run: Run, gateways: Gateways, service: Servi
     name, namespace = first.name, first.namespace
     if not service.is_installed:
         return first  # left by another service
-    if not any(INSTALL_HOOKS & set(_hook_events(hook)) for hook in gateways.helm.hooks(name, namespace)):
+    if not any(INSTALL_HOOKS & hook_events(hook) for hook in gateways.helm.hooks(name, namespace)):
         return first
     for obj in gateways.helm.manifest(name, namespace):
         try:
@@ -148,11 +148,6 @@ def _delete_install_without_objects(run: Run, gateways: Gateways, service: Servi
     ownership.check_owner(gateways.helm, service, installs=True)
     gateways.helm.delete_record(name, namespace, first.revision)
     return None
-
-
-def _hook_events(hook: Mapping[str, Any]) -> list[str]:
-    annotations = (hook.get("metadata") or {}).get("annotations") or {}
-    return [event.strip() for event in str(annotations.get("helm.sh/hook", "")).split(",")]
 
 
 def _had_started_uninstall(run: Run) -> bool:

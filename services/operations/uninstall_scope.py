@@ -11,6 +11,7 @@ from anywhere.helm.storage import CLAIM, is_kept
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, NotFound
 from anywhere.kubernetes.gateway import Object, Ref
+from anywhere.lib.pod_resources import requested_storage
 from services.operations import live_objects
 
 RELEASE_NAME_ANNOTATION = "meta.helm.sh/release-name"
@@ -94,8 +95,7 @@ def read(gateways: Gateways, name: str, namespace: str) -> UninstallScope:
 def claim_summary(claim: Object, note: str = "") -> ReleaseObject:
     """Return a volume claim with its size and age."""
     meta, spec, status = claim["metadata"], claim.get("spec") or {}, claim.get("status") or {}
-    requested = ((spec.get("resources") or {}).get("requests") or {}).get("storage")
-    size = (status.get("capacity") or {}).get("storage") or requested
+    size = (status.get("capacity") or {}).get("storage") or requested_storage(claim)
     return ReleaseObject(
         CLAIM, meta["name"], kinds.named(CLAIM).api_version, str(meta.get("uid") or ""), size,
         spec.get("storageClassName"), meta.get("creationTimestamp"), note,

@@ -11,14 +11,15 @@ from typing import Any
 
 import yaml
 
-from anywhere.kubernetes.kinds import POD_KINDS, ROLLED_OUT, pod_count, type_meta
+from anywhere.kubernetes.kinds import LASTING, ROLLED_OUT, pod_count, type_meta
 from anywhere.lib import quantities
+from anywhere.lib.pod_resources import requested_storage
 from anywhere.lib.redact import MASK
 
 Object = Mapping[str, Any]
 Key = tuple[str, str, str]  # kind, namespace, name
 
-SERVING = frozenset(POD_KINDS) - {"Job", "CronJob"}  # kinds without whose pods a service is interrupted
+SERVING = frozenset(LASTING)  # kinds without whose pods a service is interrupted
 _NOISE_META = ("managedFields", "resourceVersion", "uid", "generation", "creationTimestamp", "selfLink", "finalizers")
 _NOISE_ANNOTATIONS = (
     "deployment.kubernetes.io/revision",
@@ -199,7 +200,7 @@ def _claim_templates(obj: Object) -> list[Any]:
 
 def claim_size(claim: Object) -> float:
     """Return the bytes a claim asks for."""
-    return quantities.number((((claim.get("spec") or {}).get("resources") or {}).get("requests") or {}).get("storage"))
+    return quantities.number(requested_storage(claim))
 
 
 def _volumes(live: Object, wanted: Object) -> list[str]:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from anywhere.kubernetes import kinds
+from anywhere.kubernetes.objects import is_hook
 from anywhere.lib import pod_resources, quantities
 from catalog.rules.requests import autoscaler_minimums, minimum_replicas
 
@@ -65,7 +66,7 @@ def without_volumes(objects: Sequence[Object]) -> list[str]:
     """
     found = []
     for obj in objects:
-        if obj.get("kind") not in ("StatefulSet", "Deployment") or is_hook(obj):
+        if obj.get("kind") not in kinds.REPLICATED or is_hook(obj):
             continue
         pod = kinds.pod_spec(obj) or {}
         mounted = pod.get("volumes") or []
@@ -109,11 +110,6 @@ def name_of(obj: Object) -> str:
     return str(meta.get("name") or meta.get("generateName") or "")
 
 
-def is_hook(obj: Object) -> bool:
-    """Return whether Helm treats the object as a hook."""
-    return "helm.sh/hook" in ((obj.get("metadata") or {}).get("annotations") or {})
-
-
 def from_objects(objects: Sequence[Object]) -> Demands:
     """Return what the objects ask for; hooks do not count to the sums, but their kinds do."""
     demands = Demands()
@@ -154,6 +150,6 @@ def _others(obj: Object, demands: Demands) -> None:
 
 def _claim(claim: Object, name: str, demands: Demands) -> None:
     spec = claim.get("spec") or {}
-    size = quantities.number(((spec.get("resources") or {}).get("requests") or {}).get("storage"))
+    size = quantities.number(pod_resources.requested_storage(claim))
     demands.storage += size
     demands.claims.append((name, spec.get("storageClassName"), size))

@@ -12,12 +12,13 @@ from anywhere.alerts.models import ReceivedAlert
 from anywhere.alerts.observations import Known, Observation, Subject, source
 from anywhere.alerts.received import ALERTMANAGER, UNHEARD
 from anywhere.clusters.models import Cluster, ClusterState
+from anywhere.kubernetes.kinds import ROLLED_OUT
 from services.models import Service, ServiceState
 from services.rules.alerting.alert_rules import severity_of
 from services.rules.metrics.members import members_of
 
 PREFIX = "alertmanager:"
-WORKLOADS = ("statefulset", "deployment", "daemonset")
+WORKLOAD_LABELS = tuple(kind.lower() for kind in ROLLED_OUT)  # as kube-state-metrics names them
 LONGEST_POD = 253
 Row = Mapping[str, Any]
 
@@ -107,7 +108,9 @@ class _Places:
             return self._with_pod(namespace, labels["pod"])
         if namespace is not None and "persistentvolumeclaim" in labels:
             return self._owners.get((namespace, "claim", labels["persistentvolumeclaim"]), [])
-        if namespace is not None and (workload := next((labels[kind] for kind in WORKLOADS if kind in labels), "")):
+        if namespace is not None and (
+            workload := next((labels[kind] for kind in WORKLOAD_LABELS if kind in labels), "")
+        ):
             return self._owners.get((namespace, "workload", workload), [])
         named = self._named.get(labels.get("service", ""), [])
         return [row for row in named if namespace in (None, row["namespace"])]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from anywhere.kubernetes.gateway import Object
+from anywhere.kubernetes.objects import is_hook
 
 # Kinds in the order of `InstallOrder` of Helm 4; all others come last.
 INSTALL_ORDER = (
@@ -16,5 +17,5 @@ INSTALL_ORDER = (
 
 def install_order(obj: Object) -> tuple[bool, int]:
     """Return the key that sorts objects as Helm installs them, hooks last."""
-    kind, notes = str(obj.get("kind")), (obj.get("metadata") or {}).get("annotations") or {}
-    return "helm.sh/hook" in notes, INSTALL_ORDER.index(kind) if kind in INSTALL_ORDER else len(INSTALL_ORDER)
+    kind = str(obj.get("kind"))
+    return is_hook(obj), INSTALL_ORDER.index(kind) if kind in INSTALL_ORDER else len(INSTALL_ORDER)

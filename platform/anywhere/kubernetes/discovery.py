@@ -46,7 +46,7 @@ class Discovery:
         return found
 
     def _one_group(self, api_version: str) -> Table:
-        root = f"/apis/{api_version}" if "/" in api_version else f"/api/{api_version}"
+        root = Resource(api_version, "", namespaced=False).root
         try:
             return _read_legacy(api_version, self.fetch(root, "application/json"))
         except NotFound as exc:

@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import Any
 
 Raw = Mapping[str, Any]
+_HOOK = "helm.sh/hook"
 
 
 def value_at(obj: Any, *path: str) -> Any:
@@ -80,6 +81,16 @@ def name_of(obj: Raw) -> str:
 def namespace_of(obj: Raw) -> str:
     """Return the namespace."""
     return text_at(obj, "metadata", "namespace")
+
+
+def is_hook(obj: Raw) -> bool:
+    """Return whether Helm treats the object as a hook."""
+    return _HOOK in mapping_at(obj, "metadata", "annotations")
+
+
+def hook_events(obj: Raw) -> set[str]:
+    """Return the events at which Helm runs the object as a hook, such as "pre-install"."""
+    return {event.strip() for event in text_at(obj, "metadata", "annotations", _HOOK).split(",")} - {""}
 
 
 def ordinal_key(name: str) -> tuple[str, int]:

@@ -39,6 +39,11 @@ def limits(spec: Spec) -> Amounts:
     return {name: value + _read(spec.get("overhead")).get(name, 0) if value else value for name, value in total.items()}
 
 
+def requested_storage(claim: Spec) -> Any:
+    """Return the size that a volume claim or a claim template requests, as it is written; None without one."""
+    return (((claim.get("spec") or {}).get("resources") or {}).get("requests") or {}).get("storage")
+
+
 def _of_containers(spec: Spec, group: str, resized: Mapping[str, Amounts]) -> Amounts:
     running: Amounts = {}
     for container in spec.get("containers") or []:

@@ -49,7 +49,7 @@ def _pod(spec: Object) -> Amounts:
 def _claim(claim: Object) -> Amounts:
     spec = claim.get("spec") or {}
     notes = (claim.get("metadata") or {}).get("annotations") or {}
-    size = exact(((spec.get("resources") or {}).get("requests") or {}).get("storage"))
+    size = exact(pod_resources.requested_storage(claim))
     amounts = {"requests.storage": size}
     if storage_class := notes.get(DEFAULT_CLASS) or spec.get("storageClassName"):
         amounts[f"{storage_class}{_CLASS}requests.storage"] = size

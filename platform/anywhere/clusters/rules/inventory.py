@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from anywhere.kubernetes import kinds
-from anywhere.kubernetes.objects import is_condition_true, mappings_at, text_at
+from anywhere.kubernetes.objects import is_condition_true, mappings_at, name_of, namespace_of, text_at
 from anywhere.lib import pod_resources
 from anywhere.lib.quantities import number
 
@@ -239,16 +239,6 @@ def total(amounts: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
     for one in amounts:
         found = add(found, one)
     return found
-
-
-def name_of(obj: Object) -> str:
-    """Return an object's name."""
-    return str((obj.get("metadata") or {}).get("name") or "")
-
-
-def namespace_of(obj: Object) -> str:
-    """Return an object's namespace, "" for none."""
-    return str((obj.get("metadata") or {}).get("namespace") or "")
 
 
 def labels(obj: Object) -> Mapping[str, str]:

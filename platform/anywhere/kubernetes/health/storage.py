@@ -8,6 +8,7 @@ from anywhere.kubernetes.health.sentences import sentence
 from anywhere.kubernetes.health.verdicts import DEGRADED, FAILED, HEALTHY, PROGRESSING, SUSPENDED, UNKNOWN, Health
 from anywhere.kubernetes.objects import Raw, condition, is_condition_true, text_at, value_at
 from anywhere.lib import quantities
+from anywhere.lib.pod_resources import requested_storage
 
 _ERRORS = ("ControllerResizeError", "NodeResizeError")
 
@@ -34,10 +35,7 @@ def is_growing(obj: Raw) -> bool:
     """Return whether a claim asks for more than its volume has: nothing else says so before a controller has looked."""
     if is_condition_true(obj, "FileSystemResizePending") or is_condition_true(obj, "Resizing"):
         return True
-    requested, given = (
-        value_at(obj, "spec", "resources", "requests", "storage"),
-        value_at(obj, "status", "capacity", "storage"),
-    )
+    requested, given = requested_storage(obj), value_at(obj, "status", "capacity", "storage")
     try:
         return given is not None and quantities.number(requested) > quantities.number(given)
     except ValueError:

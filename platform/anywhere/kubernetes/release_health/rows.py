@@ -32,6 +32,7 @@ from anywhere.kubernetes.release_health.workload_pods import (
     is_made_by_deployment,
 )
 from anywhere.lib import quantities
+from anywhere.lib.pod_resources import requested_storage
 
 
 def workload_rows(
@@ -208,8 +209,7 @@ def _pod(pod: Raw, now: datetime | None, zones: Mapping[str, str]) -> dict[str, 
 
 
 def _claim(claim: Raw) -> dict[str, Any]:
-    size = value_at(claim, "status", "capacity", "storage")
-    size = size or value_at(claim, "spec", "resources", "requests", "storage")
+    size = value_at(claim, "status", "capacity", "storage") or requested_storage(claim)
     return {
         "name": name_of(claim),
         "phase": text_at(claim, "status", "phase") or "Pending",
