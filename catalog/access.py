@@ -100,7 +100,7 @@ def get_package(user: User | None, reference: str) -> Package:
     """
     provider, _, name = reference.rpartition("/")
     named = _visible_named(user.pk, provider, name, is_staff=user.is_staff, any_provider=not provider) if user else ()
-    return _single(references.meant_by(reference, named), reference)
+    return _single(references.matching(reference, named), reference)
 
 
 @compiled
@@ -109,7 +109,7 @@ def _visible_named(
 ) -> QuerySet[Package]:
     rows = _visible_packages(user, is_staff=is_staff).filter(name=name)
     rows = rows if any_provider else rows.filter(provider__slug=provider)
-    return references.by_nearness(rows.select_related("provider__organization", "latest"))
+    return references.by_precedence(rows.select_related("provider__organization", "latest"))
 
 
 def _only(rows: QuerySet[Package], reference: str) -> Package:

@@ -166,7 +166,7 @@ def publish_bundled(root: Path) -> list[Version]:
     """Return the versions of the charts in `root` (folders with a package.yaml), published now or before.
 
     A published version never changes: a chart whose content changed without a new version is published as
-    `<version>+<first 8 digits of its digest>`, beside the old one. One that is not right is left out, and the log says
+    `<version>+<first 8 digits of its digest>`, beside the old one. An invalid one is left out, and the log says
     why: it does not keep the portal from starting.
     """
     provider = bundled_provider()
@@ -197,7 +197,7 @@ def _publish_folder(provider: Provider, folder: Path) -> Version:
 def publish_bundled_stacks(root: Path) -> list[Version]:
     """Return the versions of the stacks in `root`/stacks, published now or before.
 
-    One that is not right, or whose packages are not published, is left out, and the log says why.
+    An invalid one, or whose packages are not published, is left out, and the log says why.
     """
     provider = bundled_provider()
     found = []

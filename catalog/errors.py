@@ -212,7 +212,7 @@ class StateNotPossible(ConflictFault):
     """A version cannot get this state from the one it has."""
 
     code = "package.state_not_possible"
-    title = "This version cannot have this state now"
+    title = "This state change is not allowed"
 
 
 def state_not_possible(version: str, state: str, possible: Sequence[str]) -> StateNotPossible:
@@ -230,7 +230,7 @@ class ReasonMissing(UserFault):
 
 def reason_missing(version: str) -> ReasonMissing:
     """Return the error of a withdrawal that would leave people without an explanation."""
-    return ReasonMissing.of_field("reason", f"Say why {version} is withdrawn: whoever has it installed reads this.")
+    return ReasonMissing.of_field("reason", f"Specify why {version} is withdrawn: its users see the reason.")
 
 
 class SuccessorNotFound(UserFault):
@@ -262,7 +262,7 @@ class CorrectionsUnfit(UserFault):
     """A publisher corrects something that the chart does not have."""
 
     code = "package.corrections_unfit"
-    title = "The chart has no place for this correction"
+    title = "This correction does not apply to the chart"
 
 
 def corrections_unfit(reasons: Mapping[str, str]) -> CorrectionsUnfit:
@@ -324,7 +324,7 @@ def unknown_key(issuer: str) -> RunNotTrusted:
 
 def token_refused(reason: str) -> RunNotTrusted:
     """Return the error of a token that is expired, not signed by its issuer, or incomplete."""
-    return RunNotTrusted(f"The token does not hold ({reason}). Get a new one in the same job.")
+    return RunNotTrusted(f"The token is invalid ({reason}). Get a new one in the same job.")
 
 
 class IssuerNotReachable(PlatformFault):
@@ -332,7 +332,7 @@ class IssuerNotReachable(PlatformFault):
 
     code = "publish.issuer_not_reachable"
     http_status = 502
-    title = "The issuer of the token cannot be asked"
+    title = "The token's issuer cannot be reached"
 
 
 def issuer_not_reachable(issuer: str, reason: str) -> IssuerNotReachable:

@@ -27,7 +27,7 @@ def approve(package: Package, actor: User) -> Package:
 def decline(package: Package, actor: User, message: str = "") -> Package:
     """Return the package, which is not listed for everybody from now on; its publisher reads the message.
 
-    Installed services stay, and organizations that it was shared with go on finding it.
+    Installed services stay, and organizations that it was shared with still find it.
     """
     return _set_listing(package, actor, Listing.ORGANIZATION, "package.decline_listing", message)
 
@@ -44,7 +44,7 @@ def _set_listing(package: Package, actor: User, listing: Listing, action: str, m
 
 
 def _remember(package: Package, *, is_declined: bool) -> None:
-    """Write down what holds for the package also when its repository does not have it for a while."""
+    """Record what holds for the package also when its repository does not have it for a while."""
     provider = Provider.objects.select_for_update().get(pk=package.provider_id)
     provider.declined = sorted(
         {*provider.declined, package.name} if is_declined else {*provider.declined} - {package.name}

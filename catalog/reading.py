@@ -300,7 +300,7 @@ def complete(chart: Chart, path: Path) -> Chart:
                 continue
             raise
         if why := release_size.too_large(path, values, objects):
-            raise InvalidPackage(f"{why} Take large files out of the chart.", code="package.too_large")
+            raise InvalidPackage(f"{why} Remove large files from the chart.", code="package.too_large")
         plan["requests"] = total_requests(objects)
         if chart.definition.get("derived") and plan is chart.plans[0]:
             chart.definition = derive.complete(chart.definition, chart.values, objects)
@@ -324,7 +324,7 @@ def _domain(chart: Chart, path: Path, values: Mapping[str, Any]) -> dict[str, st
 def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:
     """Return the first example that the chart renders with; raise InvalidPackage for why it does not without any.
 
-    None for a chart of others that says by itself what it lacks: that is for the person who installs it to give.
+    None for a chart of others that itself reports missing values: the person who installs it supplies them.
     None, too, for one that renders only with what it looks up in a cluster.
     """
     first, *others = chart.examples

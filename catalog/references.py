@@ -20,11 +20,11 @@ def find(rows: QuerySet[Package], references: Iterable[str], home: Provider | No
     the only one of a repository.
     """
     requested = set(references)
-    packages = list(by_nearness(rows.filter(named("", requested)), home))
-    return {reference: meant_by(reference, packages) for reference in requested}
+    packages = list(by_precedence(rows.filter(named("", requested)), home))
+    return {reference: matching(reference, packages) for reference in requested}
 
 
-def by_nearness(rows: QuerySet[Package], home: Provider | None = None) -> QuerySet[Package]:
+def by_precedence(rows: QuerySet[Package], home: Provider | None = None) -> QuerySet[Package]:
     """Return the packages in the order in which a name alone means them."""
     nearness = Case(
         *([When(provider=home, then=Value(0))] if home else []),
@@ -35,8 +35,8 @@ def by_nearness(rows: QuerySet[Package], home: Provider | None = None) -> QueryS
     return rows.select_related("provider").annotate(nearness=nearness).order_by("nearness")
 
 
-def meant_by(reference: str, packages: Iterable[Package]) -> list[Package]:
-    """Return those of the packages, which are ordered `by_nearness`, that the reference may mean."""
+def matching(reference: str, packages: Iterable[Package]) -> list[Package]:
+    """Return those of the packages, which are ordered `by_precedence`, that the reference may mean."""
     return _nearest([row for row in packages if _fits(row, reference)])
 
 

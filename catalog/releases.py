@@ -131,7 +131,7 @@ def _check_successor(package: Package, version: Version) -> None:
     if others.filter(version=name).exists():
         return
     provider, _, short = name.rpartition("/")
-    known = Q(listing=Listing.PUBLIC) | Q(provider=package.provider_id)  # a hidden one is not told of
+    known = Q(listing=Listing.PUBLIC) | Q(provider=package.provider_id)  # a hidden one is not reported
     packages = Package.objects.filter(known, name=short, is_offered=True).exclude(pk=package.pk)
     if not (packages.filter(provider__slug=provider) if provider else packages).exists():
         raise errors.successor_not_found(name)

@@ -28,7 +28,7 @@ SCORE = """
            + CASE WHEN NOT catalog_package.provider_id = ANY (%s::uuid[]) THEN 0
                   WHEN catalog_package.name LIKE %s THEN 3 ELSE 0.2 END
            + catalog_package.weight * 0.2 - CASE WHEN catalog_package.deprecated THEN 4 ELSE 0 END))::int
-"""  # a whole number, after which the next page goes on
+"""  # a whole number, after which the next page continues
 
 
 class SearchResult(NamedTuple):
@@ -47,7 +47,7 @@ def words_of(query: str) -> list[str]:
 def search(rows: QuerySet[Package], query: str, nearest: Collection[UUID]) -> SearchResult:
     """Return those of the rows that fit every word; packages of the `nearest` providers score higher.
 
-    Words of others are not told.
+    Messages of others are not included.
     """
     words, searched = words_of(query), FoundRows(rows)
     meant = [[word] for word in words]

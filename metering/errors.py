@@ -9,7 +9,7 @@ from anywhere.lib.errors import ConflictFault, UserFault
 
 def unknown_month(text: str) -> UserFault:
     """Return the error of a month that is none."""
-    return UserFault.of_field("month", f"{text[:20]!r} is no month. Write it as 2026-12.")
+    return UserFault.of_field("month", f"{text[:20]!r} is not a valid month. Write it as 2026-12.")
 
 
 def unknown_plan(plan: str, known: list[str]) -> UserFault:
@@ -19,20 +19,20 @@ def unknown_plan(plan: str, known: list[str]) -> UserFault:
 
 def price_in_the_past() -> UserFault:
     """Return the error of a price that would change what was used already."""
-    return UserFault.of_field("since", "A price holds from now on or later. What was used already keeps its price.")
+    return UserFault.of_field("since", "A price cannot take effect in the past. What was used already keeps its price.")
 
 
 def price_set_already(since: datetime) -> UserFault:
     """Return the error of a second price from the same moment on."""
-    detail = f"There is a price from {since:%Y-%m-%d %H:%M} {since.tzname()} on already. Remove it first."
+    detail = f"A price already starts at {since:%Y-%m-%d %H:%M} {since.tzname()}. Remove it first."
     return UserFault.of_field("since", detail)
 
 
 class PriceHolds(ConflictFault):
-    """A price that holds already is not removed, because bills name it."""
+    """A price that is already in effect is not removed, because bills name it."""
 
     code = "price.holds"
-    title = "This price holds already"
+    title = "This price is already in effect"
 
 
 def price_holds() -> PriceHolds:

@@ -14,7 +14,7 @@ from services.models import Service
 class UsageSpan(models.Model):
     """What a service took, unchanged, from one moment to another; the open one has no end yet.
 
-    After an uninstall that kept data, one without a plan goes on for the volumes.
+    After an uninstall that kept data, one without a plan continues for the volumes.
     """
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="usage_spans")

@@ -90,7 +90,7 @@ class Offer(Row):
     rollout = models.ForeignKey(Rollout, on_delete=models.CASCADE, related_name="offers")
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="offers")
     state = models.CharField(max_length=10, choices=OfferState.choices, default=OfferState.OFFERED)
-    is_automatic = models.BooleanField(default=False)  # the portal began the upgrade by itself
+    is_automatic = models.BooleanField(default=False)  # the portal began the upgrade automatically
     was_healthy = models.BooleanField(default=False)  # before the upgrade
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
     cause = models.CharField(max_length=60, blank=True)  # the code of why it failed or was refused
@@ -106,7 +106,7 @@ class Offer(Row):
 
 
 class UpdateChoice(Row):
-    """Whether the portal installs the updates of a service by itself. Without a row it only tells of them.
+    """Whether the portal installs the updates of a service automatically. Without a row it only announces them.
 
     It acts as the person who allowed it, and only as long as they may change the service.
     """

@@ -42,10 +42,10 @@ LIMITS = {
     "spark-job": 45, "valkey": 75, "plans": 120, "promises": 60,
     "any-uid": 60, "monitoring": 35, "stacks": 60, "life": 30,
 }  # fmt: skip
-CLEANUP = 180  # seconds for a check that took too long to end by itself
+CLEANUP = 180  # seconds for a check that took too long to end on its own
 TESTS_FAILED, NOTHING_COLLECTED = 1, 5  # codes of pytest; with any other one not all tests were run
 FAILED = re.compile(r"^(?:FAILED|ERROR) ([^\s:]+\.py)\S*")  # a line of pytest's short summary
-TAIL_LINES = 120  # lines of a failed check told again at the end
+TAIL_LINES = 120  # lines of a failed check repeated at the end
 AGAIN = ("test", "long", "contracts", "cluster")  # groups that share the machine with others
 FEW = 3  # files that may be run again: more of them failing is no accident
 INTERRUPTED = 130  # what a shell says of a command that Ctrl-C ended

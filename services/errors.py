@@ -11,7 +11,7 @@ from anywhere.lib.api.faults import InvalidRequest, TooManyRequests
 from anywhere.lib.errors import ConflictFault, ForbiddenFault, NotFoundFault, UserFault
 
 _RELEASE_OF_OTHERS = "Another organization has a release of this name in this namespace."
-FORWARD = "`anywhere connect NAME --forward` brings the service to a port of your machine."
+FORWARD = "`anywhere connect NAME --forward` forwards a local port to the service."
 
 
 def export_tool_unknown(tools: Iterable[str]) -> InvalidRequest:
@@ -26,7 +26,7 @@ def logs_too_long() -> TimedOut:
 
 def pods_not_listed() -> TimedOut:
     """Return the error of a cluster that did not list the pods in time."""
-    return TimedOut("The cluster did not tell in time which pods there are.")
+    return TimedOut("The cluster did not list the pods in time.")
 
 
 def alert_rules_too_slow() -> GatewayError:
@@ -102,7 +102,7 @@ def release_of_a_portal(name: str, namespace: str) -> ReleaseNotOwned:
 
 
 class ReleaseNotDeployed(ConflictFault):
-    """A release whose last revision did not come to its end cannot become a service."""
+    """A release whose last revision did not complete cannot become a service."""
 
     code = "release.not_deployed"
     title = "This release is not deployed"
@@ -143,7 +143,7 @@ def secret_name_taken(name: str, namespace: str) -> SecretNameTaken:
 
 
 class InvalidServiceName(UserFault):
-    """A name Kubernetes and Helm would not take."""
+    """A name that Kubernetes or Helm would reject."""
 
     code = "service.bad_name"
     title = "This name cannot be used"
@@ -160,7 +160,7 @@ class InvalidValues(UserFault):
     """The values do not match the package's schema; `fields` says where."""
 
     code = "service.bad_values"
-    title = "Some values are not right"
+    title = "Some values are invalid"
     http_status = 422
 
 
@@ -175,7 +175,7 @@ def secret_not_text(paths: Sequence[str]) -> InvalidValues:
 
 def secret_not_removable(path: str) -> InvalidValues:
     """Return the error of a generated secret that a merge patch sets to null."""
-    detail = "This secret was generated for the service and has no default. Give another one instead of null."
+    detail = "This secret was generated for the service and has no default. Specify a new one instead of null."
     return InvalidValues(f"{path}: {detail}", fields={path: [detail]})
 
 
@@ -222,7 +222,7 @@ def not_shareable(package: str) -> CannotShare:
 
 def no_certificates(package: str, field: str) -> CannotShare:
     """Return the error of a certificate, or a Gateway, for a package that takes none."""
-    what = "cannot be led to by a Gateway" if field == "gateway" else "takes no such certificate"
+    what = "cannot be shared through a Gateway" if field == "gateway" else "does not support this kind of certificate"
     return CannotShare.of_field(f"domain.{field}", f"{package} {what}.")
 
 
@@ -232,12 +232,12 @@ def not_scalable(package: str) -> CannotScale:
 
 
 def cannot_scale_in(component: str, now: int) -> CannotScale:
-    """Return the error of fewer replicas than the package allows to go back to."""
+    """Return the error of fewer replicas than the package allows to scale down to."""
     return CannotScale.of_field("replicas", f"{component} cannot be scaled below the present {now}.")
 
 
 def cannot_scale_out(component: str, now: int) -> CannotScale:
-    """Return the error of more replicas than the package allows to go on to."""
+    """Return the error of more replicas than the package allows to scale up to."""
     return CannotScale.of_field("replicas", f"{component} cannot be scaled above the present {now}.")
 
 
@@ -254,7 +254,7 @@ def replicas_out_of_range(least: int, most: int | None) -> CannotScale:
 
 
 class RevisionNotFound(UserFault):
-    """The service has no such revision to go back to."""
+    """The service has no such revision to roll back to."""
 
     code = "service.no_such_revision"
     title = "There is no such revision"
@@ -281,10 +281,10 @@ def procedure_not_found(package: str, name: str, known: Sequence[str]) -> Proced
 
 
 class ConfirmationMissing(UserFault):
-    """Deleting data wants the service's name typed."""
+    """Type the service's name to delete its data."""
 
     code = "service.not_confirmed"
-    title = "Type the name to delete the data"
+    title = "Type the name to delete its data"
 
 
 def confirmation_missing(name: str) -> ConfirmationMissing:
@@ -330,7 +330,7 @@ def service_changed(name: str, generation: int, edits: Sequence[Mapping[str, Any
         "detail": f'Send it again with If-Match: "{generation}".',
     }
     summaries = [f"{edit['by'] or 'Anywhere'}: {edit['summary']}." for edit in edits]
-    detail = " ".join(summaries[-3:]) or f"{name} is no longer as you saw it."
+    detail = " ".join(summaries[-3:]) or f"{name} has changed since you loaded it."
     return ServiceChanged(detail, next=[again], generation=generation, edits=edits)
 
 
@@ -475,15 +475,13 @@ def no_place_for_console(pod: str, container: str) -> ConsoleUnavailable:
     """Return the error of a service without a fitting container."""
     wanted = "/".join(part for part in (pod, container) if part)
     return ConsoleUnavailable(
-        f"The service has no container {wanted} for this console."
-        if wanted
-        else "No pod of it is there for this console."
+        f"The service has no container {wanted} for this console." if wanted else "It has no pod for this console."
     )
 
 
 def container_not_running(pod: str, container: str, state: str) -> ConsoleUnavailable:
     """Return the error of a container that does not run."""
-    return ConsoleUnavailable(f"The container {container} of {pod} is not running ({state}). Its logs tell why.")
+    return ConsoleUnavailable(f"The container {container} of {pod} is not running ({state}). Its logs show why.")
 
 
 def container_without_shell(pod: str, container: str) -> ConsoleUnavailable:
@@ -578,23 +576,23 @@ def page_of_uninstalled(service: str) -> PageClosed:
 
 def page_unanswered(service: str, port: int) -> PageClosed:
     """Return the error of a pod that is ready but takes no connection."""
-    return PageClosed(f"Nothing answers on port {port} of {service}. Its logs tell whether it still starts.")
+    return PageClosed(f"Nothing answers on port {port} of {service}. Its logs show whether it is still starting.")
 
 
 def page_broken(service: str) -> PageClosed:
     """Return the error of a connection that ended before the response."""
-    return PageClosed(f"{service} ended the connection without an answer. Its logs may tell why.", http_status=502)
+    return PageClosed(f"{service} ended the connection without an answer. Its logs may show why.", http_status=502)
 
 
 def page_silent(service: str, seconds: float) -> PageClosed:
     """Return the error of a page that takes connections but does not answer."""
-    detail = f"{service} did not answer within {seconds:g} seconds. Its logs tell whether it still starts."
+    detail = f"{service} did not answer within {seconds:g} seconds. Its logs show whether it is still starting."
     return PageClosed(detail, http_status=504)
 
 
 def not_a_store(service: str) -> PageClosed:
     """Return the error of a page of buckets whose endpoint answers with something else."""
-    return PageClosed(f"The answer of {service} is no listing of S3.", http_status=502)
+    return PageClosed(f"The answer of {service} is not an S3 listing.", http_status=502)
 
 
 def not_in_store(service: str) -> PageClosed:
@@ -606,7 +604,7 @@ class StoreRefuses(ForbiddenFault):
     """An object store refuses what its page asks with the service's key; `reason` is the store's own code."""
 
     code = "page.store_refuses"
-    title = "The store refuses this"
+    title = "The object store refused the request"
 
 
 def store_refuses(service: str, status: int, reason: str) -> StoreRefuses:
@@ -626,7 +624,7 @@ class VisitEnded(ForbiddenFault):
 
 def code_used() -> VisitEnded:
     """Return the error of a code that was used, or is older than half a minute."""
-    return VisitEnded("This link was used already, or it is too old.")
+    return VisitEnded("This link was already used or has expired.")
 
 
 def foreign_page() -> ForeignRequest:

@@ -19,7 +19,7 @@ EVALUATE_TASK = "services.evaluate_alert_rules_of"
 
 @shared_task(name="services.finish_late", ignore_result=True, expires=30)
 def finish_late() -> None:
-    """Publish the addresses of services that came to work late, and go on with the stacks that had waited for them."""
+    """Publish the addresses of services that became ready late, and continue the stacks that waited for them."""
     for service in late_success.unfinished_services():
         late_success.request_finish(service)
     for stack in late_success.unfinished_stacks():
@@ -59,11 +59,11 @@ def evaluate_alert_rules_of(cluster: str) -> None:
 
 @shared_task(name="services.close_lost_consoles", ignore_result=True, expires=25)
 def close_lost_consoles() -> None:
-    """Close the consoles whose process of the portal is gone; what ran in the container has ended by itself."""
+    """Close the consoles whose process of the portal is gone; what ran in the container has ended on its own."""
     consoles.close_lost()
 
 
 @shared_task(name="services.end_unused_forwards", ignore_result=True, expires=55)
 def end_unused_forwards() -> None:
-    """Write down what went through forwarded ports that nobody uses any more."""
+    """Record what went through forwarded ports that nobody uses any more."""
     forwards.end_unused()

@@ -9,7 +9,7 @@ class RequestOpen(ConflictFault):
     """The service is shown to its provider already."""
 
     code = "support.open"
-    title = "Support is asked for already"
+    title = "Support was already requested"
 
 
 def request_open(service: str) -> RequestOpen:
@@ -51,4 +51,6 @@ class NoProvider(ConflictFault):
 
 def nobody(package: str, provider: str) -> NoProvider:
     """Return the error of a package that comes from elsewhere."""
-    return NoProvider(f"{package} comes from the repository {provider}, whose makers have no account on this portal.")
+    return NoProvider(
+        f"{package} comes from the repository {provider}, whose maintainers have no account on this portal."
+    )

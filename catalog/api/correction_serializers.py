@@ -20,7 +20,7 @@ class FieldCorrectionIn(In):
     """A value of the chart in the install form. What is left out stays as the chart has it."""
 
     path = serializers.CharField(max_length=300, help_text="Such as auth.password.")
-    ask = serializers.BooleanField(required=False, help_text="False takes it off the form.")
+    ask = serializers.BooleanField(required=False, help_text="False hides it from the form.")
     label = serializers.CharField(required=False, allow_blank=True, max_length=80)  # type: ignore[assignment]
     help = serializers.CharField(required=False, allow_blank=True, max_length=500)
     group = serializers.CharField(required=False, allow_blank=True, max_length=40)
@@ -51,7 +51,7 @@ class LoginEntryIn(In):
     def validate(self, body: dict[str, Any]) -> dict[str, Any]:
         """Return the body; refuse one that is neither, or both."""
         if set(body) not in ({"value"}, {"secret", "key"}):
-            raise serializers.ValidationError("Give a value, or a Secret and its key.")
+            raise serializers.ValidationError("Specify a value, or a Secret and its key.")
         return body
 
 
@@ -65,7 +65,7 @@ class LoginIn(In):
     def validate(self, body: dict[str, Any]) -> dict[str, Any]:
         """Return the body; a login has a password."""
         if body and "password" not in body:
-            raise serializers.ValidationError({"password": ["A login has a password."]})
+            raise serializers.ValidationError({"password": ["A login needs a password."]})
         return body
 
 
@@ -101,7 +101,7 @@ class ServicePortOut(Out):
     """A port of a Service."""
 
     port = serializers.IntegerField()
-    protocol = serializers.CharField(help_text="Empty when nothing tells.")
+    protocol = serializers.CharField(help_text="Empty when unknown.")
 
 
 class ChartServiceOut(Out):
@@ -124,7 +124,7 @@ class ShownAddressOut(Out):
     service = serializers.CharField()
     port = serializers.IntegerField()
     protocol = serializers.CharField()
-    by = serializers.ChoiceField(choices=["publisher", "package", "rules"], help_text="Who says it.")
+    by = serializers.ChoiceField(choices=["publisher", "package", "rules"], help_text="The source of this information.")
 
 
 class LoginEntryOut(Out):
@@ -142,7 +142,7 @@ class ShownLoginOut(Out):
     """The login."""
 
     entries = LoginEntryOut(many=True)
-    by = serializers.ChoiceField(choices=["publisher", "package", "rules"], help_text="Who says it.")
+    by = serializers.ChoiceField(choices=["publisher", "package", "rules"], help_text="The source of this information.")
 
 
 class ShownConnectOut(Out):

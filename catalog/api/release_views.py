@@ -55,7 +55,7 @@ class ReleaseNotes(ApiView):
     @extend_schema(
         operation_id="packages_release_notes",
         parameters=[
-            OpenApiParameter("after", str, description="The version that one has; all before `until` without it."),
+            OpenApiParameter("after", str, description="The installed version; all before `until` without it."),
             OpenApiParameter("until", str, description="The version to upgrade to; the newest without it."),
         ],
         responses=shapes.ReleaseNotesListOut,

@@ -17,7 +17,7 @@ PATTERN = r"^[a-z0-9]([a-z0-9-]*[a-z0-9])?$"
 
 class _SettingsIn(In):
     mirror = serializers.CharField(
-        required=False, allow_blank=True, max_length=500, help_text="Asked in place of the address."
+        required=False, allow_blank=True, max_length=500, help_text="Used instead of the address."
     )
     charts = serializers.ListField(
         child=serializers.RegexField(r"^[a-z0-9][a-z0-9._/-]*$", max_length=200),
@@ -37,7 +37,7 @@ class _SettingsIn(In):
         required=False,
         allow_blank=True,
         max_length=255,
-        help_text="Another host that gets user and password, where a registry has people signed in.",
+        help_text="The registry's authentication host, which also gets user and password.",
     )
     verification_key = serializers.CharField(
         required=False,
@@ -69,7 +69,7 @@ class RefreshIn(In):
     """How a repository is read."""
 
     accept_removals = serializers.BooleanField(
-        default=False, help_text="Take the list also when more than half of the packages are gone."
+        default=False, help_text="Accept the list even if more than half of the packages are gone."
     )
 
 
@@ -94,12 +94,12 @@ class RepositoryReportOut(Out):
     packages = serializers.IntegerField(default=0)
     versions = serializers.IntegerField(default=0)
     added = serializers.IntegerField(default=0, help_text="Versions that were new.")
-    changed = serializers.IntegerField(default=0, help_text="Versions whose archive is another one now.")
+    changed = serializers.IntegerField(default=0, help_text="Versions whose archive has changed.")
     gone = serializers.IntegerField(default=0, help_text="Versions that the repository does not have any more.")
     libraries = serializers.IntegerField(default=0, help_text="Charts for other charts, which are not shown.")
     refused = serializers.IntegerField(default=0)
     refusals = RefusedVersionOut(many=True, default=())
-    kept = serializers.CharField(default="", allow_blank=True, help_text="Why the list of before was kept.")
+    kept = serializers.CharField(default="", allow_blank=True, help_text="Why the previous list was kept.")
 
 
 class RepositoryErrorOut(Out):
@@ -156,7 +156,7 @@ class RepositoryOut(Out):
 
     @extend_schema_field(serializers.ChoiceField(choices=STATES))
     def get_state(self, row: Repository) -> str:
-        """Return how it is: kept means that the list of before was kept, since too much had vanished."""
+        """Return how it is: kept means that the previous list was kept, since too much had vanished."""
         if row.error:
             return "failing"
         if row.refreshed_at is None:

@@ -30,7 +30,7 @@ from catalog.search import SearchResult, search, words_of
 
 SANDBOX = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
 SEARCH = [
-    OpenApiParameter("q", str, description="Words to search for; typing errors are forgiven."),
+    OpenApiParameter("q", str, description="Words to search for; typos are tolerated."),
     OpenApiParameter("name", str, description="The packages of exactly this name, of all their publishers."),
     OpenApiParameter("category", str, enum=[*CATEGORIES]),
     OpenApiParameter("badge", str, many=True, enum=[*facets.BADGES], description="Repeat it for more of them."),
@@ -132,7 +132,7 @@ class Icon(ApiView):
 
     @extend_schema(
         operation_id="packages_icon",
-        parameters=[OpenApiParameter("v", str, description="Anything; another one is not answered from a cache.")],
+        parameters=[OpenApiParameter("v", str, description="Any value; a new one bypasses caches.")],
         responses={(200, "image/svg+xml"): OpenApiResponse(OpenApiTypes.STR)},
     )
     def get(self, request: ApiRequest, name: str) -> HttpResponse:

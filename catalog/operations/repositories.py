@@ -24,7 +24,7 @@ def refresh_repository(run: Run) -> None:
 
 @handler("fetch", steps=[("fetch", "Download, check and read the chart")], deadline_seconds=300, is_question=True)
 def fetch(run: Run) -> None:
-    """Fetch a listed version; one that is there already is taken as it is."""
+    """Fetch a listed version; one that is there already is reused."""
     with run.step("fetch"):
         package = Package.objects.select_related("provider__organization").get(pk=run.input["package"])
         version = fetching.fetch(package, run.input["version"])

@@ -130,7 +130,7 @@ def remove(row: Repository, actor: User) -> None:
 
 
 def _fill(row: Repository, given: Mapping[str, Any]) -> None:
-    """Set the columns; raise InvalidRequest, which names every field that is not right."""
+    """Set the columns; raise InvalidRequest, which names every invalid field."""
     problems: dict[str, list[str]] = {}
     known, trusted = row.credentials or {}, _receivers(row)
     checks: dict[str, Callable[[str], Any]] = {
@@ -149,14 +149,14 @@ def _fill(row: Repository, given: Mapping[str, Any]) -> None:
                 setattr(row, name, checked or value)
     row.kind = RepositoryKind.OCI if row.url.startswith(OCI) else RepositoryKind.HTTP
     if row.mirror and row.mirror.startswith(OCI) != row.url.startswith(OCI):
-        problems.setdefault("mirror", ["A mirror is of the same kind as the address: both oci://, or neither."])
+        problems.setdefault("mirror", ["A mirror must be of the same kind as the address: both oci://, or neither."])
     if "user" in given or "password" in given:
         user, password = given.get("user", known.get("user", "")), given.get("password", known.get("password", ""))
         row.credentials = {"user": user, "password": password} if password else None
         if user and not password:
-            problems["password"] = ["Give the password or token of this user."]
+            problems["password"] = ["Enter the password or token of this user."]
     if known and "password" not in given and not _receivers(row) <= trusted:
-        problems["password"] = ["The password was given for another address. Give the one for this address."]
+        problems["password"] = ["The stored password is for another address. Enter the one for this address."]
     if problems:
         raise InvalidRequest(" ".join(messages[0] for messages in problems.values()), fields=problems)
 
@@ -179,7 +179,7 @@ def read_url(text: str) -> str:
         outgoing.policy().check_host(target.host)
     except AddressRefused as refused:
         if refused.code == "address.not_a_url":
-            raise ValueError("Give an address like https://example.org/charts or oci://example.org/charts.") from None
+            raise ValueError("Enter an address like https://example.org/charts or oci://example.org/charts.") from None
         raise ValueError(outgoing.reason(refused)) from None
     return text
 

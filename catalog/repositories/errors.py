@@ -16,7 +16,7 @@ def repository_removed() -> NotFoundFault:
 
 
 class RepositoryFault(UserFault):
-    """A repository does not give what was asked of it; its code and detail say why."""
+    """A request to a repository failed; its code and detail say why."""
 
     code = "repository.unreachable"
     http_status = 422
@@ -31,13 +31,11 @@ def host_of(url: str) -> str:
 def repository_silent(url: str, error: Exception) -> RepositoryFault:
     """Return the error of a host that gives no answer, or breaks off."""
     if isinstance(error, ssl.SSLCertVerificationError):
-        detail = (
-            f"The certificate of {host_of(url)} is not trusted: {error.verify_message}. Give its CA, if it is its own."
-        )
+        detail = f"The certificate of {host_of(url)} is not trusted: {error.verify_message}. Specify its CA if private."
         return RepositoryFault(detail, code="repository.certificate", title="The certificate is not trusted")
     if isinstance(error, UnknownHost):
-        return RepositoryFault(f"The name {host_of(url)} has no address.")
-    why = "did not answer in time" if isinstance(error, TimeoutError) else "does not answer, or broke off"
+        return RepositoryFault(f"The name {host_of(url)} does not resolve.")
+    why = "did not answer in time" if isinstance(error, TimeoutError) else "does not answer, or closed the connection"
     return RepositoryFault(f"{host_of(url)} {why} ({type(error).__name__}).")
 
 
@@ -45,11 +43,11 @@ def repository_status(url: str, status: int) -> RepositoryFault:
     """Return the error of an answer that is none."""
     if status in (401, 403):
         detail = f"{host_of(url)} answered {status}. Check the user and the password or token."
-        return RepositoryFault(detail, code="repository.sign_in", title="The repository refuses the sign-in")
+        return RepositoryFault(detail, code="repository.sign_in", title="Authentication to the repository failed")
     if status == 404:
         detail = f"{host_of(url)} answered 404. Check the path of the address."
         return RepositoryFault(detail, code="repository.not_found", title="There is no repository at this address")
-    return RepositoryFault(f"{host_of(url)} answered {status}. Its next refresh tries again.", code="repository.status")
+    return RepositoryFault(f"{host_of(url)} answered {status}. The next refresh retries.", code="repository.status")
 
 
 def repository_address_refused(url: str, refused: AddressRefused) -> RepositoryFault:
@@ -59,14 +57,14 @@ def repository_address_refused(url: str, refused: AddressRefused) -> RepositoryF
 
 def redirect_without_tls(url: str, following: str) -> RepositoryFault:
     """Return the error of a redirect that gives up encryption."""
-    detail = f"{host_of(url)} leads to {host_of(following)} without TLS. This is not followed."
-    return RepositoryFault(detail, code="repository.redirect", title="The repository leads elsewhere")
+    detail = f"{host_of(url)} redirects to {host_of(following)} without TLS. The redirect is not followed."
+    return RepositoryFault(detail, code="repository.redirect", title="The repository's redirect is not followed")
 
 
 def too_many_redirects(url: str) -> RepositoryFault:
     """Return the error of redirects without an end."""
-    detail = f"{host_of(url)} leads on and on."
-    return RepositoryFault(detail, code="repository.redirect", title="The repository leads elsewhere")
+    detail = f"{host_of(url)} redirects too many times."
+    return RepositoryFault(detail, code="repository.redirect", title="The repository's redirect is not followed")
 
 
 def answer_too_large(url: str, limit: int) -> RepositoryFault:
@@ -77,32 +75,32 @@ def answer_too_large(url: str, limit: int) -> RepositoryFault:
 
 def not_an_index(url: str, why: str) -> RepositoryFault:
     """Return the error of a text that is no index of a repository."""
-    detail = f"What {host_of(url)} has there is not the index of a Helm repository. {why}"
+    detail = f"The response of {host_of(url)} is not the index of a Helm repository. {why}"
     return RepositoryFault(detail, code="repository.no_index", title="There is no Helm repository at this address")
 
 
 def not_read() -> RepositoryFault:
     """Return the error of a repository that the portal itself failed at."""
-    detail = "The portal failed at it, so the list of before was kept. An administrator finds why in the portal's log."
+    detail = "An internal error occurred, so the previous list was kept. The portal's log has the cause."
     return RepositoryFault(detail, code="repository.not_read", title="The repository could not be read")
 
 
 def realm_refused(registry: str, host: str) -> RepositoryFault:
     """Return the error of a registry that wants the credentials sent to another host."""
     detail = f"{registry} wants user and password sent to {host}. Allow that host if you trust it: --auth-host {host}."
-    return RepositoryFault(detail, code="repository.auth_host", title="The registry signs people in elsewhere")
+    return RepositoryFault(detail, code="repository.auth_host", title="The registry authenticates at another host")
 
 
 def no_charts(url: str) -> RepositoryFault:
     """Return the error of a registry that does not tell which charts it has."""
-    detail = f"{host_of(url)} does not list its charts, and the path itself is none. Name them: --chart NAME."
+    detail = f"{host_of(url)} does not list its charts, and the path is not a chart. Name them: --chart NAME."
     return RepositoryFault(detail, code="repository.charts_unknown", title="Name the charts of this registry")
 
 
 def not_a_chart(name: str, why: str) -> RepositoryFault:
     """Return the error of an artifact that is no chart."""
     title = "This is not the chart that was listed"
-    return RepositoryFault(f"{name} cannot be taken: {why}", code="repository.no_chart", title=title)
+    return RepositoryFault(f"{name} cannot be imported: {why}", code="repository.no_chart", title=title)
 
 
 def another_chart(name: str, found: str) -> RepositoryFault:
@@ -139,7 +137,7 @@ class WrongSignature(UserFault):
 
     code = "package.wrong_signature"
     http_status = 422
-    title = "The signature of this chart is not right"
+    title = "The chart's signature is invalid"
 
 
 def no_signature(name: str) -> WrongSignature:

@@ -39,7 +39,7 @@ class ImportItem(Protocol):
 
 @dataclass
 class Report:
-    """What a refresh found. `kept` says why the state of before was kept, "" when the new one was taken."""
+    """What a refresh found. `kept` says why the previous state was kept, "" when the new one was imported."""
 
     packages: int = 0
     versions: int = 0
@@ -87,8 +87,8 @@ def import_versions(repository: Repository, items: Iterable[ImportItem], *, acce
     except TooManyVanished as broken:
         report = summary(repository)
         report.kept = (
-            f"{broken.vanished} of {broken.known} packages were missing, so the list of before was kept. "
-            "If they are gone for good, refresh it and accept that."
+            f"{broken.vanished} of {broken.known} packages were missing, so the previous list was kept. "
+            "If they were removed, refresh and accept the removals."
         )
         return report
 
@@ -105,7 +105,7 @@ class _Import:
         self.waiting = 0
 
     def run(self, items: Iterable[ImportItem], accept_removals: bool) -> Report:
-        """Carry it out."""
+        """Import the items, and return the report."""
         self.cursor.execute(statements.FRESH)
         missing = self._read(items)
         arguments = {

@@ -1,4 +1,4 @@
-"""A refresh: ask a repository what it has, take that in, and write down how it went."""
+"""A refresh: list a repository's charts, import them, and record the result."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ SPREAD = 0.2
 AT_ONCE = 20
 BUDGET_SECONDS = 45.0
 SOURCE_CHANGED = (
-    "The address or the credentials changed meanwhile, so this answer was not taken. The new ones are asked."
+    "The address or the credentials changed meanwhile, so this response was discarded. The new ones are used."
 )
 CLAIM = timedelta(minutes=10)  # a repository whose worker was lost is due again after that
 

@@ -43,7 +43,7 @@ class Artifact:
         """Return the layer with the chart's archive; it need not be the first."""
         found = self.layer(*CHART)
         if found is None:
-            raise errors.not_a_chart("The artifact", "it has no archive of one.")
+            raise errors.not_a_chart("The artifact", "it has no chart archive.")
         return found
 
 

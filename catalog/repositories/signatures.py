@@ -54,7 +54,7 @@ def check_cosign(registry: OciRegistry, name: str, artifact: Artifact, key: str)
         if _is_signed(public, signed) and artifact.digest in signed.digests:
             return
     if count:
-        raise errors.wrong_signature(name, "none of its signatures fits.")
+        raise errors.wrong_signature(name, "none of its signatures matches.")
     raise errors.no_signature(name)
 
 
@@ -62,9 +62,9 @@ def _cosign_key(text: str) -> PublicKey:
     try:
         key = load_pem_public_key(text.strip().encode())
     except (ValueError, UnsupportedAlgorithm):
-        raise ValueError("Give a PGP public key, or the public key of cosign in PEM (cosign.pub).") from None
+        raise ValueError("Enter a PGP public key, or the public key of cosign in PEM (cosign.pub).") from None
     if not isinstance(key, PublicKey):
-        raise ValueError("This kind of key signs no charts.")
+        raise ValueError("This key type cannot sign charts.")
     return key
 
 

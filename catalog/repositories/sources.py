@@ -96,7 +96,7 @@ def _entries(repository: Repository, file: IO[bytes]) -> Iterator[ImportItem]:
             pass  # the layout is judged before anything is written
         file.seek(0)
         yield from index.entries(file.read)
-    except index.Unusual as unusual:
+    except index.UnexpectedLayout as unusual:
         file.seek(0)
         text = file.read(MAX_WHOLE + 1)
         if len(text) > MAX_WHOLE:

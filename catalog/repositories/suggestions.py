@@ -1,4 +1,4 @@
-"""Well-known public repositories, offered to be added with one click. None is there by itself."""
+"""Well-known public repositories, offered to be added with one click. None is added by default."""
 
 from __future__ import annotations
 

@@ -58,7 +58,7 @@ def scan(data: bytes) -> ChartFiles:
 
 def _scan(data: bytes, budget: _Budget, level: int) -> ChartFiles:
     if level > MAX_LEVELS:
-        raise ArchiveRefused("archive.nested", f"Charts are packed in one another more than {MAX_LEVELS} times.")
+        raise ArchiveRefused("archive.nested", f"Charts are nested more than {MAX_LEVELS} levels deep.")
     tar = _unpack(data, budget.bytes)
     archive = ChartFiles("")
     seen: dict[str, str] = {}
@@ -97,7 +97,7 @@ def _unpack(data: bytes, limit: int) -> bytes:
     if len(tar) > 1024 * 1024 and len(tar) > MAX_RATIO * len(data):
         raise ArchiveRefused("archive.bomb", f"It unpacks to more than {MAX_RATIO} times its size.")
     if not reader.eof:
-        raise ArchiveRefused("archive.broken", "It ends too early.")
+        raise ArchiveRefused("archive.broken", "It is truncated.")
     if reader.unused_data:
         raise ArchiveRefused("archive.trailing_data", "The archive has data after its end.")
     return tar
@@ -108,12 +108,12 @@ def _path(member: tarfile.TarInfo, archive: ChartFiles) -> str:
     name = member.name
     shown = repr(name[:80])
     if not (member.isreg() or member.isdir()) or member.issparse():
-        raise ArchiveRefused("archive.link", f"{shown} is not a plain file.")
+        raise ArchiveRefused("archive.link", f"{shown} is not a regular file.")
     if set(member.pax_headers) - _PAX:
         raise ArchiveRefused("archive.header", f"{shown} has headers that a chart does not need.")
     parts = name.rstrip("/").split("/")
     if len(name) > MAX_PATH or not _PATH.match(name) or any(part in ("", ".", "..") for part in parts):
-        raise ArchiveRefused("archive.path", f"The path {shown} is not taken.")
+        raise ArchiveRefused("archive.path", f"The path {shown} is not allowed.")
     if member.mode & 0o7000:
         raise ArchiveRefused("archive.mode", f"{shown} has a setuid, setgid or sticky bit.")
     if member.size > MAX_FILE:

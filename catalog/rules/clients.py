@@ -15,4 +15,4 @@ def problems(definition: Mapping[str, Any]) -> Iterator[str]:
             yield f"clients has {client['name']} twice."
         seen.add(client["name"])
         if client.get("endpoint", "") not in {"", *endpoints}:
-            yield f"The client {client['name']} names the endpoint {client['endpoint']}, which is not there."
+            yield f"The client {client['name']} names the endpoint {client['endpoint']}, which does not exist."

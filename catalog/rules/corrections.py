@@ -29,7 +29,7 @@ Corrections = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class Published:
-    """What a version says by itself."""
+    """What a version's own entry says."""
 
     definition: Mapping[str, Any]
     schema: Mapping[str, Any]
@@ -59,7 +59,7 @@ def correct(chart: Published, corrections: Corrections) -> Corrected:
             found.icon = icon.safe(drawing)
             found.definition["icon_mark"] = hashlib.sha256(found.icon.encode()).hexdigest()[:8]
         else:
-            found.unfit["icon"] = "This is no SVG that can be shown: at most 64 KiB, only a drawing, without links."
+            found.unfit["icon"] = "This SVG cannot be shown: it must be a drawing of at most 64 KiB, without links."
     if fields := corrections.get("fields"):
         found.schema = copy.deepcopy(dict(chart.schema))
         found.unfit |= _ask(found.schema, fields, chart)
@@ -161,7 +161,7 @@ def _fitting_defaults(defaults: Mapping[str, Any], chart: Published) -> tuple[di
         if not has_value(path, chart.values, chart.schema):
             why = f"The chart has no value {path}."
         elif path in secrets:
-            why = "A secret has no default: everybody would know it."
+            why = "A secret cannot have a default: everybody would know it."
         elif plan is not None:
             why = f"The plan {plan['name']} sets this, and a plan wins over a default."
         if why:
@@ -186,7 +186,7 @@ def _unfit_places(connect: Corrections, reach: Mapping[str, Any]) -> Iterator[tu
     if (address := connect.get("address")) and services:
         ports = [port["port"] for port in services.get(address["service"], [])]
         if address["service"] not in services:
-            yield "address", f"The chart makes no Service {address['service']}. It makes {', '.join(services)}."
+            yield "address", f"The chart creates no Service {address['service']}. It creates {', '.join(services)}."
         elif address["port"] not in ports:
             known = ", ".join(map(str, ports)) or "none"
             yield "address", f"{address['service']} has no port {address['port']}. It has {known}."

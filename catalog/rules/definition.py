@@ -49,12 +49,12 @@ def check_metadata(metadata: Any, folder: str) -> Mapping[str, Any]:
     if metadata.get("apiVersion") not in ("v1", "v2"):
         raise ArchiveRefused("chart.metadata", "The chart's apiVersion is neither v1 nor v2.")
     if metadata.get("type", "application") != "application":
-        raise ArchiveRefused("chart.library", "A library chart cannot be installed by itself.")
+        raise ArchiveRefused("chart.library", "A library chart cannot be installed on its own.")
     return metadata
 
 
 def read(archive: ChartFiles, package_schema: Mapping[str, Any]) -> dict[str, Any]:
-    """Return package.yaml of the archive, checked for its shape; raise ArchiveRefused when it is not right."""
+    """Return package.yaml of the archive, checked for its shape; raise ArchiveRefused when it is invalid."""
     data = documents.load(archive.files["package.yaml"], "package.yaml")
     check_shape(data, package_schema)
     return dict(data)
@@ -193,7 +193,7 @@ def _range_problems(definition: Mapping[str, Any]) -> Iterator[str]:
             try:
                 is_in_range("1.0.0", wanted)
             except ValueError:
-                yield f"upgrades has {wanted!r}, which is no range of versions."
+                yield f"upgrades has {wanted!r}, which is not a version range."
 
 
 def has_value(path: str, values: Mapping[str, Any], schema: Mapping[str, Any]) -> bool:

@@ -30,7 +30,7 @@ def _read(reader: Callable[..., Any], text: str | bytes, name: str, warnings: li
     except text_files.NotText as error:
         raise ArchiveRefused("yaml.invalid", f"{name}: {error}") from None
     except helm_yaml.NoValues:
-        raise ArchiveRefused("chart.values", f"{name} does not hold names with values.") from None
+        raise ArchiveRefused("chart.values", f"{name} is not a map of names to values.") from None
     except helm_yaml.BadYaml as error:
         raise ArchiveRefused(error.code, f"{name}: {error}") from None
     if warnings is not None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 
 class ArchiveRefused(ValueError):
-    """The archive is not taken: a stable code and a sentence."""
+    """The archive is rejected: a stable code and a sentence."""
 
     def __init__(self, code: str, detail: str) -> None:
         super().__init__(detail)

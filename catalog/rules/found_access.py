@@ -130,7 +130,7 @@ def _port_rank(port: Mapping[str, Any]) -> tuple[bool, bool, bool]:
 
 
 def _find_login(own: Sequence[Object], notes: str, inner: Collection[str], kind: str) -> dict[str, Place]:
-    """Return the login: as the chart's notes name it, else by its Secrets and by what its containers are told."""
+    """Return the login: as the chart's notes name it, else by its Secrets and by its containers' configuration."""
     in_notes = _login_in_notes(notes, inner)
     seen = _seen_login(own, inner)
     password = in_notes.get("password") or seen.get("password")
@@ -258,7 +258,7 @@ def _decoded(text: Any) -> str:
 
 
 def _user_beside(password: Place, own: Sequence[Object]) -> Place | None:
-    """Return the user whom the containers are told together with this password, such as POSTGRES_USER."""
+    """Return the user that the containers are configured with beside this password, such as POSTGRES_USER."""
     variables = list(_environment(own))
     for name, value in variables:
         if not isinstance(value, Mapping) or (value.get("name"), value.get("key")) != tuple(password.values()):

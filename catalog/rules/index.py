@@ -2,7 +2,7 @@
 
 Helm writes an index in block style: a package's name stands two spaces in, and each of its versions begins with a dash
 at the same place (formatters move it two to the right). An index of another form (flow style, JSON, other indents)
-raises `Unusual`: `read_whole` reads that one, at the price of its whole size in memory.
+raises `UnexpectedLayout`: `read_whole` reads that one, at the price of its whole size in memory.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ _WANTED = {
 }
 
 
-class Unusual(ValueError):
+class UnexpectedLayout(ValueError):
     """The index is not laid out as Helm writes it."""
 
 
@@ -100,7 +100,7 @@ def _load(text: bytes) -> Any:
 
 
 def entries(read: Callable[[int], bytes]) -> Iterator[IndexEntry]:
-    """Return the versions one by one, from a function that reads so many bytes of an index; raise Unusual."""
+    """Return the versions one by one, from a function that reads so many bytes of an index; raise UnexpectedLayout."""
     inside, seen, name = False, False, ""
     for piece in _pieces(read):
         if piece[:1] not in b" #\n\r":  # a key of the index itself
@@ -110,23 +110,23 @@ def entries(read: Callable[[int], bytes]) -> Iterator[IndexEntry]:
             continue
         elif piece.startswith((b"  - ", b"    - ")):
             if not name:
-                raise Unusual("A version stands without a package.")
+                raise UnexpectedLayout("A version has no package.")
             yield IndexEntry(name, piece)
         elif found := _NAME.fullmatch(piece):
             name = next(part for part in found.groups() if part).decode(errors="replace")
         else:
-            raise Unusual("A line stands where Helm would not write one.")
+            raise UnexpectedLayout("A line is not where Helm would write it.")
     if not seen:
-        raise Unusual("It has no list of entries.")
+        raise UnexpectedLayout("It has no list of entries.")
 
 
 def _begins_entries(piece: bytes) -> bool:
-    """Return whether a key of the index is that of its entries; raise Unusual for what is not a key in block style."""
+    """Return whether a key of the index is `entries`; raise UnexpectedLayout unless it is in block style."""
     key = piece.split(b"\n", 1)[0].split(b"#")[0].strip()
     if key[:1] in b"{[-" and key != b"---":
-        raise Unusual("It is not a map in block style.")
+        raise UnexpectedLayout("It is not a map in block style.")
     if key.startswith(b"entries:") and key not in (b"entries:", b"entries: {}"):
-        raise Unusual("Its entries are in flow style.")
+        raise UnexpectedLayout("Its entries are in flow style.")
     return key.startswith(b"entries:")
 
 
@@ -143,7 +143,7 @@ def _pieces(read: Callable[[int], bytes]) -> Iterator[bytes]:
             last = found.end()
         rest = text[last:]
         if len(rest) > MAX_ENTRY + CHUNK:
-            raise Unusual(f"An entry is larger than {MAX_ENTRY // 1024} KB.")
+            raise UnexpectedLayout(f"An entry is larger than {MAX_ENTRY // 1024} KB.")
     if rest:
         yield rest
 
@@ -158,7 +158,7 @@ def read_whole(data: bytes) -> Iterator[IndexEntry]:
         raise Unreadable("It is not YAML.") from None
     found = index.get("entries") if isinstance(index, dict) else None
     if not isinstance(found, dict):
-        raise Unreadable("It has no list of entries, so it is no index of a Helm repository.")
+        raise Unreadable("It has no list of entries, so it is not a Helm repository index.")
     for name, versions in found.items():
         for version in versions if isinstance(versions, list) else []:
             known = {key: version[key] for key in KEYS if key in version} if isinstance(version, dict) else None

@@ -15,8 +15,8 @@ def read_panels(archive: ChartFiles, definition: Mapping[str, Any], schema: Mapp
     try:
         panels = _read(archive, definition, schema, "dashboard", "panels")
         _check((panel["title"], query["expression"]) for panel in panels for query in panel["queries"])
-    except _Wrong as wrong:
-        raise ArchiveRefused("package.dashboard", f"The dashboard is not taken. {wrong}") from None
+    except _InvalidFile as wrong:
+        raise ArchiveRefused("package.dashboard", f"The dashboard is invalid. {wrong}") from None
     return panels
 
 
@@ -25,12 +25,12 @@ def read_alerts(archive: ChartFiles, definition: Mapping[str, Any], schema: Mapp
     try:
         alerts = _read(archive, definition, schema, "alerts", "alerts")
         _check((alert["name"], alert["expression"]) for alert in alerts)
-    except _Wrong as wrong:
-        raise ArchiveRefused("package.alerts", f"The alert rules are not taken. {wrong}") from None
+    except _InvalidFile as wrong:
+        raise ArchiveRefused("package.alerts", f"The alert rules are invalid. {wrong}") from None
     return alerts
 
 
-class _Wrong(ValueError):
+class _InvalidFile(ValueError):
     """What is wrong with a file."""
 
 
@@ -42,13 +42,13 @@ def _read(
     if not path:
         return []
     if path not in archive.files:
-        raise _Wrong(f"package.yaml names {path[:100]}, which is not there.")
+        raise _InvalidFile(f"package.yaml names {path[:100]}, which does not exist.")
     data = documents.load(archive.files[path], path)
     if not isinstance(data, Mapping):
-        raise _Wrong(f"{path} is not a map.")
+        raise _InvalidFile(f"{path} is not a map.")
     found = validation.problems({**schema, "$ref": f"#/definitions/{part}"}, data)
     if found:
-        raise _Wrong(f"{path}: " + "; ".join(f"{problem.path}: {problem.message}" for problem in found[:3]))
+        raise _InvalidFile(f"{path}: " + "; ".join(f"{problem.path}: {problem.message}" for problem in found[:3]))
     return list(data[key])
 
 
@@ -57,4 +57,4 @@ def _check(expressions: Iterable[tuple[str, str]]) -> None:
         try:
             promql.check(expression, "$namespace")
         except promql.ExpressionRefused as refusal:
-            raise _Wrong(f"{title}: {refusal}") from None
+            raise _InvalidFile(f"{title}: {refusal}") from None

@@ -31,7 +31,7 @@ def problems(definition: Mapping[str, Any]) -> Iterator[str]:
             yield f"pages has {name} twice."
         seen.add(name)
         if endpoint.get("scope") != "inside" or endpoint.get("protocol") != "http":
-            yield f"The page {name} names the endpoint {page['endpoint']}, which is none of HTTP inside the cluster."
+            yield f"The page {name} names the endpoint {page['endpoint']}, which is not an in-cluster HTTP endpoint."
         yield from _sign_in_problems(name, page.get("signIn") or {}, definition)
         if page.get("kind") == S3:
             yield from _s3_problems(page, definition)
@@ -46,7 +46,7 @@ def _s3_problems(page: Mapping[str, Any], definition: Mapping[str, Any]) -> Iter
 
 def _sign_in_problems(name: str, sign_in: Mapping[str, str], definition: Mapping[str, Any]) -> Iterator[str]:
     if sign_in.get("header", "").lower() in RESERVED_HEADERS:
-        yield f"The page {name} signs in with the header {sign_in['header']}, which is not free for that."
+        yield f"The page {name} signs in with the header {sign_in['header']}, which is reserved."
     if sign_in and "binding" not in definition:
         yield f"The page {name} signs in with credentials, but there is no binding."
     for entry in ENTRY.findall(sign_in.get("value", "")):

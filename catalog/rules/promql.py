@@ -10,7 +10,7 @@ from promql_parser import Call, Expr, Matcher, MatchOp, MatrixSelector, VectorSe
 MAX_LENGTH = 2000  # characters
 MAX_DEPTH = 20  # brackets within brackets; the parser's time grows fast with depth
 MAX_OPERATORS = 60
-CROSS_NAMESPACE = ("info",)  # reads target_info of other namespaces by itself
+CROSS_NAMESPACE = ("info",)  # reads target_info of other namespaces automatically
 _STRING = re.compile(r'"[^"\\]*(?:\\\\[^"\\]*)*"')  # plain strings; the only escape is a double backslash
 _SUBJECTS = ("pod", "persistentvolumeclaim")
 _TOKEN = re.compile(
@@ -151,4 +151,4 @@ def _check_size(expression: str) -> None:
         depth += (sign in "([{") - (sign in ")]}")
         deepest = max(deepest, depth)
     if deepest > MAX_DEPTH or sum(bare.count(sign) for sign in "+-*/%^") > MAX_OPERATORS:
-        raise ExpressionRefused("The expression is too deep.")
+        raise ExpressionRefused("The expression is nested too deeply.")

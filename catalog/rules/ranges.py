@@ -26,7 +26,7 @@ def _one(version: str, part: str) -> bool:
         return True
     found = _PART.match(part)
     if not found:
-        raise ValueError(f"{part!r} is no range of versions")
+        raise ValueError(f"{part!r} is not a version range")
     sign, numbers = found[1] or "", [int(n) for n in found[2].split(".")]
     have = [int(n) for n in _NUMBER.findall(version.split("-", maxsplit=1)[0])]
     width = max(len(have), len(numbers))

@@ -46,7 +46,7 @@ def _node_problems(node: Mapping[str, Any]) -> Iterator[str]:
     for keyword in ("$ref", "$dynamicRef", "$recursiveRef"):
         target = node.get(keyword)
         if isinstance(target, str) and not target.startswith("#"):
-            yield f"A reference leads outside of the schema: {target[:80]}."
+            yield f"A reference points outside the schema: {target[:80]}."
     pattern = node.get("pattern")
     if isinstance(pattern, str) and len(pattern) > MAX_PATTERN:
         yield f"A pattern is longer than {MAX_PATTERN} characters."

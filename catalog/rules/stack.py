@@ -1,4 +1,4 @@
-"""Stacks: what a stack's file says, checked by itself and against the packages it is made of; the order of members."""
+"""Stacks: what a stack's file says, checked on its own and against the packages it is made of; the order of members."""
 
 from __future__ import annotations
 
@@ -73,17 +73,17 @@ def install_order(members: Sequence[Member]) -> list[Member]:
     for member in members:
         for other in bound_members(member):
             if other == member["name"]:
-                raise _refused(f"{other} is bound to itself. Take that binding out.")
+                raise _refused(f"{other} is bound to itself. Remove that binding.")
             if other not in known:
                 offered = ", ".join(known)
-                raise _refused(f"{member['name']} is bound to {other}, which is no member. The members: {offered}.")
+                raise _refused(f"{member['name']} is bound to {other}, which is not a member. The members: {offered}.")
     done: list[Member] = []
     left = list(members)
     while left:
         names = {member["name"] for member in done}
         following = next((member for member in left if set(bound_members(member)) <= names), None)
         if following is None:
-            raise _refused(f"Members are bound in a circle: {' → '.join(_cycle(left))}. Take one binding out.")
+            raise _refused(f"The bindings form a cycle: {' → '.join(_cycle(left))}. Remove one of them.")
         done.append(following)
         left.remove(following)
     return done
@@ -114,7 +114,7 @@ def members_without(members: Sequence[Member], without: Iterable[str]) -> list[M
     for name in sorted(left_out):
         member = next((m for m in members if m["name"] == name), None)
         if member is None:
-            raise ValueError(f"{name} is no member. The members: {', '.join(m['name'] for m in members)}.")
+            raise ValueError(f"{name} is not a member. The members: {', '.join(m['name'] for m in members)}.")
         if not member.get("optional"):
             raise ValueError(f"{name} cannot be left out.")
     kept: list[Member] = [

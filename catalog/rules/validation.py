@@ -32,7 +32,7 @@ class InvalidSchema(ValueError):
 
 @dataclass(frozen=True)
 class FieldProblem:
-    """One value that is not right: where, a stable word for why, and the sentence to show beside the field."""
+    """One invalid value: where, a stable word for why, and the sentence to show beside the field."""
 
     path: str
     code: str
@@ -136,7 +136,7 @@ def _branch_problem(keyword: str, branches: Any, keys: list[Any]) -> FieldProble
     for error in first:
         if error.kind.name != "type":
             return _problems_of(error)[0]
-    return FieldProblem(path_of(keys), keyword, "This has none of the forms the package takes.")
+    return FieldProblem(path_of(keys), keyword, "This matches none of the allowed formats.")
 
 
 def _list(value: Any) -> list[Any]:
@@ -166,14 +166,13 @@ def _sentence(keyword: str, limit: Any) -> str:
         "maxProperties": lambda: f"This may have at most {_plural(limit, 'value')}.",
         "uniqueItems": lambda: "An entry appears twice.",
         "pattern": lambda: (
-            pattern.describe_pattern(str(limit))
-            or f"This does not have the form the package takes ({str(limit)[:120]})."
+            pattern.describe_pattern(str(limit)) or f"This does not match the required format ({str(limit)[:120]})."
         ),
         "format": lambda: f"This is not a valid {limit}.",
         "const": lambda: f"This has to be {_shown(limit)}.",
         "enum": lambda: f"This has to be one of {', '.join(_shown(choice) for choice in _list(limit)[:20])}.",
         "type": lambda: f"This has to be {' or '.join(TYPE_NAMES.get(str(kind), str(kind)) for kind in _list(limit))}.",
-        "falseSchema": lambda: "This is not taken here.",
-        "not": lambda: "This combination is not taken.",
+        "falseSchema": lambda: "This is not allowed here.",
+        "not": lambda: "This combination is not allowed.",
     }
-    return simple.get(keyword, lambda: "The package does not take this value.")()
+    return simple.get(keyword, lambda: "The package does not allow this value.")()

@@ -106,7 +106,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       tags:
       - accounts
       security:
@@ -136,8 +136,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -229,7 +229,7 @@ paths:
   /api/v1/alerts/{id}/:
     get:
       operationId: alerts_show
-      description: Return the alert with who was told.
+      description: Return the alert with who was notified.
       parameters:
       - in: path
         name: id
@@ -267,8 +267,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -450,7 +450,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: query
         name: name
         schema:
@@ -460,7 +460,7 @@ paths:
         name: q
         schema:
           type: string
-        description: Words to search for; typing errors are forgiven.
+        description: Words to search for; typos are tolerated.
       - in: query
         name: sort
         schema:
@@ -533,8 +533,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -585,7 +585,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: name
         schema:
@@ -621,8 +621,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -738,8 +738,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -788,7 +788,7 @@ paths:
         name: v
         schema:
           type: string
-        description: Anything; another one is not answered from a cache.
+        description: Any value; a new one bypasses caches.
       tags:
       - catalog
       security:
@@ -823,7 +823,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: name
         schema:
@@ -859,8 +859,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -974,7 +974,7 @@ paths:
         name: after
         schema:
           type: string
-        description: The version that one has; all before `until` without it.
+        description: The installed version; all before `until` without it.
       - in: path
         name: name
         schema:
@@ -1016,8 +1016,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -1175,8 +1175,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: path
         name: name
         schema:
@@ -1305,7 +1305,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       tags:
       - catalog
       security:
@@ -1575,8 +1575,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -1654,8 +1654,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -1843,8 +1843,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -1923,8 +1923,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -1978,7 +1978,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       tags:
       - accounts
       security:
@@ -2038,8 +2038,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -2087,8 +2087,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -2221,8 +2221,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -2273,7 +2273,7 @@ paths:
         name: after
         schema:
           type: integer
-        description: The `seq` of the last event one has.
+        description: The `seq` of the last event received.
       - in: path
         name: id
         schema:
@@ -2322,7 +2322,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       tags:
       - accounts
       security:
@@ -2352,8 +2352,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -2474,7 +2474,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -2586,7 +2586,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -2671,7 +2671,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -2707,8 +2707,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -2760,7 +2760,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -2799,8 +2799,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -2884,8 +2884,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -3002,8 +3002,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -3089,8 +3089,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -3143,7 +3143,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -3183,7 +3183,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -3219,8 +3219,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -3387,7 +3387,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -3422,8 +3422,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -3506,7 +3506,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -3602,7 +3602,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -3691,8 +3691,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: path
         name: org
         schema:
@@ -3739,7 +3739,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -3775,8 +3775,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -3836,14 +3836,14 @@ paths:
           items:
             type: string
         description: '`name=value`, or a name alone for any value. Those of different
-          names must all fit. May be repeated.'
+          names must all match. May be repeated.'
       - in: query
         name: limit
         schema:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: query
         name: namespace
         schema:
@@ -3886,7 +3886,8 @@ paths:
           - name
           - package
           - severity
-        description: '`severity` is worst first, `age` newest first; `-` turns it.'
+        description: '`severity` is worst first, `age` newest first; `-` reverses
+          the order.'
       - in: query
         name: stack
         schema:
@@ -3919,7 +3920,7 @@ paths:
             - progressing
             - suspended
             - unknown
-        description: What is seen. May be repeated.
+        description: The health verdict. May be repeated.
       tags:
       - services
       security:
@@ -3949,8 +3950,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -4093,14 +4094,14 @@ paths:
           items:
             type: string
         description: '`name=value`, or a name alone for any value. Those of different
-          names must all fit. May be repeated.'
+          names must all match. May be repeated.'
       - in: query
         name: limit
         schema:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: query
         name: namespace
         schema:
@@ -4143,7 +4144,8 @@ paths:
           - name
           - package
           - severity
-        description: '`severity` is worst first, `age` newest first; `-` turns it.'
+        description: '`severity` is worst first, `age` newest first; `-` reverses
+          the order.'
       - in: query
         name: stack
         schema:
@@ -4176,7 +4178,7 @@ paths:
             - progressing
             - suspended
             - unknown
-        description: What is seen. May be repeated.
+        description: The health verdict. May be repeated.
       tags:
       - services
       security:
@@ -4245,7 +4247,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -4294,8 +4296,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -4419,7 +4421,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: org
         schema:
@@ -4465,7 +4467,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       tags:
       - catalog
       security:
@@ -4495,8 +4497,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -4577,8 +4579,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -4634,7 +4636,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: name
         schema:
@@ -4675,8 +4677,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -4807,8 +4809,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -4867,7 +4869,7 @@ paths:
         name: v
         schema:
           type: string
-        description: Anything; another one is not answered from a cache.
+        description: Any value; a new one bypasses caches.
       tags:
       - catalog
       security:
@@ -4902,7 +4904,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: name
         schema:
@@ -4943,8 +4945,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -5080,7 +5082,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: name
         schema:
@@ -5123,8 +5125,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -5206,7 +5208,8 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: prices_remove
-      description: Remove a price that does not hold yet; who may set one does it.
+      description: Remove a price that is not in effect yet; who may set one does
+        it.
       parameters:
       - in: header
         name: If-Match
@@ -5254,7 +5257,7 @@ paths:
         name: after
         schema:
           type: string
-        description: The version that one has; all before `until` without it.
+        description: The installed version; all before `until` without it.
       - in: path
         name: name
         schema:
@@ -5301,8 +5304,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -5480,8 +5483,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: path
         name: name
         schema:
@@ -5725,7 +5728,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: query
         name: package
         schema:
@@ -5801,7 +5804,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: slug
         schema:
@@ -5837,8 +5840,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -5960,7 +5963,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: slug
         schema:
@@ -6000,7 +6003,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: slug
         schema:
@@ -6036,8 +6039,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -6089,7 +6092,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: slug
         schema:
@@ -6164,7 +6167,7 @@ paths:
         name: previous
         schema:
           type: boolean
-        description: Of each container the run before its last restart.
+        description: Logs of each container's run before its last restart.
       - in: path
         name: slug
         schema:
@@ -6210,7 +6213,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: slug
         schema:
@@ -6245,8 +6248,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -6464,8 +6467,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -6516,7 +6519,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       - in: path
         name: slug
         schema:
@@ -6553,8 +6556,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -6706,8 +6709,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -6800,7 +6803,7 @@ paths:
   /api/v1/rollouts/{id}/continue/:
     post:
       operationId: rollouts_continue
-      description: Go on with a paused rollout, with the same services.
+      description: Continue a paused rollout, with the same services.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -6809,8 +6812,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -6858,8 +6861,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -6898,7 +6901,7 @@ paths:
   /api/v1/rollouts/{id}/pause/:
     post:
       operationId: rollouts_pause
-      description: Offer the version to nobody until it goes on. An owner does it.
+      description: Offer the version to nobody until it continues. An owner does it.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -6907,8 +6910,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -6957,8 +6960,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -7035,8 +7038,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -7124,8 +7127,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -7200,7 +7203,7 @@ paths:
     post:
       operationId: services_follow_channel
       description: 'Follow a channel of the package: its versions are offered as upgrades,
-        and nothing is applied by itself.'
+        never applied automatically.'
       parameters:
       - in: header
         name: Idempotency-Key
@@ -7209,8 +7212,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -7417,7 +7420,7 @@ paths:
     get:
       operationId: services_forward
       description: |
-        Return the ports of a service that can be brought to one's own machine, and the clients that its package names.
+        Return the ports of a service that can be forwarded to the local machine, and the clients that its package names.
 
         A WebSocket at `services/{id}/forward/?endpoint=NAME` is one TCP connection to it, also with `node` where a port has
         one, and with a `session` (a UUID) for all connections that the audit trail counts as one. The manual has its messages.
@@ -7498,7 +7501,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       tags:
       - services
       security:
@@ -7650,7 +7653,7 @@ paths:
         name: download
         schema:
           type: boolean
-        description: As a text file. Asking is written down.
+        description: As a text file. The download is audited.
       - in: query
         name: follow
         schema:
@@ -7692,12 +7695,12 @@ paths:
         name: previous
         schema:
           type: boolean
-        description: Of each container the run before its last restart.
+        description: Logs of each container's run before its last restart.
       - in: query
         name: q
         schema:
           type: string
-        description: Only lines with this text, whatever its case.
+        description: Only lines with this text, ignoring case.
       - in: query
         name: since
         schema:
@@ -7925,8 +7928,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: path
         name: id
         schema:
@@ -7997,8 +8000,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -8059,8 +8062,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -8115,8 +8118,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -8162,7 +8165,7 @@ paths:
   /api/v1/services/{id}/rollback/:
     post:
       operationId: services_rollback
-      description: Return the operation that goes back.
+      description: Return the rollback operation.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -8171,8 +8174,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -8228,8 +8231,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -8335,7 +8338,7 @@ paths:
           type: integer
           minimum: 1
         description: Rows a page, 50 when left out. More than 200 means 200; `limit`
-          of the page says what was taken.
+          of the page is the value used.
       tags:
       - support
       security:
@@ -8366,8 +8369,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -8409,7 +8412,7 @@ paths:
       operationId: services_timeline
       description: |
         Return what happened to a service in a span of time, newest first: health, operations, alerts (also those of its whole
-        cluster), what the cluster told, and restarts of containers. Events of one reason that came close together are one entry
+        cluster), Kubernetes events, and restarts of containers. Events of one reason that came close together are one entry
         with their number. Of health, operations, alerts, and events with restarts there are at most 300 entries each; `cut`
         names the kinds that had more: ask for a shorter span.
 
@@ -8515,8 +8518,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -8562,7 +8565,7 @@ paths:
   /api/v1/services/{id}/updates/:
     get:
       operationId: services_updates
-      description: Return whether updates are installed by themselves, and what became
+      description: Return whether updates are installed automatically, and what became
         of the last one that was rolled out.
       parameters:
       - in: path
@@ -8601,8 +8604,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -8709,8 +8712,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -8769,8 +8772,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: path
         name: id
         schema:
@@ -8812,8 +8815,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -8897,8 +8900,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -9036,8 +9039,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -9106,7 +9109,7 @@ paths:
   /api/v1/volumes/{id}/delete/:
     post:
       operationId: volumes_delete
-      description: Return the operation that deletes the volume and its data for good.
+      description: Return the operation that deletes the volume and its data permanently.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -9115,8 +9118,8 @@ paths:
           minLength: 1
           maxLength: 200
           pattern: ^[ -~]+$
-        description: The same key with the same body gives the first answer again,
-          for 24 hours.
+        description: The same key with the same body replays the first response, for
+          24 hours.
       - in: header
         name: If-Match
         schema:
@@ -9180,7 +9183,7 @@ components:
         outdated:
           type: boolean
           description: The account was created by an earlier portal, with other rights;
-            a new credential gives it today's.
+            a new credential updates them.
       required:
       - limits
       - mode
@@ -9410,7 +9413,7 @@ components:
       - unsteady
     AlertDetail:
       type: object
-      description: An alert with who was told.
+      description: An alert with who was notified.
       properties:
         id:
           type: string
@@ -9936,8 +9939,8 @@ components:
           allOf:
           - $ref: '#/components/schemas/SizesEnum'
           default: keep
-          description: 'With another plan: keep the sizes that stand in the service''s
-            own values, or take those of the plan.'
+          description: 'With another plan: keep the sizes in the service''s own values,
+            or use those of the plan.'
         hook_seconds:
           type: integer
           maximum: 86400
@@ -9992,7 +9995,7 @@ components:
     Changes:
       type: object
       description: What changed after a moment, by ids; with `everything` read all
-        lists again. Go on with `id`.
+        lists again. Continue from `id`.
       properties:
         id:
           type: string
@@ -10028,7 +10031,7 @@ components:
           items:
             type: string
             format: uuid
-          description: Services of which their cluster has told something new.
+          description: Services with new Kubernetes events.
         rollouts:
           type: array
           items:
@@ -10358,7 +10361,7 @@ components:
       type: string
     ChooseUpdatesRequest:
       type: object
-      description: Whether updates are installed by themselves, and when.
+      description: Whether updates are installed automatically, and when.
       properties:
         automatic:
           type: boolean
@@ -10884,7 +10887,7 @@ components:
       additionalProperties: false
     DeleteVolumeRequest:
       type: object
-      description: The name of the volume, typed, for its data goes for good.
+      description: The name of the volume, typed, for its data is deleted permanently.
       properties:
         confirm:
           type: string
@@ -11273,7 +11276,7 @@ components:
           maxLength: 300
         ask:
           type: boolean
-          description: False takes it off the form.
+          description: False hides it from the form.
         label:
           type: string
           maxLength: 80
@@ -11515,7 +11518,7 @@ components:
       - results
     Health:
       type: object
-      description: What is seen.
+      description: The health verdict.
       properties:
         verdict:
           $ref: '#/components/schemas/VerdictEnum'
@@ -12038,11 +12041,11 @@ components:
           type: string
           format: uuid
           nullable: true
-          description: The operation by which the portal took it back.
+          description: The operation by which the portal rolled it back.
         revision:
           type: integer
           nullable: true
-          description: The revision to go back to, when it failed.
+          description: The revision to roll back to, when it failed.
       required:
       - automatic
       - cause
@@ -13198,8 +13201,8 @@ components:
           type: string
         generation:
           type: integer
-          description: The state of the subject that it brings about; 0 where none
-            is.
+          description: The generation of the subject that it applies; 0 if there is
+            none.
         changes:
           type: array
           items:
@@ -13243,7 +13246,7 @@ components:
           type: string
           format: uuid
           nullable: true
-          description: The newer request that took its place.
+          description: The newer request that superseded it.
         applied:
           type: boolean
           description: Return whether what was asked for has been applied, whether
@@ -14175,8 +14178,8 @@ components:
           allOf:
           - $ref: '#/components/schemas/SizesEnum'
           default: keep
-          description: 'With another plan: keep the sizes that stand in the service''s
-            own values, or take those of the plan.'
+          description: 'With another plan: keep the sizes in the service''s own values,
+            or use those of the plan.'
         hook_seconds:
           type: integer
           maximum: 86400
@@ -14239,8 +14242,8 @@ components:
           allOf:
           - $ref: '#/components/schemas/SizesEnum'
           default: keep
-          description: 'With another plan: keep the sizes that stand in the service''s
-            own values, or take those of the plan.'
+          description: 'With another plan: keep the sizes in the service''s own values,
+            or use those of the plan.'
         hook_seconds:
           type: integer
           maximum: 86400
@@ -14393,7 +14396,7 @@ components:
       additionalProperties: false
     PracticeSettings:
       type: object
-      description: What a practice cluster was told to do.
+      description: The current simulation settings of a practice cluster.
       properties:
         fail:
           nullable: true
@@ -14408,7 +14411,7 @@ components:
       - ready_seconds
     PracticeSettingsRequest:
       type: object
-      description: What a practice cluster is told to do.
+      description: The simulation settings of a practice cluster.
       properties:
         fail:
           nullable: true
@@ -15163,7 +15166,7 @@ components:
         accept_removals:
           type: boolean
           default: false
-          description: Take the list also when more than half of the packages are
+          description: Accept the list even if more than half of the packages are
             gone.
       additionalProperties: false
     RefusedVersion:
@@ -15289,7 +15292,7 @@ components:
       description: |-
         What an uninstall would do: `data` is kept unless its deletion is asked for; `deleted` and `kept` in any case.
 
-        `is_current` is false where the cluster could not be read and what was seen last is told.
+        `is_current` is false where the cluster could not be read and the last known state is returned.
       properties:
         deleted:
           type: array
@@ -15461,7 +15464,7 @@ components:
       properties:
         mirror:
           type: string
-          description: Asked in place of the address.
+          description: Used instead of the address.
           maxLength: 500
         charts:
           type: array
@@ -15488,8 +15491,8 @@ components:
           description: For a registry without TLS.
         auth_host:
           type: string
-          description: Another host that gets user and password, where a registry
-            has people signed in.
+          description: The registry's authentication host, which also gets user and
+            password.
           maxLength: 255
         verification_key:
           type: string
@@ -15564,7 +15567,7 @@ components:
         changed:
           type: integer
           default: 0
-          description: Versions whose archive is another one now.
+          description: Versions whose archive has changed.
         gone:
           type: integer
           default: 0
@@ -15584,14 +15587,14 @@ components:
         kept:
           type: string
           default: ''
-          description: Why the list of before was kept.
+          description: Why the previous list was kept.
     RepositoryRequest:
       type: object
       description: A repository to be added.
       properties:
         mirror:
           type: string
-          description: Asked in place of the address.
+          description: Used instead of the address.
           maxLength: 500
         charts:
           type: array
@@ -15618,8 +15621,8 @@ components:
           description: For a registry without TLS.
         auth_host:
           type: string
-          description: Another host that gets user and password, where a registry
-            has people signed in.
+          description: The registry's authentication host, which also gets user and
+            password.
           maxLength: 255
         verification_key:
           type: string
@@ -15784,7 +15787,7 @@ components:
       additionalProperties: false
     RollbackRequest:
       type: object
-      description: The revision to go back to.
+      description: The revision to roll back to.
       properties:
         revision:
           type: integer
@@ -15818,7 +15821,7 @@ components:
             type: integer
         stage:
           type: integer
-          description: The place of the present one in `stages`, from 0.
+          description: The index of the current stage in `stages`, from 0.
         stage_since:
           type: string
           format: date-time
@@ -16097,8 +16100,8 @@ components:
       - values
     Service:
       type: object
-      description: 'An installed service: what was asked for, what is being done,
-        what is seen.'
+      description: 'An installed service: its desired state, latest operation and
+        health.'
       properties:
         id:
           type: string
@@ -16370,7 +16373,7 @@ components:
           type: integer
         protocol:
           type: string
-          description: Empty when nothing tells.
+          description: Empty when unknown.
       required:
       - port
       - protocol
@@ -16637,7 +16640,7 @@ components:
         by:
           allOf:
           - $ref: '#/components/schemas/ByEnum'
-          description: Who says it.
+          description: The source of this information.
       required:
       - by
       - port
@@ -16680,7 +16683,7 @@ components:
         by:
           allOf:
           - $ref: '#/components/schemas/ByEnum'
-          description: Who says it.
+          description: The source of this information.
       required:
       - by
       - entries
@@ -17006,8 +17009,8 @@ components:
           allOf:
           - $ref: '#/components/schemas/SizesEnum'
           default: keep
-          description: 'With another plan: keep the sizes that stand in the service''s
-            own values, or take those of the plan.'
+          description: 'With another plan: keep the sizes in the service''s own values,
+            or use those of the plan.'
         values:
           type: object
           additionalProperties:
@@ -17131,8 +17134,8 @@ components:
           maximum: 1000
           minimum: 1
           default: 3
-          description: So many failures stop it. No more upgrades are under way at
-            once than may still fail.
+          description: This many failures stop it. No more upgrades are under way
+            at once than may still fail.
       required:
       - package
       - version
@@ -17173,12 +17176,12 @@ components:
           type: string
           default: ''
           description: What an administrator of the cluster applies for the step to
-            go on.
+            continue.
         operation:
           type: string
           format: uuid
           nullable: true
-          description: The operation that carries the step out.
+          description: The operation that runs the step.
       required:
       - detail
       - finished_at
@@ -17481,8 +17484,8 @@ components:
       - to
     TimelineEntry:
       type: object
-      description: Something that happened. `until` is null while it goes on, and
-        where it had not ended at the end of the span.
+      description: Something that happened. `until` is null while it lasts, and where
+        it had not ended at the end of the span.
       properties:
         id:
           type: string
@@ -17746,7 +17749,7 @@ components:
         force:
           type: boolean
           default: false
-          description: Although others are bound to it.
+          description: Even if other services are bound to it.
         forget:
           type: boolean
           default: false
@@ -17820,7 +17823,7 @@ components:
           nullable: true
         problem:
           type: string
-          description: Why nothing is installed by itself although it may.
+          description: Why nothing is installed automatically although that is allowed.
         last:
           allOf:
           - $ref: '#/components/schemas/LastOffer'

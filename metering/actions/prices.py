@@ -40,7 +40,7 @@ def set_price(package: Package, user: User, plan: str, since: datetime | None, *
 
 
 def remove_price(price: Price, user: User) -> None:
-    """Remove a price that does not hold yet; raise PriceHolds for others."""
+    """Remove a price that is not in effect yet; raise PriceHolds for others."""
     with transaction.atomic():
         found = Price.objects.select_for_update().get(pk=price.pk)
         if found.since <= timezone.now():

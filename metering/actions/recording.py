@@ -22,7 +22,7 @@ from services.selectors.kept_volumes import unused_volumes
 LOCK = "metering.record"  # two recorders at once would both open spans
 
 
-class Taken(NamedTuple):
+class CurrentUsage(NamedTuple):
     """What a service takes now."""
 
     organization: UUID
@@ -42,7 +42,7 @@ def record(now: datetime) -> int:
         taken = _taken()
         ended = []
         for span in UsageSpan.objects.filter(end=None):
-            if taken.get(span.service_id) == _as_taken(span):
+            if taken.get(span.service_id) == _as_usage(span):
                 del taken[span.service_id]
             else:
                 ended.append(span.pk)
@@ -59,23 +59,23 @@ def delete_old_usage(now: datetime) -> int:
     return sum(delete_in_batches(UsageSpan.objects.filter(end__lt=now - timedelta(days=settings.KEEP_USAGE_DAYS))))
 
 
-def _as_taken(span: UsageSpan) -> Taken:
-    return Taken(
+def _as_usage(span: UsageSpan) -> CurrentUsage:
+    return CurrentUsage(
         span.organization_id, span.package_id, span.is_installed, span.plan, span.cpu, span.memory, span.storage
     )
 
 
-def _columns(one: Taken) -> dict[str, Any]:
+def _columns(one: CurrentUsage) -> dict[str, Any]:
     found = one._asdict()
     return {"organization_id": found.pop("organization"), "package_id": found.pop("package"), **found}
 
 
-def _taken() -> dict[UUID, Taken]:
+def _taken() -> dict[UUID, CurrentUsage]:
     """Return what each installed service takes, and each uninstalled one whose volumes were kept."""
     is_installed = ~Q(release=ReleaseState.NONE) | Q(applied_generation__gt=0)
     rows = Service.objects.filter(is_installed, state=ServiceState.PRESENT)
     found = {
-        key: Taken(organization, package, True, plan, *_amounts(requested or {}))
+        key: CurrentUsage(organization, package, True, plan, *_amounts(requested or {}))
         for key, organization, package, plan, requested in rows.values_list(
             "pk", "organization_id", "package_id", "plan", "objects_seen__requested"
         )
@@ -83,7 +83,7 @@ def _taken() -> dict[UUID, Taken]:
     there = unused_volumes().exclude(cluster__state=ClusterState.REMOVED)  # of others nobody can delete them here
     kept = there.values_list("service_id", "organization_id", "service__package_id", "size")
     for key, organization, package, size in kept.order_by():
-        row = found.get(key, Taken(organization, package, False, "", 0.0, 0, 0))
+        row = found.get(key, CurrentUsage(organization, package, False, "", 0.0, 0, 0))
         found[key] = row._replace(storage=row.storage + _bytes(size))
     return found
 

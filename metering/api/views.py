@@ -105,7 +105,7 @@ class SetPriceIn(In):
     def validate_currency(self, value: str) -> str:
         """Return the code in capitals."""
         if not re.fullmatch(r"[A-Za-z]{3}", value):
-            raise serializers.ValidationError("Write the three letters of the currency, such as EUR.")
+            raise serializers.ValidationError("Enter a three-letter currency code, such as EUR.")
         return value.upper()
 
 
@@ -197,7 +197,7 @@ class OnePrice(ApiView):
 
     @extend_schema(operation_id="prices_remove", responses={204: None})
     def delete(self, request: ApiRequest, provider: str, name: str, id: UUID) -> Response:
-        """Remove a price that does not hold yet; who may set one does it."""
+        """Remove a price that is not in effect yet; who may set one does it."""
         package = catalog.get_priced_package(request.user, f"{provider}/{name}")
         found = Price.objects.select_related("package__provider__organization").filter(package=package, pk=id)
         prices.remove_price(organizations.found(found), request.user)

@@ -49,7 +49,7 @@ def _write_facts(folder: Path, url: str, port: int) -> None:
 
 
 async def serve(given: argparse.Namespace, stop: asyncio.Event | None = None) -> None:
-    """Serve until told to stop."""
+    """Serve until stopped."""
     folder = home_folder(given.home)
     hosts = list(dict.fromkeys(["127.0.0.1", "::1", "localhost", given.public_host]))
     context = server_context(folder, hosts)

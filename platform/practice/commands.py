@@ -22,14 +22,14 @@ async def serve(raw: web.Request, cluster: SimulatedCluster, command: tuple[str,
     if raw.transport is not None:
         cluster.connections.add(raw.transport)
     try:
-        done = simulated.pretend(command)
+        done = simulated.simulate(command)
         if cluster.settings.fail == "command":
-            done = simulated.Pretended(
-                1, 0, [(simulated.STDERR, "The practice cluster was told to let commands fail.\n")]
+            done = simulated.SimulatedResult(
+                1, 0, [(simulated.STDERR, "The practice cluster is set to fail commands.\n")]
             )
         if raw.query.get("stdin") == "true" and simulated.is_there(command) and not done.exit_code:
             code = await consoles.talk(socket, tty=raw.query.get("tty") == "true")
-            done = simulated.Pretended(code)
+            done = simulated.SimulatedResult(code)
         for stream, text in done.output:
             await socket.send_bytes(bytes([stream]) + text.encode())
         await _wait(socket, done.seconds)
@@ -53,7 +53,7 @@ async def _wait(socket: web.WebSocketResponse, seconds: float) -> None:
         return
 
 
-def _status(command: tuple[str, ...], done: simulated.Pretended) -> dict[str, Any]:
+def _status(command: tuple[str, ...], done: simulated.SimulatedResult) -> dict[str, Any]:
     if not simulated.is_there(command):
         message = f'error executing command in container: exec: "{command[0]}": executable file not found in $PATH'
         return {"kind": "Status", "status": "Failure", "reason": "InternalError", "message": message, "code": 500}

@@ -53,7 +53,7 @@ class _Terminal:
     def _run(self) -> str:
         words, self.line = self.line.split(), ""
         if words[:1] == ["exit"]:
-            self.exit_code = simulated.pretend(words).exit_code
+            self.exit_code = simulated.simulate(words).exit_code
             return "\r\n"
         return f"\r\n{NOT_RUN.format(command=words[0])}\r\n{PROMPT}" if words else f"\r\n{PROMPT}"
 

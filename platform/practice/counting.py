@@ -20,7 +20,7 @@ class Counting:
         row["calls"][what] = row["calls"].get(what, 0) + 1
 
     def more(self, client: str, sent: int) -> None:
-        """Count bytes of a stream that goes on."""
+        """Count bytes of an open stream."""
         if client in self._clients:
             self._clients[client]["sent_bytes"] += sent
 

@@ -1,4 +1,4 @@
-"""Events: what happened to an object, told once and counted when it repeats."""
+"""Events: what happened to an object, recorded once and counted when it repeats."""
 
 from __future__ import annotations
 

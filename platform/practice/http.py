@@ -5,7 +5,7 @@ from __future__ import annotations
 from practice import deletion, discovery, prometheus, readings, resources, reviews, watch
 from practice.access import Identity
 from practice.cluster import SimulatedCluster
-from practice.messages import ApiAnswer, ApiTarget, Request, as_json, manner, number, object_of
+from practice.messages import ApiAnswer, ApiTarget, Request, as_json, number, object_of, write_options
 from practice.selectors import entry_test
 from practice.status import ApiError, no_such_path, not_found, unauthorized
 from practice.subresources import patched, subresource
@@ -149,7 +149,7 @@ def _many(cluster: SimulatedCluster, request: Request, target: ApiTarget, watchi
 
 def _write(cluster: SimulatedCluster, request: Request, user: Identity, target: ApiTarget, verb: str) -> ApiAnswer:
     resource, space, name = target.resource, target.namespace or "", target.name
-    how = manner(request, user)
+    how = write_options(request, user)
     if verb == "create":
         return as_json(resources.create(cluster, resource, space, object_of(request), how), 201)
     if verb == "update":

@@ -1,4 +1,4 @@
-"""Requests as they were sent, and answers as they go back."""
+"""Requests as they were sent, and answers as they are returned."""
 
 from __future__ import annotations
 
@@ -82,7 +82,7 @@ def number(query: Mapping[str, str], name: str) -> int:
     return int(text) if text.isdigit() else 0
 
 
-def manner(request: Request, user: Identity) -> Write:
+def write_options(request: Request, user: Identity) -> Write:
     """Return the options of a write, from the query and headers."""
     query = request.query
     manager = query.get("fieldManager") or (

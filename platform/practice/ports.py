@@ -1,4 +1,4 @@
-"""Ports of pods that are not there: whoever connects is told that nothing real answers, browsers by a small page."""
+"""Ports of pods that are not there: whoever connects learns that nothing real answers, browsers by a small page."""
 
 from __future__ import annotations
 

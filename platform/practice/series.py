@@ -49,12 +49,12 @@ def values(shape: Shape, seed: str, start: float, end: float, step: float) -> It
     for number in range(int((end - start) // step) + 1):
         moment = start + number * step
         wave = 0.5 + 0.3 * math.sin(2 * math.pi * moment / _DAY + phase)
-        share = wave + 0.4 * (_unrest(seed, moment) - 0.5)
+        share = wave + 0.4 * (_noise(seed, moment) - 0.5)
         value = shape.low + (shape.high - shape.low) * min(max(share, 0.0), 1.0)
         yield moment, round(value) if shape.is_whole else value
 
 
-def _unrest(seed: str, moment: float) -> float:
+def _noise(seed: str, moment: float) -> float:
     bucket, rest = divmod(moment, _BUCKET)
     before, after = _chance(seed, int(bucket)), _chance(seed, int(bucket) + 1)
     return before + (after - before) * rest / _BUCKET

@@ -1,4 +1,4 @@
-"""How one practice cluster behaves: how fast it is, and what it is told to do wrong."""
+"""How one practice cluster behaves: how fast it is, and which failures it simulates."""
 
 from __future__ import annotations
 

@@ -13,7 +13,7 @@ SHELLS = {"sh", "bash", "ash"}
 
 
 @dataclass
-class Pretended:
+class SimulatedResult:
     """The output on each stream, after how many seconds, and the exit code."""
 
     exit_code: int = 0
@@ -26,15 +26,15 @@ def is_there(command: Sequence[str]) -> bool:
     return not command[0].startswith(NOWHERE)
 
 
-def pretend(command: Sequence[str]) -> Pretended:
+def simulate(command: Sequence[str]) -> SimulatedResult:
     """Return how it ends: echo, sleep, true, false and exit do what they say, any other program counts as done."""
-    done = Pretended()
+    done = SimulatedResult()
     _run(list(command), done)
     return done
 
 
-def _run(words: list[str], done: Pretended) -> bool:
-    """Return whether the script goes on."""
+def _run(words: list[str], done: SimulatedResult) -> bool:
+    """Return whether the script continues."""
     stream = STDERR if ">&2" in words else STDOUT
     words = [word for word in words if word != ">&2"]
     name = PurePosixPath(words[0]).name
@@ -55,7 +55,7 @@ def _run(words: list[str], done: Pretended) -> bool:
     return True
 
 
-def _script(text: str, done: Pretended) -> bool:
+def _script(text: str, done: SimulatedResult) -> bool:
     for line in text.replace("\n", ";").split(";"):
         try:
             words = shlex.split(line)

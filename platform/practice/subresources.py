@@ -6,7 +6,7 @@ from practice import deletion, logs, patch, ports, readings, resources, reviews
 from practice.access import Identity
 from practice.cluster import SimulatedCluster
 from practice.kinds import Obj, ServedResource
-from practice.messages import ApiAnswer, ApiTarget, Request, as_json, manner, object_of
+from practice.messages import ApiAnswer, ApiTarget, Request, as_json, object_of, write_options
 from practice.resources import Write
 from practice.selectors import selector_matches
 from practice.status import ApiError, no_such_path
@@ -39,7 +39,7 @@ def subresource(cluster: SimulatedCluster, request: Request, user: Identity, tar
         return _evict(cluster, resource, target)
     if sub == "scale":
         return _scale(cluster, request, user, target)
-    how = manner(request, user)
+    how = write_options(request, user)
     if request.method == "GET":
         return ApiAnswer(entry.raw)
     if request.method == "PATCH":
@@ -61,7 +61,7 @@ def _from_container(
 
 
 def _scale(cluster: SimulatedCluster, request: Request, user: Identity, target: ApiTarget) -> ApiAnswer:
-    resource, how = target.resource, manner(request, user)
+    resource, how = target.resource, write_options(request, user)
     entry = resources.fetch(cluster, resource, target.namespace or "", target.name)
     obj = entry.obj()
     if request.method == "GET":

@@ -79,7 +79,7 @@ def _locked(rollout: Rollout, *states: RolloutState) -> Rollout:
 
 @transaction.atomic
 def pause(rollout: Rollout, user: User) -> Rollout:
-    """Return the rollout, which offers its version to nobody until it goes on. Upgrades under way are finished."""
+    """Return the rollout, which offers its version to nobody until it continues. Upgrades under way are finished."""
     row = _locked(rollout, RolloutState.RUNNING)
     row.state = RolloutState.PAUSED
     row.save(update_fields=["state"])
@@ -90,7 +90,7 @@ def pause(rollout: Rollout, user: User) -> Rollout:
 
 @transaction.atomic
 def continue_rollout(rollout: Rollout, user: User) -> Rollout:
-    """Return the rollout, which goes on with the same services."""
+    """Return the rollout, which continues with the same services."""
     row = _locked(rollout, RolloutState.PAUSED)
     row.state = RolloutState.RUNNING
     row.save(update_fields=["state"])

@@ -1,4 +1,4 @@
-"""Whether the portal tells of the updates of a service, or installs them by itself."""
+"""Whether the portal announces the updates of a service, or installs them automatically."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The upgrades that the portal begins and takes back by itself, as the person who allowed it."""
+"""The upgrades that the portal begins and rolls back automatically, as the person who allowed it."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ RIGHTS_LOST = "rollout.rights_lost"
 
 
 def begin(offer: Offer, rollout: Rollout) -> None:
-    """Begin the upgrade of a service as the person who allowed it, or write down why that was refused.
+    """Begin the upgrade of a service as the person who allowed it, or record why that was refused.
 
     Nothing happens while something else is done with the service.
     """
@@ -47,9 +47,9 @@ def _refuse(offer: Offer, cause: str) -> None:
 
 
 def roll_back(offer: Offer, rollout: Rollout) -> None:
-    """Go back to the version before an automatic upgrade, when the package and the person's rights allow it.
+    """Roll back to the version before an automatic upgrade, when the package and the person's rights allow it.
 
-    Nothing happens when somebody is at work on the service: then it is theirs.
+    Nothing happens when somebody is working on the service: then it is theirs.
     """
     service = _locked(offer)
     is_changed_by_customer = service.version_id != rollout.version_id or service.operation_id != offer.operation_id

@@ -34,13 +34,13 @@ class StartRolloutIn(In):
     )  # fmt: skip
     max_failures = serializers.IntegerField(
         default=MAX_FAILURES, min_value=1, max_value=MOST_FAILURES,
-        help_text="So many failures stop it. No more upgrades are under way at once than may still fail.",
+        help_text="This many failures stop it. No more upgrades are under way at once than may still fail.",
     )  # fmt: skip
 
     def validate_stages(self, value: list[int]) -> list[int]:
         """Return the shares when each is larger than the one before and the last is everybody."""
         if value != sorted(set(value)) or value[-1] != 100:
-            raise serializers.ValidationError("Give growing percentages that end with 100, such as 5, 25, 100.")
+            raise serializers.ValidationError("Specify increasing percentages that end with 100, such as 5, 25, 100.")
         return value
 
 
@@ -71,7 +71,7 @@ class RolloutOut(Out):
     state = serializers.ChoiceField(choices=RolloutState.choices)
     stop_reason = serializers.ChoiceField(choices=[*StopReason.choices, ("", "")], allow_blank=True)
     stages = serializers.ListField(child=serializers.IntegerField())
-    stage = serializers.IntegerField(help_text="The place of the present one in `stages`, from 0.")
+    stage = serializers.IntegerField(help_text="The index of the current stage in `stages`, from 0.")
     stage_since = serializers.DateTimeField()
     watch_minutes = serializers.SerializerMethodField()
     max_failures = serializers.IntegerField()
@@ -117,7 +117,7 @@ class UpdateWindowIn(HoursIn):
 
 
 class ChooseUpdatesIn(In):
-    """Whether updates are installed by themselves, and when."""
+    """Whether updates are installed automatically, and when."""
 
     automatic = serializers.BooleanField()
     window = UpdateWindowIn(default=None, allow_null=True)
@@ -140,8 +140,8 @@ class LastOfferOut(Out):
     automatic = serializers.BooleanField()
     cause = serializers.CharField(allow_blank=True)
     operation = serializers.UUIDField(allow_null=True)
-    rollback = serializers.UUIDField(allow_null=True, help_text="The operation by which the portal took it back.")
-    revision = serializers.IntegerField(allow_null=True, help_text="The revision to go back to, when it failed.")
+    rollback = serializers.UUIDField(allow_null=True, help_text="The operation by which the portal rolled it back.")
+    revision = serializers.IntegerField(allow_null=True, help_text="The revision to roll back to, when it failed.")
 
 
 class UpdatesOut(Out):
@@ -150,5 +150,7 @@ class UpdatesOut(Out):
     automatic = serializers.BooleanField()
     window = UpdateWindowOut(allow_null=True)
     allowed_by = serializers.CharField(allow_null=True)
-    problem = serializers.CharField(allow_blank=True, help_text="Why nothing is installed by itself although it may.")
+    problem = serializers.CharField(
+        allow_blank=True, help_text="Why nothing is installed automatically although that is allowed."
+    )
     last = LastOfferOut(allow_null=True)

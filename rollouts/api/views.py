@@ -70,8 +70,8 @@ def _steer(verb: str, action: Callable[[Rollout, User], Rollout], description: s
     return Steer
 
 
-Pause = _steer("pause", steering.pause, "Offer the version to nobody until it goes on. An owner does it.")
-Continue = _steer("continue", steering.continue_rollout, "Go on with a paused rollout, with the same services.")
+Pause = _steer("pause", steering.pause, "Offer the version to nobody until it continues. An owner does it.")
+Continue = _steer("continue", steering.continue_rollout, "Continue a paused rollout, with the same services.")
 Stop = _steer("stop", steering.stop, "End it: nobody is offered the version any more; waiting upgrades are cancelled.")
 OfferToEverybody = _steer(
     "offer_to_everybody", steering.offer_to_everybody, "Go to the last stage now; failures still stop it."
@@ -83,7 +83,7 @@ class ServiceUpdates(ApiView):
 
     @extend_schema(operation_id="services_updates", responses=UpdatesOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return whether updates are installed by themselves, and what became of the last one that was rolled out."""
+        """Return whether updates are installed automatically, and what became of the last one that was rolled out."""
         return self.show(UpdatesOut, selectors.updates(get_service(request.user, id)))
 
     @extend_schema(operation_id="services_choose_updates", request=ChooseUpdatesIn, responses=UpdatesOut)

@@ -1,4 +1,4 @@
-"""What beat does with rollouts: follow the upgrades, stop or go on, and begin the upgrades that were allowed.
+"""What beat does with rollouts: follow the upgrades, stop or continue, and begin the upgrades that were allowed.
 
 All of it is read from the database and written in one transaction for each rollout, under a lock that a second worker
 skips. So a lost worker leaves nothing half done, and none is counted twice.
@@ -21,7 +21,7 @@ from rollouts import selectors
 from rollouts.actions import steering, upgrades
 from rollouts.models import UNDER_WAY, Offer, OfferState, Rollout, RolloutState, StopReason
 from rollouts.rules import progress, shares, windows
-from rollouts.rules.outcomes import STOPPED, Seen, UpgradeOutcome, assess
+from rollouts.rules.outcomes import STOPPED, UpgradeObservation, UpgradeOutcome, assess
 from rollouts.rules.progress import NextStep
 from services.models import Service, ServiceState, Verdict
 
@@ -64,7 +64,7 @@ def _advance(rollout: Rollout, now: datetime) -> None:
 
 
 def _follow(rollout: Rollout, now: datetime) -> None:
-    """Write down what became of the upgrades, also of those that people began themselves."""
+    """Record what became of the upgrades, also of those that people began themselves."""
     waiting = Q(state__in=(OfferState.OFFERED, OfferState.REFUSED))
     upgraded = Q(service__version=rollout.version_id)
     newer = Q(service__version__position__gt=rollout.version.position)
@@ -93,14 +93,14 @@ def _follow_one(offer: Offer, rollout: Rollout, now: datetime) -> None:
         Service.objects.filter(pk=offer.service_id, staged=rollout.version_id).update(staged=None)
 
 
-def _seen(offer: Offer, rollout: Rollout) -> Seen:
+def _seen(offer: Offer, rollout: Rollout) -> UpgradeObservation:
     """Return what is known of the service. A newer operation takes the place of one that it stopped."""
     service = offer.service
     has_version = service.state == ServiceState.PRESENT and service.version_id == rollout.version_id
     if has_version and (offer.operation is None or offer.operation.state in STOPPED):
         offer.operation, offer.is_automatic = service.operation, False
     operation = offer.operation
-    return Seen(
+    return UpgradeObservation(
         has_version=has_version,
         operation=operation.state if operation else "succeeded",
         finished_at=operation.finished_at if operation else service.health_since,
@@ -132,7 +132,7 @@ def _reach_stage(rollout: Rollout) -> None:
 def _begin_upgrades(rollout: Rollout, now: datetime) -> int:
     """Begin as many of the automatic upgrades as may fail, and return how many the stage still waits for.
 
-    Only services that work are upgraded by themselves. One whose window is closed holds up the last stage alone.
+    Only services that work are upgraded automatically. One whose window is closed holds up the last stage alone.
     """
     rows = rollout.offers.filter(
         state=OfferState.OFFERED,

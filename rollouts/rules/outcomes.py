@@ -23,7 +23,7 @@ class UpgradeOutcome(StrEnum):
 
 
 @dataclass(frozen=True)
-class Seen:
+class UpgradeObservation:
     """What is known of a service that was upgraded. `error` and `cause` are codes."""
 
     has_version: bool
@@ -37,7 +37,7 @@ class Seen:
     is_touched: bool = False  # somebody has done something with it since the upgrade
 
 
-def assess(seen: Seen, now: datetime, watch: timedelta) -> tuple[UpgradeOutcome, str]:
+def assess(seen: UpgradeObservation, now: datetime, watch: timedelta) -> tuple[UpgradeOutcome, str]:
     """Return where the upgrade is, and the code of the cause when it failed.
 
     It failed when its operation did, or when a service that was healthy before is sick for a while. One that neither

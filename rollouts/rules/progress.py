@@ -21,7 +21,7 @@ class NextStep(StrEnum):
 
 @dataclass(frozen=True)
 class RolloutCounts:
-    """How many services of a rollout are where. `awaited` are those that the portal will upgrade by itself."""
+    """How many services of a rollout are where. `awaited` are those that the portal will upgrade automatically."""
 
     offered: int = 0
     awaited: int = 0

@@ -38,7 +38,7 @@ def keep_console(console: OpenConsole) -> None:
 
 
 def close_console(console: OpenConsole, why: str) -> None:
-    """Remove an open console and write down how long it was open, and why it ended; once."""
+    """Remove an open console and record how long it was open, and why it ended; once."""
     with transaction.atomic():
         found = (
             OpenConsole.objects.select_for_update(of=("self",))

@@ -17,7 +17,7 @@ UNUSED_AFTER = timedelta(minutes=3)  # without an open connection; each is noted
 
 
 def note(service: Service, user: User, session: UUID, connections: int = 0, sent: int = 0, received: int = 0) -> None:
-    """Add to what went through the ports that a person forwards; their first connection is written down."""
+    """Add to what went through the ports that a person forwards; their first connection is recorded."""
     now = timezone.now()
     with transaction.atomic():
         forward, is_new = PortForward.objects.get_or_create(

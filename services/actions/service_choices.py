@@ -43,7 +43,7 @@ class Choice:
 def validated_choice(
     version: Version, plan: str | None, values: Mapping[str, Any], kept: Mapping[str, str] | None = None
 ) -> Choice:
-    """Return the choice; InvalidValues names every field that is not right, UnknownPlan a plan that is not there.
+    """Return the choice; InvalidValues names every invalid field, UnknownPlan a plan that is not there.
 
     `kept` are secrets that stay unless other ones are given; masked and empty secrets keep theirs.
     """

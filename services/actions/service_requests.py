@@ -93,7 +93,7 @@ def start_operation(
     supersede: bool = True,
     changes: Sequence[Mapping[str, Any]] | None = None,
 ) -> Operation:
-    """Return the new operation of a service, written down as what is being done about it and who asked."""
+    """Return the new operation of a service, recorded as what is being done about it and who asked."""
     operation = operations.request(
         kind=kind,
         organization=service.organization,
@@ -135,7 +135,7 @@ def _request_edit(service: Service, user: User, kind: str, choice: Choice, summa
 
 
 def save_choice(service: Service, choice: Choice) -> list[dict[str, Any]]:
-    """Write down what is asked of a service now, and return what that changes, field by field."""
+    """Record what is asked of a service now, and return what that changes, field by field."""
     changes = changed_fields(service, choice)
     service.version, service.plan, service.values = choice.version, choice.plan, choice.values
     service.secrets, service.scaled = choice.secrets, list(choice.scaled)
@@ -178,7 +178,7 @@ def _change_summary(service: Service, choice: Choice, hook_seconds: int | None) 
 
 @transaction.atomic
 def request_rollback(service: Service, user: User, number: int) -> Operation:
-    """Return the operation that goes back to a revision; guards hold here too."""
+    """Return the operation that rolls back to a revision; guards hold here too."""
     row = _lock_present(service)
     choice = choice_after_change(row, {"revision": number})
     check_guards(row, choice)
@@ -232,7 +232,7 @@ def request_restart(service: Service, user: User) -> Operation:
 def request_retry(service: Service, user: User, ways: Sequence[str] = (), hook_seconds: int | None = None) -> Operation:
     """Return the operation that applies the present desired state again.
 
-    `ways` are what it may do that no other operation does by itself (`refused_apply.RETRY_OPTIONS`); what was allowed
+    `ways` are what it may do that no other operation does by default (`refused_apply.RETRY_OPTIONS`); what was allowed
     to the retry that has just failed stays allowed. `hook_seconds` is how long a hook may run from now on.
     """
     row = _lock_present(service)

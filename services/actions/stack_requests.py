@@ -199,7 +199,7 @@ def _lock_present(stack: Stack) -> Stack:
 
 @transaction.atomic
 def request_retry(stack: Stack, user: User | None) -> Operation:
-    """Return the operation that goes on with the members that are not installed."""
+    """Return the operation that continues with the members that are not installed."""
     row = _lock_present(stack)
     steps = [PREFLIGHT_STEP, *((s.member, stack_details.member_title(row, s)) for s in stack_details.members(row))]
     return _start_operation(row, user, "retry", "Install the remaining services", steps)
@@ -274,7 +274,7 @@ def _check_members(named: Sequence[str], members: Sequence[str]) -> None:
 
 
 def _change_member(service: Service, requested: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return what changes of a member, written down as asked for; an error names the member."""
+    """Return what changes of a member, recorded as asked for; an error names the member."""
     row = Service.objects.select_for_update(of=("self",)).select_related("version", "package").get(pk=service.pk)
     with _naming(service):
         choice = service_choices.choice_after_change(row, requested)

@@ -39,7 +39,7 @@ class ServiceChannel(ApiView):
 
     @extend_schema(operation_id="services_follow_channel", request=FollowChannelIn, responses=ServiceOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Follow a channel of the package: its versions are offered as upgrades, and nothing is applied by itself."""
+        """Follow a channel of the package: its versions are offered as upgrades, never applied automatically."""
         service = access.get_service(request.user, id, to="change")
         name = self.read(FollowChannelIn)["channel"]
         channel = catalog.get_channel(service.package, name) if name else None

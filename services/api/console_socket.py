@@ -1,4 +1,4 @@
-"""A console over a WebSocket: who may open it, what goes over it, and what is written down of it.
+"""A console over a WebSocket: who may open it, what goes over it, and what is recorded of it.
 
 Binary messages are what is typed and, behind a byte that names the stream, what is printed. Text messages are JSON:
 from the client {cols, rows}, {end: true} for the end of the input, {stay: true}, {here: true}; to it {event: …}, `here`
@@ -22,7 +22,7 @@ from anywhere.operations.api.stream import who
 from services import access, errors
 from services.actions import consoles as actions
 from services.api.socket_requests import Receive, Scope, Send, SocketSender, query_of, request_of
-from services.live.console import ConsoleRequest, Ended, OpenTerminal, Received
+from services.live.console import ConsoleEnd, ConsoleInput, ConsoleRequest, OpenTerminal
 from services.live.logs import LogTarget
 from services.live.pods import ServicePods
 from services.models import OpenConsole
@@ -40,7 +40,7 @@ async def serve(scope: Scope, id_: str, receive: Receive, send: Send) -> None:
     try:
         ended = await _serve(scope, id_, person)
     except (AppError, APIException) as exc:
-        ended = Ended("refused", error=as_app_error(exc))
+        ended = ConsoleEnd("refused", error=as_app_error(exc))
     problem = ended.error.problem() if ended.error else None
     await person.send_event("end", why=ended.why, exit_code=ended.exit_code, problem=problem)
     await person.close()
@@ -53,14 +53,14 @@ class SocketPerson:
         self._receive = receive
         self._sender = SocketSender(send)
 
-    async def read(self) -> Received | None:
+    async def read(self) -> ConsoleInput | None:
         """Return the next message; None when the connection is closed."""
         message = await self._receive()
         if message["type"] == "websocket.disconnect":
             self._sender.is_gone = True
             return None
         if data := message.get("bytes"):
-            return Received(bytes(data))
+            return ConsoleInput(bytes(data))
         return _control(message.get("text") or "")
 
     async def write(self, stream: int, data: bytes) -> None:
@@ -77,16 +77,16 @@ class SocketPerson:
         await self._sender({"type": "websocket.close", "code": 1000})
 
 
-def _control(text: str) -> Received:
+def _control(text: str) -> ConsoleInput:
     """Return what a text message says; what is no such message is only a sign of life."""
     try:
         control = json.loads(text)
     except (ValueError, RecursionError):
-        return Received()
+        return ConsoleInput()
     if not isinstance(control, dict):
-        return Received()
+        return ConsoleInput()
     size = _size(control.get("cols"), control.get("rows")) if "cols" in control else None
-    return Received(size=size, is_end=control.get("end") is True, stays=control.get("stay") is True)
+    return ConsoleInput(size=size, is_end=control.get("end") is True, stays=control.get("stay") is True)
 
 
 def _size(columns: Any, rows: Any) -> tuple[int, int]:
@@ -114,7 +114,7 @@ def _begin(scope: Scope, id_: str, name: str, container: str) -> tuple[LogTarget
     return target, user, found[name]
 
 
-async def _serve(scope: Scope, id_: str, person: SocketPerson) -> Ended:
+async def _serve(scope: Scope, id_: str, person: SocketPerson) -> ConsoleEnd:
     query = query_of(scope)
     pod, container = query.get("pod", ""), query.get("container", "")
     target, user, console = await in_thread(_begin, scope, id_, query.get("console", ""), container)
@@ -141,7 +141,7 @@ async def _serve(scope: Scope, id_: str, person: SocketPerson) -> Ended:
 
 async def _run(
     scope: Scope, opened: OpenConsole, wanted: ConsoleRequest, person: SocketPerson, cluster: ClusterStream
-) -> Ended:
+) -> ConsoleEnd:
     def check() -> None:
         _allowed(scope, str(opened.service_id))
         actions.keep_console(opened)

@@ -17,7 +17,7 @@ from services.live.issuers import issuers
 
 KINDS = ["ClusterIssuer", "Issuer"]
 _LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-_NOT_A_DOMAIN = "Type a domain name such as notes.example.org, without https:// and without a path."
+_NOT_A_DOMAIN = "Enter a domain name such as notes.example.org, without https:// and without a path."
 
 
 class DomainIn(In):
@@ -34,7 +34,7 @@ class DomainIn(In):
     tls_secret = serializers.CharField(required=False, allow_blank=True, max_length=253)
     gateway = serializers.RegexField(
         rf"^{_LABEL}/{_LABEL}(\.{_LABEL})*$", required=False, allow_blank=True, max_length=317,
-        error_messages={"invalid": "Type a namespace and a name, such as infra/web."},
+        error_messages={"invalid": "Enter a namespace and a name, such as infra/web."},
     )  # fmt: skip
 
     def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:

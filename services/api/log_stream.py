@@ -139,7 +139,7 @@ def _event(batch: Batch) -> bytes:
 
 
 async def _text(batches: AsyncGenerator[Batch | GatewayError]) -> AsyncGenerator[bytes]:
-    """Yield the lines as text; what could not be read is told at the end."""
+    """Yield the lines as text; what could not be read is reported at the end."""
     containers: Sequence[dict[str, Any]] = ()
     async with aclosing(batches):
         async for batch in batches:

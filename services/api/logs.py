@@ -90,9 +90,9 @@ class ServiceLogs(ApiView):
         parameters=[
             OpenApiParameter("pod", str, many=True, description="Only of this pod. May be repeated."),
             OpenApiParameter("container", str, many=True, description="Only of containers of this name."),
-            OpenApiParameter("previous", bool, description="Of each container the run before its last restart."),
+            OpenApiParameter("previous", bool, description="Logs of each container's run before its last restart."),
             OpenApiParameter("since", str, description="A time as `2026-01-31T12:00:00Z`, or an age: `10m`, `2h`."),
-            OpenApiParameter("q", str, description="Only lines with this text, whatever its case."),
+            OpenApiParameter("q", str, description="Only lines with this text, ignoring case."),
             OpenApiParameter("level", str, many=True, enum=LEVELS, description="Only of this level. May be repeated."),
             OpenApiParameter(
                 "limit", {"type": "integer", "minimum": 1},
@@ -101,7 +101,7 @@ class ServiceLogs(ApiView):
             ),
             OpenApiParameter("after", str, description="The `id` of a page or event: only what follows it."),
             OpenApiParameter("follow", bool, description="`false` ends after the existing lines or a `problem`."),
-            OpenApiParameter("download", bool, description="As a text file. Asking is written down."),
+            OpenApiParameter("download", bool, description="As a text file. The download is audited."),
         ],
         responses={
             (200, "application/json"): LogsOut, (200, "text/event-stream"): LogMessageOut, (200, "text/plain"): str,
@@ -115,7 +115,7 @@ class ServiceLogs(ApiView):
 
 
 async def read_page(target: LogTarget, wanted: LogRequest, cursor: Cursor | None) -> dict[str, Any]:
-    """Return the lines that are there; when they are too many for a page the oldest ones, and where to go on."""
+    """Return the lines that are there; when they are too many for a page the oldest ones, and where to continue."""
     lines: list[dict[str, str]] = []
     containers: Any = []
     wanted = replace(wanted, follow=False)

@@ -63,7 +63,7 @@ class DesiredOut(Out):
 
 
 class HealthOut(Out):
-    """What is seen."""
+    """The health verdict."""
 
     verdict = serializers.ChoiceField(choices=Verdict.choices)
     reason = serializers.CharField(allow_blank=True)
@@ -129,7 +129,7 @@ class BoundServiceOut(Out):
 
 
 class ServiceOut(Out):
-    """An installed service: what was asked for, what is being done, what is seen."""
+    """An installed service: its desired state, latest operation and health."""
 
     id = serializers.UUIDField()
     name = serializers.CharField()
@@ -390,7 +390,7 @@ class BindableOut(Out):
     namespace = serializers.CharField(required=False)
 
 
-SIZES = "With another plan: keep the sizes that stand in the service's own values, or take those of the plan."
+SIZES = "With another plan: keep the sizes in the service's own values, or use those of the plan."
 
 
 class ChangeIn(In):
@@ -429,7 +429,7 @@ class PlanIn(ChangeIn):
 
 
 class RollbackIn(In):
-    """The revision to go back to."""
+    """The revision to roll back to."""
 
     revision = serializers.IntegerField(min_value=1)
 
@@ -446,7 +446,7 @@ class UninstallIn(In):
 
     delete_data = serializers.BooleanField(required=False, default=False)
     confirm = serializers.CharField(required=False, allow_blank=True, default="", max_length=63)
-    force = serializers.BooleanField(required=False, default=False, help_text="Although others are bound to it.")
+    force = serializers.BooleanField(required=False, default=False, help_text="Even if other services are bound to it.")
     forget = serializers.BooleanField(
         required=False, default=False, help_text="Only remove the entry, and leave everything in the cluster."
     )
@@ -465,7 +465,7 @@ class RemovalItemOut(Out):
 class RemovalOut(Out):
     """What an uninstall would do: `data` is kept unless its deletion is asked for; `deleted` and `kept` in any case.
 
-    `is_current` is false where the cluster could not be read and what was seen last is told.
+    `is_current` is false where the cluster could not be read and the last known state is returned.
     """
 
     deleted = RemovalItemOut(many=True)

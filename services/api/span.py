@@ -26,7 +26,7 @@ def read_span(query: QueryDict) -> tuple[float, float]:
             raise _wrong("to", "Give `from`, too.")
         return now - RANGES[query.get("range") or "1h"], now
     if query.get("range"):
-        raise _wrong("range", "Give either `range` or `from`.")
+        raise _wrong("range", "Specify either `range` or `from`.")
     start, end = _moment(query, "from"), min(_moment(query, "to"), now) if query.get("to") else now
     if start >= end:
         raise _wrong("from", "This has to be before `to`, and before now.")
@@ -38,7 +38,7 @@ def read_span(query: QueryDict) -> tuple[float, float]:
 def _moment(query: QueryDict, name: str) -> float:
     found = parse_time(query.get(name))
     if found is None or found.year < 1971:
-        raise _wrong(name, "Give a time such as 2026-01-31T12:00:00Z.")
+        raise _wrong(name, "Specify a time such as 2026-01-31T12:00:00Z.")
     return found.timestamp()
 
 

@@ -108,7 +108,7 @@ class StackPlan(ApiView):
 
 
 class StackRetry(GenerationView):
-    """Going on with a stack."""
+    """A retry of a stack."""
 
     @extend_schema(operation_id="stacks_retry", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:

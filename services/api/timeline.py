@@ -22,7 +22,7 @@ from services.selectors.timeline import KINDS, MOST, in_order, kept_days, timeli
 LOG = "log"
 TEXT = f"""\
 Return what happened to a service in a span of time, newest first: health, operations, alerts (also those of its whole
-cluster), what the cluster told, and restarts of containers. Events of one reason that came close together are one entry
+cluster), Kubernetes events, and restarts of containers. Events of one reason that came close together are one entry
 with their number. Of health, operations, alerts, and events with restarts there are at most {MOST} entries each; `cut`
 names the kinds that had more: ask for a shorter span.
 
@@ -31,7 +31,7 @@ names the kinds that had more: ask for a shorter span.
 
 
 class TimelineEntryOut(Out):
-    """Something that happened. `until` is null while it goes on, and where it had not ended at the end of the span."""
+    """Something that happened. `until` is null while it lasts, and where it had not ended at the end of the span."""
 
     id = serializers.CharField()
     kind = serializers.ChoiceField(choices=[*KINDS, LOG])

@@ -48,10 +48,10 @@ ALLOWED = {  # of each choice in the query
 FILTERS = {
     "cluster": "Name or id.",
     "package": "Name.",
-    "verdict": "What is seen.",
+    "verdict": "The health verdict.",
     "namespace": "Name.",
     "stack": "Name or id.",
-    "label": "`name=value`, or a name alone for any value. Those of different names must all fit.",
+    "label": "`name=value`, or a name alone for any value. Those of different names must all match.",
     "state": "`present` when left out.",
     "q": "Words that must all be found in the names of service, package, cluster, stack or namespace.",
 }
@@ -61,7 +61,10 @@ QUERY = [
         for name, help_text in FILTERS.items()
     ),
     OpenApiParameter(
-        "sort", str, enum=ALLOWED["sort"], description="`severity` is worst first, `age` newest first; `-` turns it."
+        "sort",
+        str,
+        enum=ALLOWED["sort"],
+        description="`severity` is worst first, `age` newest first; `-` reverses the order.",
     ),
 ]
 IF_MATCH = OpenApiParameter(
@@ -284,7 +287,7 @@ class ServiceRollback(GenerationView):
         operation_id="services_rollback", request=shapes.RollbackIn, parameters=[IF_MATCH], responses=ACCEPTED
     )
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that goes back."""
+        """Return the rollback operation."""
         service = access.get_service(request.user, id, to="change")
         number = self.read(shapes.RollbackIn)["revision"]
         with require_unchanged(service, request.headers.get("If-Match")):

@@ -47,7 +47,7 @@ class VolumeOut(Out):
 
 
 class DeleteVolumeIn(In):
-    """The name of the volume, typed, for its data goes for good."""
+    """The name of the volume, typed, for its data is deleted permanently."""
 
     confirm = serializers.CharField(max_length=253)
 
@@ -84,7 +84,7 @@ class VolumeDelete(ApiView):
 
     @extend_schema(operation_id="volumes_delete", request=DeleteVolumeIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that deletes the volume and its data for good."""
+        """Return the operation that deletes the volume and its data permanently."""
         volume = kept_volumes.get_volume(request.user, id, to="change")
         operation = volume_requests.request_delete(volume, request.user, **self.read(DeleteVolumeIn))
         return self.accepted(OperationOut(operation).data)

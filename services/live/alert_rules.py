@@ -4,7 +4,7 @@ The portal asks for the expressions, and Prometheus does not evaluate them as ru
 - a Prometheus that was there before takes no rules from us, or only those with labels that we do not know,
 - each expression is checked first, and its answer belongs to the service it was asked for: no organization can see
   another one's alert, whatever the labels of the series say, and
-- Prometheus ends an alert whose data vanish. Here it goes on, and says that nobody knows.
+- Prometheus ends an alert whose data vanish. Here it continues, and says that nobody knows.
 It costs Prometheus the same, and a cluster with 200 services five or six requests a round.
 """
 
@@ -45,7 +45,7 @@ START = timedelta(minutes=2)  # for this long no further alert fires
 OBJECTS_EVERY = timedelta(minutes=5)
 FORGOTTEN = timedelta(minutes=15)  # an alert without data ends when the service has been healthy all the while
 KIND = "monitoring.coreos.com/v1/prometheusrules"
-NO_RIGHT = "The portal may not ask Prometheus for alerts. Replace the credential on the cluster's page."
+NO_RIGHT = "The portal may not query Prometheus for alerts. Replace the credential on the cluster's page."
 Key = tuple[Service, Rule]
 
 

@@ -31,7 +31,7 @@ CLEAN_UP_SECONDS = 8.0
 
 
 @dataclass(frozen=True)
-class Received:
+class ConsoleInput:
     """What came from the person: bytes for the command, the size of the terminal, the end of the input, or a sign."""
 
     data: bytes = b""
@@ -43,7 +43,7 @@ class Received:
 class Person(Protocol):
     """The other end of a console."""
 
-    async def read(self) -> Received | None:
+    async def read(self) -> ConsoleInput | None:
         """Return what came next; None when the person is gone."""
         ...
 
@@ -57,7 +57,7 @@ class Person(Protocol):
 
 
 @dataclass(frozen=True)
-class Ended:
+class ConsoleEnd:
     """Why a console ended: exited, left, idle, longest, cut or refused."""
 
     why: str
@@ -86,7 +86,7 @@ class OpenTerminal:
         self._clock = asyncio.get_running_loop().time
         self._begun = self._heard = self._active = self._clock()
 
-    async def run(self, stream: ClusterStream) -> Ended:
+    async def run(self, stream: ClusterStream) -> ConsoleEnd:
         """Return how it ended, once nothing of it runs any more; an AppError when it could not begin."""
         id_, place = uuid.uuid4().hex, self.wanted.place
         pod = kinds.path("Pod", self.wanted.namespace, place.pod)
@@ -107,7 +107,7 @@ class OpenTerminal:
                 raise
             raise errors.container_without_shell(place.pod, place.name) from exc
 
-    async def _carry(self, running: InteractiveCommand, keeper: InteractiveCommand, signs: Any) -> Ended:
+    async def _carry(self, running: InteractiveCommand, keeper: InteractiveCommand, signs: Any) -> ConsoleEnd:
         if self.wanted.tty:
             await running.resize(*self.wanted.size)
         await self.person.send_event("open", pod=self.wanted.place.pod, container=self.wanted.place.name)
@@ -119,23 +119,23 @@ class OpenTerminal:
             done, _ = await asyncio.wait({output, *others}, return_when=asyncio.FIRST_COMPLETED)
             return (output if output in done else done.pop()).result()
         except GatewayError as error:
-            return Ended("cut", error=error)
+            return ConsoleEnd("cut", error=error)
         except AppError as error:
-            return Ended("refused", error=error)
+            return ConsoleEnd("refused", error=error)
         finally:
             for task in (output, *others):
                 task.cancel()
             await asyncio.gather(output, *others, return_exceptions=True)
 
-    async def _from_container(self, running: InteractiveCommand) -> Ended:
+    async def _from_container(self, running: InteractiveCommand) -> ConsoleEnd:
         async with aclosing(running.output()) as parts:
             async for stream, data in parts:
                 await self.person.write(stream, data)
                 if not self.wanted.tty:  # at a terminal, a forgotten `top` would keep the console open
                     self._active = self._clock()
-        return Ended("exited", running.exit_code)
+        return ConsoleEnd("exited", running.exit_code)
 
-    async def _to_container(self, running: InteractiveCommand) -> Ended:
+    async def _to_container(self, running: InteractiveCommand) -> ConsoleEnd:
         while (got := await self.person.read()) is not None:
             self._heard = self._clock()
             if got.data or got.stays:
@@ -148,19 +148,19 @@ class OpenTerminal:
                 if not running.can_end_input:
                     raise errors.input_cannot_end()
                 await running.end_input()
-        return Ended("left")
+        return ConsoleEnd("left")
 
-    async def _watch(self, keeper: InteractiveCommand) -> Ended:
-        """Return when a limit is reached; an AppError when the person may not go on."""
+    async def _watch(self, keeper: InteractiveCommand) -> ConsoleEnd:
+        """Return when a limit is reached; an AppError when the person may not continue."""
         signed, warned = self._clock(), False
         while True:
             await asyncio.sleep(1)
             now = self._clock()
             if now - self._heard > SILENT_SECONDS:
-                return Ended("left")
+                return ConsoleEnd("left")
             why, left = self._time_left(now)
             if left <= 0:
-                return Ended(why)
+                return ConsoleEnd(why)
             if (left <= WARNING_SECONDS) != warned:
                 warned = not warned
                 await self.person.send_event("closing" if warned else "staying", why=why, seconds=round(left))
@@ -176,10 +176,10 @@ class OpenTerminal:
         return ("idle", idle) if idle < longest else ("longest", longest)
 
 
-async def _until_lost(signs: Any) -> Ended:
+async def _until_lost(signs: Any) -> ConsoleEnd:
     async for _ in signs:
         pass
-    return Ended("cut")
+    return ConsoleEnd("cut")
 
 
 async def _clean_up(keeper: InteractiveCommand, signs: Any) -> None:

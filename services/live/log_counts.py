@@ -30,7 +30,7 @@ SECONDS = 8.0  # an answer holds a thread of the web process
 CACHE_SECONDS = 30
 SHORTEST_STEP = 60
 LIMIT = f"the newest {MOST_LINES:,} lines of at most {MOST_LOGS} containers".replace(",", " ")
-NOT_KEPT = "The nodes keep no lines of this time."
+NOT_KEPT = "The nodes keep no lines from this time range."
 COUNTED = f"Log lines are counted from what the nodes still keep: {LIMIT}. The portal stores no logs."
 
 

@@ -75,13 +75,13 @@ class LogRequest:
 
 @dataclass
 class Batch:
-    """What a reader is told at once: `skipped` lines are missing before `lines`; in `gaps` nobody knows how many."""
+    """One batch for a reader: `skipped` lines are missing before `lines`; in `gaps` nobody knows how many."""
 
     lines: Sequence[Line] = ()
     skipped: int = 0
     gaps: Sequence[LogSource] = ()
-    containers: Sequence[dict[str, Any]] | None = None  # told when they changed
-    cursor: Cursor | None = None  # from where one goes on after these lines
+    containers: Sequence[dict[str, Any]] | None = None  # sent when they changed
+    cursor: Cursor | None = None  # where to resume after these lines
 
 
 class LogReader:
@@ -116,7 +116,7 @@ class LogReader:
     async def read(self) -> AsyncGenerator[Batch]:
         """Yield the lines that are there, then those that come if they are wanted; an empty batch is a sign of life.
 
-        A GatewayError says that the cluster cannot be read; a new reader goes on from the last cursor.
+        A GatewayError says that the cluster cannot be read; a new reader continues from the last cursor.
         """
         await self.pods.read()
         self._reading = {one.place for one in self._chosen()[:MOST]}
@@ -135,7 +135,7 @@ class LogReader:
         return [one for one in self.pods.containers.values() if self.wanted.includes(one)]
 
     def _news(self) -> list[dict[str, Any]] | None:
-        """Return all containers as the API shows them, the failing ones first; None when they are as told last."""
+        """Return all containers as the API shows them, the failing ones first; None when they are unchanged."""
         unread = {one.place for one in self._chosen()} - self._reading
         problems = self._problems | dict.fromkeys(unread, TOO_MANY)
         found = [one.document(problems.get(one.place, "")) for one in self.pods.containers.values()]

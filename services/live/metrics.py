@@ -17,7 +17,7 @@ from anywhere.kubernetes.gateway import KubernetesGateway
 from anywhere.lib.log_context import ContextPool
 from catalog.monitoring import panels_of
 from services.live.answers import kept
-from services.live.prometheus import Answered, Source
+from services.live.prometheus import QueryResult, Source
 from services.live.usage import RESOURCES, Usage, active_pods, read_usage, usage_of, volumes
 from services.live.volume_use import Fill, measure
 from services.models import Service
@@ -36,11 +36,11 @@ VOLUME_CACHE_SECONDS = 60
 
 NOT_INSTALLED = "This cluster has no monitoring, so there is no history. Install it on the cluster's page."
 NOT_SEEN = "The service has no pods yet. The first values come about a minute after they start."
-NO_DATA = "There are no values in this time. After monitoring or the service is installed they take about a minute."
-RARE_VALUES = "There are no values in this time yet: its plots have one every {}. Choose a shorter time for the newest."
+NO_DATA = "There is no data in this time range. After monitoring or the service is installed they take about a minute."
+RARE_VALUES = "There is no data in this time range yet: its plots have one point every {}. Choose a shorter range."
 SIMULATED = "This is a practice cluster: its containers do not really run, and the series are simulated."
-NO_RIGHT = "The portal may not ask Prometheus there. Replace the credential on the cluster's page."
-TOO_SLOW = f"The cluster did not answer within {TOTAL_SECONDS:.0f} seconds. Retry, or choose a shorter time."
+NO_RIGHT = "The portal may not query Prometheus there. Replace the credential on the cluster's page."
+TOO_SLOW = f"The cluster did not answer within {TOTAL_SECONDS:.0f} seconds. Retry, or choose a shorter range."
 
 
 def read_metrics(service: Service, start: float, end: float, wanted: Collection[str] = ()) -> dict[str, Any]:
@@ -88,7 +88,7 @@ def _read(service: Service, grid: Grid, wanted: Collection[str], meanwhile: Call
     return {**_result(state, detail, endpoint, [] if state == "unreachable" else shown, now), "hint": hint}
 
 
-def _hint(service: Service, state: str, answers: Sequence[Answered], *, is_all: bool) -> dict[str, str] | None:
+def _hint(service: Service, state: str, answers: Sequence[QueryResult], *, is_all: bool) -> dict[str, str] | None:
     """Return what to do when the package's queries found nothing. Single ones may be empty while all is well."""
     if not answers or any(one.series or one.error or one.problem for one in answers):
         return None
@@ -101,10 +101,10 @@ def _panels(service: Service, members: Members, step: int) -> list[Panel]:
     return common_panels(service.namespace, members, step) + own
 
 
-def _ask(pool: ContextPool, source: Source | None, panels: Sequence[Panel], grid: Grid) -> list[list[Answered]]:
+def _ask(pool: ContextPool, source: Source | None, panels: Sequence[Panel], grid: Grid) -> list[list[QueryResult]]:
     """Return for each panel the answers to its queries: by one request, or by one each when that does not work."""
     queries = [(query, panel.of_package) for panel in panels for query in panel.queries]
-    found: Iterable[Answered] = ()
+    found: Iterable[QueryResult] = ()
     if source and queries:
         found = source.ask_together(queries, grid) or pool.map(lambda pair: source.ask(pair[0], pair[1], grid), queries)
     answers = iter(found)
@@ -130,7 +130,7 @@ def _measured(kubernetes: KubernetesGateway, service: Service, members: Members)
 
 
 def _state(
-    service: Service, endpoint: Endpoint | None, members: Members, step: int, answers: Sequence[Answered]
+    service: Service, endpoint: Endpoint | None, members: Members, step: int, answers: Sequence[QueryResult]
 ) -> tuple[str, str]:
     """Return the state of the whole and a sentence about it."""
     if endpoint is None:
@@ -162,7 +162,7 @@ def _why(error: GatewayError, endpoint: Endpoint) -> str:
     return TOO_SLOW if isinstance(error, Stopped) else f"Prometheus does not answer. {error.detail}"
 
 
-def _shown(panel: Panel, answers: Sequence[Answered], usage: Usage, grid: Grid) -> dict[str, Any]:
+def _shown(panel: Panel, answers: Sequence[QueryResult], usage: Usage, grid: Grid) -> dict[str, Any]:
     """Return a panel as the API shows it."""
     series = [
         {"label": series_label(query.label, labels), "values": values, "limit": query.is_limit}
@@ -199,7 +199,7 @@ def _now(
 
 
 def _last_values(panel: Mapping[str, Any], *, of_limits: bool = False) -> dict[str, float]:
-    """Return the newest value of each series that still goes on."""
+    """Return the newest value of each series that still continues."""
     found = {}
     for one in panel["series"]:
         recent: Values = [value for value in one["values"][-3:] if value is not None]

@@ -24,10 +24,10 @@ NOT_INSTALLED = "Install monitoring to see how CPU, memory, disk and the service
 SIMULATED = "The series of a practice cluster are simulated."
 INSTALLING = "Monitoring is being installed. The first values come a minute after it runs."
 NO_RIGHTS = (
-    "The portal's account in this cluster may not ask Prometheus, as it was made before there was monitoring. "
+    "The portal's account in this cluster may not query Prometheus, as it was made before there was monitoring. "
     "Replace the credential of the cluster."
 )
-OTHER_NAME = "The portal's account in this cluster may ask a Prometheus of a usual name only."
+OTHER_NAME = "The portal's account in this cluster may only query a Prometheus with a standard name."
 ONE_NAMESPACE = "The cluster is connected for one namespace, and monitoring needs its nodes."
 
 
@@ -82,7 +82,7 @@ def check(kubernetes: KubernetesGateway, endpoint: Endpoint) -> tuple[str, str]:
     except GatewayError as error:
         return "unreachable", f"Prometheus does not answer at {place}. {error.detail}"
     if not isinstance(answer, dict) or answer.get("status") != "success":
-        return "unreachable", f"What answers at {place} is no Prometheus."
+        return "unreachable", f"The server at {place} is not Prometheus."
     return "ready", ""
 
 

@@ -49,7 +49,7 @@ class PageTarget:
 
 
 class PodConnector(aiohttp.BaseConnector):
-    """Gives an HTTP client connections that `dial` opens."""
+    """Provides an HTTP client with connections that `dial` opens."""
 
     def __init__(self, dial: Callable[[], AbstractAsyncContextManager[PodPort]]) -> None:
         super().__init__(limit=CONNECTIONS, keepalive_timeout=KEPT_SECONDS)

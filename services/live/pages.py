@@ -81,7 +81,7 @@ def is_foreign(request: web.Request) -> bool:
 
 
 async def _enter(request: web.Request, label: str) -> web.Response:
-    """Exchange a code for the cookie, and go on to the page."""
+    """Exchange a code for the cookie, and redirect to the page."""
     path = request.query.get("to", "/")
     path = path if path.startswith("/") and not path.startswith(("//", "/\\", ENTER)) else "/"
     cookie = await in_thread(page_visits.enter, label, request.query.get("code", ""))

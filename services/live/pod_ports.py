@@ -53,7 +53,7 @@ class PodPorts:
                 pod = await self.stream.get(path)
             except NotFound:
                 continue
-            await self._members.learn([pod])
+            await self._members.resolve_owners([pod])
             if self._members.has(pod):
                 return PodAddress(path, number)
         raise errors.no_ready_pod(self.service.name, port)

@@ -49,7 +49,7 @@ class ServicePods:
         while True:
             page = await self.stream.get(self.path, query)
             pods = page.get("items") or []
-            await self._members.learn(pods)
+            await self._members.resolve_owners(pods)
             found |= {name_of(pod): containers_of(pod, datetime.now(UTC)) for pod in pods if self._members.has(pod)}
             query["continue"] = text_at(page, "metadata", "continue")
             if not query["continue"]:
@@ -80,7 +80,7 @@ class ServicePods:
         if kind == "DELETED":
             self._pods.pop(name_of(pod), None)
         elif kind in ("ADDED", "MODIFIED"):
-            await self._members.learn([pod])
+            await self._members.resolve_owners([pod])
             if not self._members.has(pod):
                 return
             self._pods[name_of(pod)] = containers_of(pod, datetime.now(UTC))
@@ -106,7 +106,7 @@ class OwnPods:
         """Return whether a pod that was learned is one of them."""
         return self._known.get(_owner_id(pod), False)
 
-    async def learn(self, pods: Sequence[Object]) -> None:
+    async def resolve_owners(self, pods: Sequence[Object]) -> None:
         """Return when it is known whose the pods are. Only owners that are new take a question to the cluster."""
         new = {_owner_id(pod): pod for pod in pods if _owner_id(pod) not in self._known}
         if new:

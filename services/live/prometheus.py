@@ -27,7 +27,7 @@ Rows = list[dict[str, Any]]
 
 
 @dataclass(frozen=True)
-class Answered:
+class QueryResult:
     """The series of one query. `error`: Prometheus could not be asked. `problem`: what is wrong with this query."""
 
     series: tuple[tuple[Mapping[str, str], Values], ...] = ()
@@ -45,7 +45,7 @@ class Source:
     others: Collection[str]  # names of other organizations' services in the namespace
     ends: float
 
-    def ask_together(self, queries: Sequence[tuple[Query, bool]], grid: Grid) -> list[Answered] | None:
+    def ask_together(self, queries: Sequence[tuple[Query, bool]], grid: Grid) -> list[QueryResult] | None:
         """Return what `ask` returns for each (query, of_package), by one request; None when that does not work.
 
         Sent through the API server, a request costs more than most queries.
@@ -67,19 +67,19 @@ class Source:
         except (promql.ExpressionRefused, GatewayError, KeyError, TypeError, ValueError):
             return None
 
-    def ask(self, query: Query, of_package: bool, grid: Grid) -> Answered:
+    def ask(self, query: Query, of_package: bool, grid: Grid) -> QueryResult:
         """Return the series of a query on the grid; that of a package is checked before it is sent."""
         try:
             self._check(query, of_package)
             return _answered(self._send(query.expression, grid, QUERY_SECONDS, MOST_SERIES), grid)
         except promql.ExpressionRefused as refusal:
-            return Answered(problem=f"This query is not sent: {refusal}")
+            return QueryResult(problem=f"This query is not sent: {refusal}")
         except (Invalid, TooLarge) as error:
-            return Answered(problem=f"Prometheus refused this query: {redact.text(error.detail, limit=300)}")
+            return QueryResult(problem=f"Prometheus refused this query: {redact.text(error.detail, limit=300)}")
         except GatewayError as error:
-            return Answered(error=error)
+            return QueryResult(error=error)
         except (KeyError, TypeError, ValueError):
-            return Answered(error=BadResponse("The answer is not that of a Prometheus."))
+            return QueryResult(error=BadResponse("The answer is not that of a Prometheus."))
 
     def _check(self, query: Query, of_package: bool) -> None:
         if of_package:
@@ -107,6 +107,6 @@ def _union(parts: Sequence[str]) -> str:
     return f"({_union(parts[:half])} or on({LABEL}) {_union(parts[half:])})" if half else parts[0]
 
 
-def _answered(rows: Rows, grid: Grid) -> Answered:
+def _answered(rows: Rows, grid: Grid) -> QueryResult:
     found = tuple((row["metric"], grid.align(row["values"])) for row in rows[:MOST_SERIES])
-    return Answered(found, problem=f"Only {MOST_SERIES} series are shown." if len(rows) > MOST_SERIES else "")
+    return QueryResult(found, problem=f"Only {MOST_SERIES} series are shown." if len(rows) > MOST_SERIES else "")

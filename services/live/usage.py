@@ -71,7 +71,7 @@ def volumes(claims: Sequence[Mapping[str, Any]], fills: Mapping[str, Fill]) -> l
     found = []
     for claim in claims:
         used, size = fills.get(claim["name"], (None, 0.0))
-        # Of a volume that is a folder on a larger disk, the use of that whole disk is told.
+        # Of a volume that is a folder on a larger disk, the use of that whole disk is reported.
         capacity = max(size, number(claim.get("size") or None))
         found.append({"name": claim["name"], "used": used, "capacity": capacity or None})
     return found

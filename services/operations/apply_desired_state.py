@@ -86,7 +86,7 @@ def _apply(run: Run, service: Service) -> None:
             release = apply_release(run, service, wanted, gateways, newest, rendered)
             manifest = gateways.helm.manifest(service.name, service.namespace, release.revision)
             if updated := binding_copies.update(gateways, service):
-                run.log(f"Brought its binding up to date in {', '.join(updated)}.", step="apply")
+                run.log(f"Updated its binding in {', '.join(updated)}.", step="apply")
             with run.step("settle", defer_end=True):
                 if run.operation.kind == "retry" and not run.checkpoint.get("started_again"):
                     run.save_checkpoint(started_again=True)

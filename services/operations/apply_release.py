@@ -15,7 +15,7 @@ from anywhere.helm.gateway import Release, ReleaseRequest
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Stopped
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.lib.compiled import Parameter, compiled
-from anywhere.operations.errors import OperationFailed, TryAgainLater
+from anywhere.operations.errors import OperationFailed, RetryLater
 from anywhere.operations.run import Run
 from services.models import Service, Volume
 from services.operations import (
@@ -126,15 +126,15 @@ def _run_helm(
 ) -> Release:
     with hooks.watched(run, gateways, rendered, request.namespace) as watch:
 
-        def is_hopeless() -> bool:
+        def should_abort() -> bool:
             run.detail(step, watch.doing)
             return watch.hopeless is not None
 
         try:
             with recovery.recorded_revision(run, gateways, service, newest):
-                return gateways.helm.install_or_upgrade(request, is_hopeless)
+                return gateways.helm.install_or_upgrade(request, should_abort)
         except ReleaseBusy as exc:  # somebody was faster by a moment
-            raise TryAgainLater(exc.detail, 5) from exc
+            raise RetryLater(exc.detail, 5) from exc
         except GatewayError as exc:
             if run.should_stop():
                 raise

@@ -33,10 +33,10 @@ def read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, A
 
 def _read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, Any]], revision: int) -> dict[str, Any]:
     definition = service.version.definition
-    lively = {"Service", "Ingress", "HTTPRoute"}
+    live_kinds = {"Service", "Ingress", "HTTPRoute"}
     live = []
     for obj in manifest:
-        if obj.get("kind") in lively:
+        if obj.get("kind") in live_kinds:
             live.append(gateways.kubernetes.find(Ref.of(obj, service.namespace)) or obj)
     node = _node_address(gateways) if connection.uses_node_ports(live) else ""
     if definition.get("derived") and not definition.get("binding"):

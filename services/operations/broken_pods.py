@@ -1,4 +1,4 @@
-"""Deletes broken pods of a StatefulSet: it never replaces one of a former revision by itself.
+"""Deletes broken pods of a StatefulSet: it never replaces one of a former revision automatically.
 
 Source: the Kubernetes documentation on StatefulSets, "Forced rollback": with ordered pod management a set waits for a
 broken pod to become ready, which it never does, even after its template was fixed; the pod has to be deleted by hand.

@@ -191,7 +191,7 @@ def _is_pod_running(kubernetes: KubernetesGateway, namespace: str, task: Task, p
 
 
 def _wait_until_running(run: Run, kubernetes: KubernetesGateway, namespace: str, task: Task, pod: str) -> str:
-    """Return the container once it runs; TryAgainLater when it does not for long."""
+    """Return the container once it runs; RetryLater when it does not for long."""
     end = run.clock.now() + READY_SECONDS
     while True:
         found = kubernetes.find(Ref.named("Pod", pod, namespace))

@@ -150,6 +150,6 @@ def update_definitions(run: Run, service: Service, gateways: Gateways, request: 
             raise failures.definition_would_lose_objects(" ".join(refused))
         for one in changed:
             gateways.kubernetes.apply(one.wanted, field_manager=HELM_FIELD_MANAGER, force=True)
-            run.log(f"Brought {one.wanted['metadata']['name']} up to date.", step="apply")
+            run.log(f"Updated {one.wanted['metadata']['name']}.", step="apply")
     except Conflict as error:
         run.log(f"The definitions in crds/ stay as they are: {error.detail}", level="warning", step="apply")

@@ -8,7 +8,7 @@ from typing import Any
 from anywhere.clusters.rules.findings import Finding
 from anywhere.helm.errors import InvalidChart
 from anywhere.kubernetes.health import Cause
-from anywhere.operations.errors import Cancelled, OperationFailed, TryAgainLater
+from anywhere.operations.errors import Cancelled, OperationFailed, RetryLater
 
 Action = Mapping[str, Any]
 
@@ -32,7 +32,7 @@ ACTIONS: Mapping[str, Action] = {
 _ACTIONS_BEFORE_INSTALL = {
     "change": "Correct the values and install.",
     "retry": "Check again, and install when it fits.",
-    "uninstall": "Remove the entry; the cluster has nothing of it.",
+    "uninstall": "Remove the entry; it has no objects in the cluster.",
 }
 _GRANT = {
     "action": "grant", "title": "Grant the rights",
@@ -85,7 +85,7 @@ def revision_applied(revision: int, namespace: str) -> str:
 def preflight_failed(errors: Sequence[Finding], kind: str) -> OperationFailed:
     """Return the failure of a service that does not fit its cluster."""
     if kind != "install":
-        return findings_failure(errors, "The service runs on unchanged.", next_actions(kind))
+        return findings_failure(errors, "The service keeps running unchanged.", next_actions(kind))
     actions = [{**one, "detail": _ACTIONS_BEFORE_INSTALL[one["action"]]} for one in next_actions(kind)]
     return findings_failure(errors, NOTHING_APPLIED, actions)
 
@@ -138,7 +138,7 @@ def release_busy(release: str, revision: int, status: str, since: str) -> Operat
 
 
 def unhealthy(why: Cause, log_tail: Sequence[str], kind: str) -> OperationFailed:
-    """Return the failure of a service with a cause that will not pass by itself."""
+    """Return the failure of a service with a cause that will not clear on its own."""
     return OperationFailed(
         why.detail,
         code=f"settle.{why.code}" if "." not in why.code else why.code,
@@ -211,7 +211,7 @@ def storage_class_not_expandable(name: str) -> OperationFailed:
 def volume_expansion_refused(detail: str) -> OperationFailed:
     """Return the failure of a volume that the cluster refuses to expand."""
     failure = storage_class_not_expandable("")
-    failure.detail, failure.kept = detail, "The volume keeps its size; the service runs on."
+    failure.detail, failure.kept = detail, "The volume keeps its size; the service keeps running."
     return failure
 
 
@@ -276,7 +276,7 @@ def pod_not_running(pod: str, command: str) -> OperationFailed:
 
 
 def pod_not_deleted(pods: str, kind: str, retry: Action) -> OperationFailed:
-    """Return the failure of pods that still exist long after the cluster was told to delete them."""
+    """Return the failure of pods that still exist long after their deletion was requested."""
     return OperationFailed(
         f"{pods} should have terminated and still exists. Check whether its node responds.",
         code="scale.pod_stays",
@@ -304,29 +304,29 @@ def command_failed(
     )
 
 
-def pod_unavailable(pod: str, why: str) -> TryAgainLater:
+def pod_unavailable(pod: str, why: str) -> RetryLater:
     """Return the reason to requeue a command whose pod does not answer."""
-    return TryAgainLater(f"{pod} is not available: {why}", 5)
+    return RetryLater(f"{pod} is not available: {why}", 5)
 
 
-def cluster_restarting(why: str) -> TryAgainLater:
+def cluster_restarting(why: str) -> RetryLater:
     """Return the reason to requeue after a refusal by an API server that is starting."""
-    return TryAgainLater(f"The cluster has just restarted and refuses some requests: {why}", 3)
+    return RetryLater(f"The cluster has just restarted and refuses some requests: {why}", 3)
 
 
-def foreign_helm_working(seconds: float) -> TryAgainLater:
+def foreign_helm_working(seconds: float) -> RetryLater:
     """Return the reason to requeue while a revision of somebody else is pending."""
-    return TryAgainLater("Another Helm client is working on this release.", seconds)
+    return RetryLater("Another Helm client is working on this release.", seconds)
 
 
-def namespace_terminating(namespace: str) -> TryAgainLater:
+def namespace_terminating(namespace: str) -> RetryLater:
     """Return the reason to requeue until a namespace can be created again."""
-    return TryAgainLater(f"The namespace {namespace} is being deleted.", 5)
+    return RetryLater(f"The namespace {namespace} is being deleted.", 5)
 
 
-def stateful_set_terminating(name: str) -> TryAgainLater:
+def stateful_set_terminating(name: str) -> RetryLater:
     """Return the reason to requeue until a StatefulSet can be created again."""
-    return TryAgainLater(f"The former StatefulSet {name} is still being deleted.", 5)
+    return RetryLater(f"The former StatefulSet {name} is still being deleted.", 5)
 
 
 def newer_revision() -> Cancelled:

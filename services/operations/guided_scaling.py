@@ -1,7 +1,7 @@
 """Guided changes of size: the package's own commands before nodes leave and after they came or went, round by round.
 
-Nothing is taken away before its commands have succeeded. What is done is kept as the steps of the operation, so that
-another worker goes on where a lost one was, and another operation does what a failed one left undone.
+Nothing is removed before its commands have succeeded. What is done is kept as the steps of the operation, so that
+another worker continues where a lost one was, and another operation does what a failed one left undone.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ from services.operations.rendering import template
 from services.rules import conditions, upgrades
 from services.rules import rounds as rules
 from services.rules.commands import CommandContext, tasks, workloads
-from services.rules.rounds import Live, Round
+from services.rules.rounds import LiveWorkload, Round
 from services.selectors import effective_values
 
 POD_DELETION_SECONDS = 120.0  # beyond the grace that pods have
@@ -95,7 +95,7 @@ def _scaling_rules(wanted: DesiredRelease) -> list[Mapping[str, Any]]:
 
 def _current_and_desired_sizes(
     service: Service, wanted: DesiredRelease, gateways: Gateways, rendered: Sequence[Object] | None
-) -> tuple[dict[str, Live], dict[str, int]]:
+) -> tuple[dict[str, LiveWorkload], dict[str, int]]:
     """Return the workloads that a guided scaling counts as they are now, and the numbers of pods they should have."""
     definition, scaling = wanted.version.definition, _scaling_rules(wanted)
     if not rules.is_guided(scaling):
@@ -107,7 +107,7 @@ def _current_and_desired_sizes(
         if obj.get("kind") in ROLLED_OUT
         and (replicas := (obj.get("spec") or {}).get("replicas")) is not None  # else something else scales it
     }
-    now: dict[str, Live] = {}
+    now: dict[str, LiveWorkload] = {}
     for entry in scaling:
         name = rules.workload_of(entry, definition, service.name)
         obj = commands.find_workload(gateways.kubernetes, service.namespace, name)
@@ -119,7 +119,7 @@ def _current_and_desired_sizes(
 
 
 def _rounds_for_sizes(
-    service: Service, wanted: DesiredRelease, now: Mapping[str, Live], goal: Mapping[str, int]
+    service: Service, wanted: DesiredRelease, now: Mapping[str, LiveWorkload], goal: Mapping[str, int]
 ) -> list[Round]:
     return rules.plan(
         wanted.version.definition,
@@ -139,7 +139,7 @@ def _last_working_sizes(service: Service, wanted: DesiredRelease) -> dict[str, i
     return {path: number for path, number in found.items() if isinstance(number, int)}
 
 
-def _unfinished_rounds(run: Run, now: Mapping[str, Live], goal: Mapping[str, int]) -> list[Round]:
+def _unfinished_rounds(run: Run, now: Mapping[str, LiveWorkload], goal: Mapping[str, int]) -> list[Round]:
     """Return what the last guided operation on this service has left undone."""
     earlier = recovery.operations_on_subject(run).exclude(pk=run.operation.pk).filter(memory__has_key="rounds")
     last = earlier.order_by("-created_at").first()

@@ -144,7 +144,7 @@ def _delete_install_without_objects(run: Run, gateways: Gateways, service: Servi
                 return first
         except Forbidden:
             return first
-    run.log("The first install had not come further than its hooks; it begins again.")
+    run.log("The first install had only run its hooks; it starts again.")
     ownership.check_owner(gateways.helm, service, installs=True)
     gateways.helm.delete_record(name, namespace, first.revision)
     return None
@@ -157,7 +157,7 @@ def _had_started_uninstall(run: Run) -> bool:
 
 
 def _wait_for_foreign_helm(run: Run, release: Release) -> None:
-    """Raise TryAgainLater until another user's pending revision has been unchanged for FOREIGN_HELM_SECONDS."""
+    """Raise RetryLater until another user's pending revision has been unchanged for FOREIGN_HELM_SECONDS."""
     seen = run.checkpoint.get("foreign") or {}
     if seen.get("revision") != release.revision or seen.get("updated") != release.updated:
         now = datetime.now(UTC)  # only its age at first sight goes by the time of day

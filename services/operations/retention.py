@@ -16,7 +16,7 @@ from anywhere.alerts.received import UNHEARD
 from anywhere.operations.models import FINAL, Operation
 from services.models import Revision, Service, Sighting, Stack
 
-BATCH_SIZE, MAX_BATCHES = 1000, 200  # rows of one statement, and statements of one run a table: the next run goes on
+BATCH_SIZE, MAX_BATCHES = 1000, 200  # rows of one statement, and statements of one run a table: the next run continues
 
 
 def delete_old_history(now: datetime | None = None) -> dict[str, int]:

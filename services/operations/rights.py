@@ -1,4 +1,4 @@
-"""Waiting for rights: what lacks only those that a manifest grants goes on by itself once somebody has applied it."""
+"""Waiting for rights: an operation that lacks only those of a manifest continues once somebody has applied it."""
 
 from __future__ import annotations
 
@@ -33,7 +33,9 @@ def wait_for(run: Run, errors: Sequence[Finding]) -> None:
         return
     run.extend_deadline(LIMIT_SECONDS, "rights")
     run.save_checkpoint(lacking=manifest, waiting_from=run.checkpoint.get("waiting_from", run.seconds_spent()))
-    run.detail(STEP, f"Waiting for rights. {errors[0].detail} {errors[0].fix} It goes on by itself then.", manifest)
+    run.detail(
+        STEP, f"Waiting for rights. {errors[0].detail} {errors[0].fix} It then continues automatically.", manifest
+    )
     raise CheckAgain(CHECK_SECONDS)
 
 

@@ -47,7 +47,7 @@ def install_stack(run: Run) -> None:
 
 @handler("change_stack", steps=(), deadline_seconds=DEADLINE_SECONDS, verifies=True, stops_itself=True)
 def change_stack(run: Run) -> None:
-    """Bring about what was asked for of each member, in order; those that do not change are left alone."""
+    """Apply the desired state of each member, in order; those that do not change are left alone."""
     _apply_members(run, "changed")
 
 

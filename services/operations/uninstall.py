@@ -29,7 +29,7 @@ STEPS = (("remove", "Remove"), ("gone", "Wait until it is gone"), ("data", "Volu
 def uninstall(run: Run) -> None:
     """Remove the release; keep and name its volumes, or delete them when the input says so.
 
-    A service that was never installed, or that is only to be forgotten, is taken off the list without its cluster.
+    A service that was never installed, or that is only to be forgotten, is removed from the list without its cluster.
     """
     service = Service.objects.select_related("cluster", "version").get(pk=str(run.operation.subject_id))
     run.secrets |= _secrets(service)
@@ -175,7 +175,7 @@ def _saved_workloads(run: Run, service: Service) -> list[Ref]:
 
 
 def _wait_until_deleted(run: Run, gateways: Gateways, refs: Sequence[Ref], step: str) -> None:
-    """Return when the objects are gone, or after a while, with the cluster going on with it."""
+    """Return when the objects are gone, or after a timeout, while the cluster continues deleting."""
     waited = 0.0
     while waited < DELETION_SECONDS:
         left = [f"{ref.kind} {ref.name}" for ref in refs if gateways.kubernetes.find(ref) is not None]
@@ -200,7 +200,7 @@ def _keep_or_delete_volumes(
     there = [volume for volume in noted if volumes.exists(gateways, volume, service.namespace, stays=True)]
     lost = [volume.name for volume in noted if volume not in there]
     if lost:
-        run.log(f"Deleted by the cluster, against what was asked: {', '.join(lost)}.", level="error", step="data")
+        run.log(f"Deleted by the cluster, contrary to the request: {', '.join(lost)}.", level="error", step="data")
     names = ", ".join(volume.name for volume in there)
     run.log(f"Kept in {service.namespace}: {names}." if there else "There are no volumes to keep.", step="data")
     return there, bool(lost)

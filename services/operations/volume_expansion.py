@@ -59,7 +59,7 @@ def expand_volumes(
             _recreate_stateful_set(certain, live[key], changes.recreated_object(live[key], sets[key]))
             _share_restart_annotations(certain, live[key], sets[key])
         what = "Volumes of {} are growing" if one.sizes else "The labels of the volume claims of {} have changed"
-        run.log(f"{what.format(one.statefulset)}; its pods run on.", step="apply")
+        run.log(f"{what.format(one.statefulset)}; its pods keep running.", step="apply")
     run.raise_if_cancelled()
 
 

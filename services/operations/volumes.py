@@ -1,4 +1,4 @@
-"""Volumes that outlived their service: written down when it is uninstalled, deleted when a person types their name."""
+"""Volumes that outlived their service: recorded when it is uninstalled, deleted when a person types their name."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ FINISHED_PHASES = ("Succeeded", "Failed")
 
 
 def save(service: Service, kept: Sequence[ReleaseObject]) -> None:
-    """Write down the volumes that a service left in its cluster; to be called in a transaction."""
+    """Record the volumes that a service left in its cluster; to be called in a transaction."""
     listed = _volume_rows(service, [item.name for item in kept])
     listed.exclude(cluster=service.cluster).delete()  # by an earlier registration of the cluster
     for item in kept:
@@ -162,7 +162,7 @@ def _find_user(gateways: Gateways, volume: Volume, claim: Object | None) -> str:
     verifies=True,
 )
 def delete_volume(run: Run) -> None:
-    """Delete the claim with its data, unless a pod uses it; one that is gone already is taken off the list."""
+    """Delete the claim with its data, unless a pod uses it; one that is gone already is removed from the list."""
     volume = Volume.objects.select_related("cluster", "service").filter(pk=str(run.operation.subject_id)).first()
     if volume is None:  # taken off the list by a worker that was lost right after
         run.confirm()

@@ -170,7 +170,7 @@ def _pod_security(several: Sequence[DryRunResult]) -> Finding:
 
 
 def _quota(several: Sequence[DryRunResult]) -> Finding:
-    """Return the finding; a quota on limits also refuses containers that have none, however much room there is."""
+    """Return the finding; a quota on limits also refuses containers that have none, however much of it is free."""
     found = [(one, match) for one in several if (match := _QUOTA.search(one.detail))]
     detail = _listed(f"{one.kind} {one.name}: {match[1]}: {match[2].rstrip('. ')}" for one, match in found)
     needs_limits = all("must specify" in match[2] for _, match in found)

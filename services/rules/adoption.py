@@ -1,4 +1,4 @@
-"""The values of a release that gets a plan it never had: it must go on as it is."""
+"""The values of a release that gets a plan it never had: it must stay as it is."""
 
 from __future__ import annotations
 

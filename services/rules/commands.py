@@ -69,7 +69,7 @@ class Task:
 
     @classmethod
     def of(cls, data: Mapping[str, Any]) -> Task:
-        """Return it back from data."""
+        """Return an instance from its stored data."""
         lists: dict[str, Any] = {key: tuple(data.get(key, ())) for key in ("command", "pods", "others", "unproven")}
         return cls(**{**data, **lists})
 

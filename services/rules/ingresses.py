@@ -23,7 +23,7 @@ class Issuer(NamedTuple):
 
 
 def issuers(ingress: Object) -> set[Issuer]:
-    """Return the issuers that cert-manager is told to ask for the certificates of an Ingress."""
+    """Return the issuers that cert-manager is configured to ask for the certificates of an Ingress."""
     given = annotations_of(ingress)
     return {Issuer(kind, given[key]) for kind, key in ISSUER_ANNOTATIONS.items() if given.get(key)}
 

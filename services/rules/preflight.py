@@ -119,7 +119,7 @@ def _answers(facts: Facts, upgrade: bool) -> list[Finding]:
     """Return what the API server has against the objects.
 
     A new namespace has no quota and no limits; those of the one that stood in for it do not count. On an upgrade, pods
-    make room for the new ones, and fields that cannot be changed are found by the apply, which knows ways on.
+    free capacity for the new ones, and fields that cannot be changed are found by the apply, which knows ways on.
     """
     ignored: set[str] = set()
     found: list[Finding] = []

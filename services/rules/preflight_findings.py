@@ -136,7 +136,7 @@ def binding_blocked(source: str, source_namespace: str, namespace: str) -> Findi
     return Finding(
         "warning", "preflight.binding_blocked", f"{source} accepts connections from {source_namespace} only",
         f"Its network policy blocks pods in {namespace}.",
-        f'Add {namespace} to "Further namespaces" of {source} (networkPolicy.namespaces).',
+        f'Add {namespace} to "Additional namespaces" of {source} (networkPolicy.namespaces).',
     )  # fmt: skip
 
 
@@ -190,7 +190,7 @@ def host_taken(address: str, name: str, kind: str = "Ingress") -> Finding:
     """Return the finding of a host name that another object has; `name` is empty for one of other namespaces."""
     by = f"The {kind} {name} of this namespace" if name else f"An {kind} of another namespace"
     return Finding(
-        "error", "preflight.host_taken", f"{address} is used already", f"{by} leads it to another service.",
+        "error", "preflight.host_taken", f"{address} is used already", f"{by} routes it to another service.",
         "Choose another domain, or remove it there first.", "domain",
     )  # fmt: skip
 
@@ -207,7 +207,7 @@ def gateway_missing(name: str) -> Finding:
 def gateway_closed(name: str, namespace: str) -> Finding:
     """Return the finding of a Gateway that leads nowhere in a namespace."""
     return Finding(
-        "error", "preflight.gateway_closed", f"The Gateway {name} takes no routes from {namespace}",
+        "error", "preflight.gateway_closed", f"The Gateway {name} accepts no routes from {namespace}",
         "The allowedRoutes of its listeners say which namespaces may use it.",
         "Choose another one, or have its owner let this namespace in.", "domain",
     )  # fmt: skip
@@ -216,7 +216,7 @@ def gateway_closed(name: str, namespace: str) -> Finding:
 def gateway_without_host(name: str, host: str, patterns: Iterable[str]) -> Finding:
     """Return the finding of a domain that no listener of a Gateway answers to."""
     return Finding(
-        "error", "preflight.gateway_without_host", f"The Gateway {name} does not answer to {host}",
+        "error", "preflight.gateway_without_host", f"The Gateway {name} does not serve {host}",
         f"For this namespace it has: {', '.join(patterns)}.",
         "Choose a domain among these, or another Gateway.", "domain",
     )  # fmt: skip
@@ -264,7 +264,7 @@ def load_balancer_missing(evidence: str) -> Finding:
 def capacity_exceeded(requested: str, free: str, nodes: int) -> Finding:
     """Return the finding of pods that fit on no set of nodes together; both amounts are texts with units."""
     return Finding(
-        "error", "preflight.no_room", "The cluster has not enough free capacity",
+        "error", "preflight.no_room", "The cluster does not have enough free capacity",
         f"The pods request {requested}; {free} are free on {nodes} nodes, and the pods do not fit on them together.",
         "Choose a smaller plan, fewer replicas, or a cluster with more free capacity.", "plan",
     )  # fmt: skip
@@ -353,8 +353,8 @@ def values_unusual(warnings: Iterable[tuple[str, str]]) -> Finding:
     named = [f"{path}: the chart's own value is {kind}" for path, kind in warnings]
     more = f"; and {len(named) - 5} more" if len(named) > 5 else ""
     return Finding(
-        "warning", "preflight.values_unusual", "Some values differ in kind from the chart's own",
-        f"{'; '.join(named[:5])}{more}.", "Check them: the chart does not say what it takes.",
+        "warning", "preflight.values_unusual", "Some values differ in type from the chart's own",
+        f"{'; '.join(named[:5])}{more}.", "Check them: the chart does not declare their types.",
     )  # fmt: skip
 
 
@@ -371,7 +371,7 @@ def data_not_stored(names: Sequence[str]) -> Finding:
     """Return the finding of StatefulSets whose data goes with each pod."""
     return Finding(
         "warning", "preflight.data_not_stored", "Its data is lost with each restart and upgrade",
-        f"The chart gives no volume to {', '.join(names[:5])}.",
+        f"The chart defines no volume for {', '.join(names[:5])}.",
         "Set a size for its storage, or turn its persistence on, in the values. Then it gets a volume.",
     )  # fmt: skip
 

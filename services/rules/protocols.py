@@ -93,7 +93,7 @@ _SNIPPETS = {
 
 
 def usual_login(protocol: str) -> Mapping[str, str]:
-    """Return the names that servers of a protocol know without being told."""
+    """Return the names that servers of a protocol know by default."""
     return _USUAL.get(protocol, {})
 
 

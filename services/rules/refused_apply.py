@@ -26,7 +26,7 @@ _FORBIDDEN = re.compile(
 
 @dataclass(frozen=True)
 class ApplyRefusal:
-    """Why it was not taken, in a person's words, with what helps beside the usual ways, best first."""
+    """Why it was rejected, in a person's words, with what helps beside the usual ways, best first."""
 
     title: str
     detail: str
@@ -47,7 +47,7 @@ def explain(code: str, title: str, message: str) -> ApplyRefusal:
 def _exists_already(kind: str, name: str, message: str) -> ApplyRefusal:
     other = _OTHER_RELEASE.search(message)
     if other:
-        detail = f"It is of the release {other[1]}, and two cannot share an object. Install under another name."
+        detail = f"It belongs to the release {other[1]}, and two cannot share an object. Install under another name."
         return ApplyRefusal(f"{kind} {name} belongs to another release", detail)
     adopt = {
         "action": ADOPT,

@@ -6,13 +6,13 @@ REMEDIES = {
     "capacity": "Free resources on the cluster, add a node, or choose a smaller plan.",
     "container": "Read the service's logs: the last lines before the container stopped tell why.",
     "container.out_of_memory": "Choose a larger plan, or raise the memory limit among the values.",
-    "image": "Look whether the registry answers and the image exists, then retry.",
-    "placement": "Look at the cluster's nodes: their taints, labels and volumes keep the pods off.",
-    "pod": "Look at the service's events, which name the pod and the node.",
+    "image": "Check that the registry answers and the image exists, then retry.",
+    "placement": "Check the cluster's nodes: their taints, labels and volumes keep the pods off.",
+    "pod": "Check the service's events, which name the pod and the node.",
     "quota": "Raise the quota of the namespace, or choose a smaller plan.",
     "release.missing": "Somebody removed the release from the cluster. Retry to install it again.",
     "objects.missing": "Somebody deleted parts of the service. Retry to create them again.",
-    "storage": "Look at the service's volumes and the cluster's storage classes.",
+    "storage": "Check the service's volumes and the cluster's storage classes.",
 }
 OTHER = "Open the service: its logs and events tell more."
 

@@ -16,8 +16,8 @@ SETTLE_SECONDS = 15 * 60  # what a round may take beside its commands
 
 
 @dataclass(frozen=True)
-class Live:
-    """A workload as it is now. `pods` are in the order in which they would be taken away, the first one last."""
+class LiveWorkload:
+    """A workload as it is now. `pods` are in the order in which they would be removed, the first one last."""
 
     kind: str
     replicas: int
@@ -91,7 +91,7 @@ class Round:
 
     @classmethod
     def of(cls, data: Mapping[str, Any]) -> Round:
-        """Return it back from data."""
+        """Return an instance from its stored data."""
         tasks = {key: tuple(Task.of(task) for task in data[key]) for key in ("first", "then")}
         lists = {key: tuple(data[key]) for key in ("leaving", "joining", "claims")}
         return cls(**{**data, **tasks, **lists})
@@ -107,7 +107,7 @@ def workload_of(entry: Mapping[str, Any], definition: Mapping[str, Any], release
     return expand(str(entry.get("workload") or "{fullname}"), commands.facts_of(definition, release))
 
 
-def live(obj: Object, pods: Sequence[Object]) -> Live:
+def live(obj: Object, pods: Sequence[Object]) -> LiveWorkload:
     """Return what a workload is now; a StatefulSet's pods have their names by number, others the ones they have."""
     spec = obj.get("spec") or {}
     replicas = pod_count(obj)
@@ -115,9 +115,9 @@ def live(obj: Object, pods: Sequence[Object]) -> Live:
         first = int((spec.get("ordinals") or {}).get("start") or 0)
         name = obj["metadata"]["name"]
         claims = tuple(t["metadata"]["name"] for t in spec.get("volumeClaimTemplates") or [])
-        return Live("StatefulSet", replicas, _numbered(name, first, replicas), first, claims)
+        return LiveWorkload("StatefulSet", replicas, _numbered(name, first, replicas), first, claims)
     ordered = sorted(pods, key=lambda p: (str(p["metadata"].get("creationTimestamp")), p["metadata"]["name"]))
-    return Live(str(obj.get("kind")), replicas, tuple(p["metadata"]["name"] for p in ordered))
+    return LiveWorkload(str(obj.get("kind")), replicas, tuple(p["metadata"]["name"] for p in ordered))
 
 
 def _numbered(name: str, first: int, count: int) -> tuple[str, ...]:
@@ -129,7 +129,7 @@ def plan(
     scaling: Sequence[Mapping[str, Any]],
     release: str,
     namespace: str,
-    now: Mapping[str, Live],
+    now: Mapping[str, LiveWorkload],
     wanted: Mapping[str, int],
     worked: Mapping[str, int] | None = None,
 ) -> list[Round]:
@@ -176,7 +176,7 @@ def _round(
     name: str,
     entry: Mapping[str, Any],
     workload: str,
-    live: Live,
+    live: LiveWorkload,
     change: tuple[int, int],
     numbers: Mapping[str, Any],
     place: CommandContext,
@@ -216,7 +216,7 @@ def _round(
 
 
 def unfinished_rounds(
-    rounds: Sequence[Round], states: Mapping[str, str], now: Mapping[str, Live], wanted: Mapping[str, int]
+    rounds: Sequence[Round], states: Mapping[str, str], now: Mapping[str, LiveWorkload], wanted: Mapping[str, int]
 ) -> list[Round]:
     """Return what an unfinished operation left to do: the rounds it applied, without what it did.
 
@@ -232,7 +232,7 @@ def unfinished_rounds(
     return found
 
 
-def _was_applied(one: Round, states: Mapping[str, str], now: Mapping[str, Live]) -> bool:
+def _was_applied(one: Round, states: Mapping[str, str], now: Mapping[str, LiveWorkload]) -> bool:
     """Return whether a round changed the number: by its own account, or by what is there after it had begun to."""
     if not one.applies:
         return bool(one.workload)  # the commands after an upgrade are computed again
@@ -259,13 +259,13 @@ def after_upgrade(tasks: Sequence[Task]) -> Round:
 
 
 __all__ = [
-    "Live",
+    "LiveWorkload",
     "Round",
     "Workload",
     "after_upgrade",
     "is_guided",
-    "unfinished_rounds",
     "live",
     "plan",
+    "unfinished_rounds",
     "workload_of",
 ]

@@ -15,7 +15,7 @@ from services.rules.alerting.alert_rules import Rule, ServiceScope, of_objects, 
 from services.selectors.effective_values import plan_values
 
 VERSION_COLUMNS = ("id", "package_id", "version", "digest", "definition", "values", "plans")
-METRICS_OFF = "Switch Metrics on in the values of the service: this rule reads the numbers that it offers then."
+METRICS_OFF = "Switch Metrics on in the values of the service: this rule reads the metrics that it then exposes."
 
 
 def watched(cluster: Cluster) -> list[Service]:

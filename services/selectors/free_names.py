@@ -30,7 +30,7 @@ def lock_namespace(cluster: Cluster, namespace: str) -> None:
 def name_conflict(
     cluster: Cluster, namespace: str, names: Sequence[str], apart_from: Collection[UUID] = (), *, waiting: bool = True
 ) -> errors.ServiceNameTaken | None:
-    """Return why one of the names cannot be taken, None when all are free; no other organization's data is named.
+    """Return why one of the names cannot be used, None when all are free; no other organization's data is named.
 
     By another registration a name is taken once it has a release and, with `waiting`, while an operation on it is
     under way: an install that was refused holds it only among the services of its own registration.

@@ -14,12 +14,12 @@ from services.selectors.alert_rules import METRICS_OFF, offers_metrics, rules_of
 from services.selectors.monitoring import endpoint_of, neighbours
 
 STALE = timedelta(minutes=3)
-NO_STATE_METRICS = "This rule reads numbers of kube-state-metrics, which the package monitoring does not collect."
-NO_RULES = "The package brings no alert rules. You are still told when the service fails."
-SIMULATED = "This is a practice cluster: its numbers are simulated, so no alert rule is evaluated."
+NO_STATE_METRICS = "This rule reads metrics of kube-state-metrics, which the package monitoring does not collect."
+NO_RULES = "The package brings no alert rules. You are still notified when the service fails."
+SIMULATED = "This is a practice cluster: its metrics are simulated, so no alert rule is evaluated."
 NOT_INSTALLED = "This cluster has no monitoring, so the alert rules of the package are not evaluated."
 WAITING = "The rules are evaluated for the first time within a minute."
-UNREACHABLE = "Prometheus does not answer, so nobody knows which rules hold."
+UNREACHABLE = "Prometheus does not answer, so the state of the rules is unknown."
 
 
 def rule_states(service: Service) -> dict[str, Any]:

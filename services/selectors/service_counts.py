@@ -20,7 +20,7 @@ MAX_ROWS = 100  # of each kind that are named
 def totals(organization: Organization) -> dict[str, list[dict[str, Any]]]:
     """Return {clusters, packages, namespaces, labels}, each with its present services, by verdict or as a number.
 
-    Clusters without services are among them: they have room for the next one.
+    Clusters without services are among them: they have capacity for the next one.
     """
     rows = Service.objects.filter(organization=organization, state=ServiceState.PRESENT)
     on_cluster = _counts_by(rows.values("cluster_id", "verdict").annotate(n=Count("pk")), "cluster_id")

@@ -119,7 +119,7 @@ def _alerts(service: Service, start: datetime, end: datetime) -> list[Entry]:
 
 
 def _sightings(service: Service, start: datetime, end: datetime, kinds: Collection[str]) -> list[Entry]:
-    """Return what the cluster told, grouped by reason and part of the span; a group begins when its first was told."""
+    """Return the cluster's events, grouped by reason and part of the span; a group begins at its first event."""
     seconds = max((end - start).total_seconds() / PARTS, 60)
     rows = Sighting.objects.filter(service=service, kind__in=kinds, at__range=(start, end))
     part = Cast(Floor(Extract("at", "epoch") / seconds), BigIntegerField())

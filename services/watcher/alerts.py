@@ -29,7 +29,7 @@ async def evaluate_as_fallback() -> None:
 
 
 def evaluate_when_late() -> None:
-    """Evaluate alerts and send what is due, unless a worker did so lately."""
+    """Evaluate alerts and send what is due, unless a worker did so recently."""
     close_old_connections()
     try:
         if selectors.is_evaluation_late():
@@ -39,7 +39,7 @@ def evaluate_when_late() -> None:
 
 
 def _evaluate() -> None:
-    """Do it. The sources and the ways of sending are loaded only now: they take memory, and most watchers need none."""
+    """Evaluate and send. Sources and senders are imported only now: they take memory, and most watchers need none."""
     from anywhere.alerts import portal  # noqa: F401
     from anywhere.alerts.operations import evaluate, outbox
     from anywhere.clusters import observations as clusters  # noqa: F401

@@ -14,7 +14,7 @@ class Intervals:
     probe: float = 10.0  # between probes of a cluster
     probe_timeout: float = 5.0
     probe_retry: float = 2.0  # before a cluster that did not answer is probed once more
-    reconnect: float = 3.0  # before an unreachable cluster is tried again
+    reconnect: float = 3.0  # before an unreachable cluster is retried
     batch_delay: float = 0.1  # changes that come together are evaluated together
     recheck_interval: float = 3.0  # for services that are not well: time alone changes some verdicts
     mark_observed: float = 60.0  # between marks that services are watched without a gap

@@ -31,13 +31,13 @@ def restarts(before: Kept | None, pod: Kept) -> list[dict[str, Any]]:
 def _event(pod: Kept, container: str, number: int, times: int, ended: Mapping[str, Any]) -> dict[str, Any]:
     meta, code = pod["metadata"], number_at(ended, "exitCode")
     reason = text_at(ended, "reason")
-    how = f" after it had ended with code {code}" if ended else ""
+    how = f" after it exited with code {code}" if ended else ""
     why = f" ({reason})" if reason not in ("", "Error", "Completed") else ""
     return {
         "metadata": {"uid": f"{meta.get('uid')}/{number}/{container}"},
         "type": "Normal" if ended and code == 0 else "Warning",
         "reason": reason or "Restarted",
-        "message": f"Container {container} was started again{how}{why}.",
+        "message": f"Container {container} was restarted{how}{why}.",
         "lastTimestamp": ended.get("finishedAt") or format_time(datetime.now(UTC), numeric_offset=True),
         "count": times,
         "involvedObject": {"kind": "Pod", "name": meta["name"]},

@@ -105,7 +105,7 @@ def write_health(updates: Sequence[HealthUpdate]) -> None:
         known = set(Service.objects.filter(pk__in=[f.service for f in changed]).values_list("pk", flat=True))
         Sighting.objects.bulk_create([_sighting(f) for f in changed if f.service in known])
     if any(update.is_urgent for update in updates):
-        changes.hurry()
+        changes.notify_streams()
 
 
 def _sighting(update: HealthUpdate) -> Sighting:

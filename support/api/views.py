@@ -199,7 +199,7 @@ class ProviderSupportLogs(ApiView):
     @extend_schema(
         operation_id="providers_support_logs",
         parameters=[
-            OpenApiParameter("previous", bool, description="Of each container the run before its last restart.")
+            OpenApiParameter("previous", bool, description="Logs of each container's run before its last restart.")
         ],
         responses=LogsOut,
     )

@@ -30,12 +30,12 @@ def serve(told: dict[str, Any], port: int) -> None:
     from aiohttp import web
 
     django.setup()
-    from anywhere.gate.agents import Expected
+    from anywhere.gate.agents import ExpectedAgent
     from anywhere.kubernetes.access import ClusterAccess
     from anywhere.web import tunnels
 
     access = ClusterAccess(told["server"], told["ca"].encode(), tls_server_name=told["name"])
-    expected = Expected(access, frozenset({told["user"]}))
+    expected = ExpectedAgent(access, frozenset({told["user"]}))
     tunnels.expected_agent = lambda _: expected
     tunnels.without_agent = lambda _: set()
     app = web.Application()

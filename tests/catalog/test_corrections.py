@@ -144,7 +144,7 @@ def test_a_corrected_default_is_that_of_new_services_only(web, publisher, owner)
         ({"address": {"service": "{release}-db", "port": 80}}, "address", "{release}-db"),
         ({"address": {"service": "{release}-web", "port": 81}}, "address", "81"),
         ({"login": {"password": {"secret": "{release}-web", "key": "pw"}}}, "login", "pw"),
-        ({"icon": "<svg onload=alert(1)>"}, "icon", "no SVG"),
+        ({"icon": "<svg onload=alert(1)>"}, "icon", "SVG"),
     ],
 )
 def test_what_the_chart_has_no_place_for_is_refused_at_its_place(web, publisher, corrections, place, why):

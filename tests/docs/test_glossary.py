@@ -17,13 +17,13 @@ from tests.docs.pages import ROOT, name
 APPS = ("platform/anywhere", "catalog", "metering", "rollouts", "services", "support")
 CHARTS = ROOT / "helm-charts"
 REGISTER = r"\bregist(er|ers|ered|ering|ration|rations)\b"
-TRY_AGAIN = r"\btry again\b"
+TRY_AGAIN = r"\btr(y|ies|ied|ying) again\b"
 LOOK_AFTER = r"\blook(s|ed|ing)? after\b"  # adopt a release, acknowledge an alert, maintain a package
 OTHER_MEANINGS = {"register a cluster"}  # what people may type into the palette
 TEXT_KEYS = {"title", "summary", "description", "reason", "way", "help", "danger", "creates", "notes"}
 MACHINES = re.compile(
     r"node (port|labels)|port of (every node|the cluster’s nodes)|nodes? of the cluster|the node has free"
-    r"|nodes with these labels|disk of the node|a lost node|certificates of nodes",
+    r"|nodes with these labels|disk of the node|a lost node|failed nodes",
     re.I,
 )
 

@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from rollouts.rules.outcomes import Seen, UpgradeOutcome, assess
+from rollouts.rules.outcomes import UpgradeObservation, UpgradeOutcome, assess
 from rollouts.rules.progress import NextStep, RolloutCounts, free_places, next_step
 from rollouts.rules.shares import chosen, size
 from rollouts.rules.windows import is_open
@@ -70,38 +70,53 @@ def test_the_next_step(counts: RolloutCounts, is_last: bool, is_watched: bool, s
 @pytest.mark.parametrize(
     ("seen", "outcome"),
     [
-        (Seen(True, "running"), (UpgradeOutcome.UPGRADING, "")),
-        (Seen(True, "failed", ago(1), "image.not_found"), (UpgradeOutcome.FAILED, "image.not_found")),
-        (Seen(False, "failed", ago(1)), (UpgradeOutcome.FAILED, "operation.failed")),
-        (Seen(True, "failed", ago(1), "preflight.forbidden"), (UpgradeOutcome.LEFT, "")),  # the cluster is the cause
-        (Seen(False, "succeeded", ago(1)), (UpgradeOutcome.LEFT, "")),
-        (Seen(True, "cancelled", ago(1)), (UpgradeOutcome.LEFT, "")),
-        (Seen(True, "succeeded", ago(9)), (UpgradeOutcome.WATCHED, "")),
-        (Seen(True, "succeeded", ago(10)), (UpgradeOutcome.WORKS, "")),
+        (UpgradeObservation(True, "running"), (UpgradeOutcome.UPGRADING, "")),
+        (UpgradeObservation(True, "failed", ago(1), "image.not_found"), (UpgradeOutcome.FAILED, "image.not_found")),
+        (UpgradeObservation(False, "failed", ago(1)), (UpgradeOutcome.FAILED, "operation.failed")),
         (
-            Seen(True, "succeeded", ago(5), verdict="failed", since=ago(1), cause="container.exited"),
+            UpgradeObservation(True, "failed", ago(1), "preflight.forbidden"),
+            (UpgradeOutcome.LEFT, ""),
+        ),  # the cluster is the cause
+        (UpgradeObservation(False, "succeeded", ago(1)), (UpgradeOutcome.LEFT, "")),
+        (UpgradeObservation(True, "cancelled", ago(1)), (UpgradeOutcome.LEFT, "")),
+        (UpgradeObservation(True, "succeeded", ago(9)), (UpgradeOutcome.WATCHED, "")),
+        (UpgradeObservation(True, "succeeded", ago(10)), (UpgradeOutcome.WORKS, "")),
+        (
+            UpgradeObservation(True, "succeeded", ago(5), verdict="failed", since=ago(1), cause="container.exited"),
             (UpgradeOutcome.FAILED, "container.exited"),
         ),
-        (Seen(True, "succeeded", ago(5), verdict="degraded", since=ago(1)), (UpgradeOutcome.FAILED, "health.degraded")),
         (
-            Seen(True, "succeeded", ago(5), verdict="degraded", since=ago(0.1)),
+            UpgradeObservation(True, "succeeded", ago(5), verdict="degraded", since=ago(1)),
+            (UpgradeOutcome.FAILED, "health.degraded"),
+        ),
+        (
+            UpgradeObservation(True, "succeeded", ago(5), verdict="degraded", since=ago(0.1)),
             (UpgradeOutcome.WATCHED, ""),
         ),  # for a moment
-        (Seen(True, "succeeded", ago(0.1), verdict="degraded", since=ago(3)), (UpgradeOutcome.WATCHED, "")),
-        (Seen(True, "succeeded", ago(10), verdict="failed", since=ago(0.1)), (UpgradeOutcome.WATCHED, "")),
         (
-            Seen(True, "succeeded", ago(5), was_healthy=False, verdict="failed", since=ago(3)),
+            UpgradeObservation(True, "succeeded", ago(0.1), verdict="degraded", since=ago(3)),
             (UpgradeOutcome.WATCHED, ""),
         ),
         (
-            Seen(True, "succeeded", ago(10), was_healthy=False, verdict="failed", since=ago(30)),
+            UpgradeObservation(True, "succeeded", ago(10), verdict="failed", since=ago(0.1)),
+            (UpgradeOutcome.WATCHED, ""),
+        ),
+        (
+            UpgradeObservation(True, "succeeded", ago(5), was_healthy=False, verdict="failed", since=ago(3)),
+            (UpgradeOutcome.WATCHED, ""),
+        ),
+        (
+            UpgradeObservation(True, "succeeded", ago(10), was_healthy=False, verdict="failed", since=ago(30)),
             (UpgradeOutcome.WORKS, ""),
         ),
-        (Seen(True, "succeeded", ago(12), verdict="unknown", since=ago(11)), (UpgradeOutcome.WATCHED, "")),
-        (Seen(True, "succeeded", ago(20), verdict="unknown", since=ago(19)), (UpgradeOutcome.LEFT, "")),
+        (
+            UpgradeObservation(True, "succeeded", ago(12), verdict="unknown", since=ago(11)),
+            (UpgradeOutcome.WATCHED, ""),
+        ),
+        (UpgradeObservation(True, "succeeded", ago(20), verdict="unknown", since=ago(19)), (UpgradeOutcome.LEFT, "")),
     ],
 )
-def test_what_became_of_an_upgrade(seen: Seen, outcome: tuple[UpgradeOutcome, str]) -> None:
+def test_what_became_of_an_upgrade(seen: UpgradeObservation, outcome: tuple[UpgradeOutcome, str]) -> None:
     assert assess(seen, NOW, WATCH) == outcome
 
 
@@ -130,6 +145,8 @@ def test_the_window_of_updates(window: dict[str, object] | None, now: datetime, 
 
 
 def test_a_service_that_is_sick_after_somebody_changed_it_says_nothing_of_the_version() -> None:
-    seen = Seen(has_version=True, operation="succeeded", finished_at=ago(5), verdict="failed", since=ago(2))
+    seen = UpgradeObservation(
+        has_version=True, operation="succeeded", finished_at=ago(5), verdict="failed", since=ago(2)
+    )
     assert assess(seen, NOW, WATCH)[0] == UpgradeOutcome.FAILED
     assert assess(replace(seen, is_touched=True), NOW, WATCH) == (UpgradeOutcome.LEFT, "")

@@ -32,11 +32,11 @@ from anywhere.kubernetes.gateway import (
     MANAGER,
     MERGE_PATCH,
     AccountToken,
+    ExecResult,
     KubernetesVersion,
     Lines,
     Object,
     Objects,
-    Ran,
     Ref,
 )
 from anywhere.kubernetes.kinds import RESOURCES, resource_for
@@ -44,7 +44,7 @@ from practice import simulated
 
 Key = tuple[str, str, str, str]  # apiVersion, kind, namespace, name
 Renderer = Callable[[ReleaseRequest], list[Object]]
-Commands = Callable[[str, str, list[str]], simulated.Pretended]  # namespace, pod, command
+Commands = Callable[[str, str, list[str]], simulated.SimulatedResult]  # namespace, pod, command
 HttpService = Callable[[str, Mapping[str, str]], Any]  # path, query
 
 
@@ -52,9 +52,9 @@ def _now() -> str:
     return datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
-def simple_commands(namespace: str, pod: str, command: list[str]) -> simulated.Pretended:
+def simple_commands(namespace: str, pod: str, command: list[str]) -> simulated.SimulatedResult:
     """Return what a command says: a few shell words do what they say, any other program counts as done."""
-    return simulated.pretend(command)
+    return simulated.simulate(command)
 
 
 def simple_render(request: ReleaseRequest) -> list[Object]:
@@ -336,7 +336,7 @@ class FakeKubernetes:
         container: str | None = None,
         seconds: float = 60.0,
         on_line: Callable[[str], None] | None = None,
-    ) -> Ran:
+    ) -> ExecResult:
         """Return what `commands` of the cluster answers; the pod must be there and have the container."""
         self._enter("run", f"{namespace}/{pod} {' '.join(command)}")
         found = self.get(Ref("v1", "Pod", pod, namespace))
@@ -353,7 +353,7 @@ class FakeKubernetes:
         if done.seconds > seconds:
             raise CommandTimedOut(f"The command did not end within {seconds:g} seconds.", output=output)
         errors = "".join(text for stream, text in done.output if stream == simulated.STDERR)
-        return Ran(done.exit_code, output, errors=errors)
+        return ExecResult(done.exit_code, output, errors=errors)
 
     def ask_service(
         self,
@@ -450,7 +450,7 @@ class FakeHelm:
     def warm_up(self, request: ReleaseRequest) -> None:
         """Return: a fake needs no time to begin."""
 
-    def install_or_upgrade(self, request: ReleaseRequest, is_hopeless: Callable[[], bool] = h.never) -> Release:
+    def install_or_upgrade(self, request: ReleaseRequest, should_abort: Callable[[], bool] = h.never) -> Release:
         """Return the new revision, its objects stored."""
         self._enter("install_or_upgrade", request.release)
         with self.cluster.lock:
@@ -598,11 +598,11 @@ class SlowHelm(FakeHelm):
 
     seconds: float = 1.0
 
-    def install_or_upgrade(self, request: ReleaseRequest, is_hopeless: Callable[[], bool] = h.never) -> Release:
+    def install_or_upgrade(self, request: ReleaseRequest, should_abort: Callable[[], bool] = h.never) -> Release:
         """Return the new revision after some seconds; a stop leaves a failed revision, as Helm does."""
         ends = time.monotonic() + self.seconds
         while time.monotonic() < ends:
-            if self.cancelled() or is_hopeless():
+            if self.cancelled() or should_abort():
                 kept = self._kept(request.release, request.namespace)
                 number = kept[-1].revision + 1 if kept else 1
                 kept.append(
@@ -612,7 +612,7 @@ class SlowHelm(FakeHelm):
                 )
                 raise Stopped("The operation was stopped.")
             time.sleep(0.02)
-        return super().install_or_upgrade(request, is_hopeless)
+        return super().install_or_upgrade(request, should_abort)
 
 
 class FakeConnector:

@@ -82,7 +82,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the alert with who was told. */
+        /** @description Return the alert with who was notified. */
         get: operations["alerts_show"];
         put?: never;
         post?: never;
@@ -1484,7 +1484,7 @@ export interface paths {
         get: operations["prices_show"];
         put?: never;
         post?: never;
-        /** @description Remove a price that does not hold yet; who may set one does it. */
+        /** @description Remove a price that is not in effect yet; who may set one does it. */
         delete: operations["prices_remove"];
         options?: never;
         head?: never;
@@ -1987,7 +1987,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Go on with a paused rollout, with the same services. */
+        /** @description Continue a paused rollout, with the same services. */
         post: operations["rollouts_continue"];
         delete?: never;
         options?: never;
@@ -2021,7 +2021,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Offer the version to nobody until it goes on. An owner does it. */
+        /** @description Offer the version to nobody until it continues. An owner does it. */
         post: operations["rollouts_pause"];
         delete?: never;
         options?: never;
@@ -2108,7 +2108,7 @@ export interface paths {
         /** @description Return the name of the channel. */
         get: operations["services_channel"];
         put?: never;
-        /** @description Follow a channel of the package: its versions are offered as upgrades, and nothing is applied by itself. */
+        /** @description Follow a channel of the package: its versions are offered as upgrades, never applied automatically. */
         post: operations["services_follow_channel"];
         delete?: never;
         options?: never;
@@ -2214,7 +2214,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * @description Return the ports of a service that can be brought to one's own machine, and the clients that its package names.
+         * @description Return the ports of a service that can be forwarded to the local machine, and the clients that its package names.
          *
          *     A WebSocket at `services/{id}/forward/?endpoint=NAME` is one TCP connection to it, also with `node` where a port has
          *     one, and with a `session` (a UUID) for all connections that the audit trail counts as one. The manual has its messages.
@@ -2504,7 +2504,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that goes back. */
+        /** @description Return the rollback operation. */
         post: operations["services_rollback"];
         delete?: never;
         options?: never;
@@ -2573,7 +2573,7 @@ export interface paths {
         };
         /**
          * @description Return what happened to a service in a span of time, newest first: health, operations, alerts (also those of its whole
-         *     cluster), what the cluster told, and restarts of containers. Events of one reason that came close together are one entry
+         *     cluster), Kubernetes events, and restarts of containers. Events of one reason that came close together are one entry
          *     with their number. Of health, operations, alerts, and events with restarts there are at most 300 entries each; `cut`
          *     names the kinds that had more: ask for a shorter span.
          *
@@ -2613,7 +2613,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return whether updates are installed by themselves, and what became of the last one that was rolled out. */
+        /** @description Return whether updates are installed automatically, and what became of the last one that was rolled out. */
         get: operations["services_updates"];
         put?: never;
         /** @description Choose whether updates are installed automatically in your name, or you are only notified of them. */
@@ -2789,7 +2789,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that deletes the volume and its data for good. */
+        /** @description Return the operation that deletes the volume and its data permanently. */
         post: operations["volumes_delete"];
         delete?: never;
         options?: never;
@@ -2808,7 +2808,7 @@ export interface components {
             mode: components["schemas"]["ModeEnum"];
             namespace: string | null;
             limits: string[];
-            /** @description The account was created by an earlier portal, with other rights; a new credential gives it today's. */
+            /** @description The account was created by an earlier portal, with other rights; a new credential updates them. */
             outdated: boolean;
         };
         /** @description What a person may change of their account. */
@@ -2896,7 +2896,7 @@ export interface components {
             unsteady: boolean;
             readonly metrics: components["schemas"]["AlertMetrics"] | null;
         };
-        /** @description An alert with who was told. */
+        /** @description An alert with who was notified. */
         AlertDetail: {
             /** Format: uuid */
             id: string;
@@ -3107,7 +3107,7 @@ export interface components {
             plan?: string;
             version?: string;
             /**
-             * @description With another plan: keep the sizes that stand in the service's own values, or take those of the plan.
+             * @description With another plan: keep the sizes in the service's own values, or use those of the plan.
              * @default keep
              */
             sizes: components["schemas"]["SizesEnum"];
@@ -3133,7 +3133,7 @@ export interface components {
             generation: number;
             edits: components["schemas"]["Edit"][];
         };
-        /** @description What changed after a moment, by ids; with `everything` read all lists again. Go on with `id`. */
+        /** @description What changed after a moment, by ids; with `everything` read all lists again. Continue from `id`. */
         Changes: {
             id: string;
             everything: boolean;
@@ -3142,7 +3142,7 @@ export interface components {
             stacks: string[];
             clusters: string[];
             alerts: string[];
-            /** @description Services of which their cluster has told something new. */
+            /** @description Services with new Kubernetes events. */
             events: string[];
             /** @description Of the organization's providers. */
             rollouts: string[];
@@ -3257,7 +3257,7 @@ export interface components {
         };
         /** @enum {string} */
         ChecksEnum: "provenance" | "cosign";
-        /** @description Whether updates are installed by themselves, and when. */
+        /** @description Whether updates are installed automatically, and when. */
         ChooseUpdatesRequest: {
             automatic: boolean;
             window?: components["schemas"]["UpdateWindowRequest"] | null;
@@ -3462,7 +3462,7 @@ export interface components {
             /** @default  */
             message: string;
         };
-        /** @description The name of the volume, typed, for its data goes for good. */
+        /** @description The name of the volume, typed, for its data is deleted permanently. */
         DeleteVolumeRequest: {
             confirm: string;
         };
@@ -3615,7 +3615,7 @@ export interface components {
         FieldCorrectionRequest: {
             /** @description Such as auth.password. */
             path: string;
-            /** @description False takes it off the form. */
+            /** @description False hides it from the form. */
             ask?: boolean;
             label?: string;
             help?: string;
@@ -3712,7 +3712,7 @@ export interface components {
             results: components["schemas"]["Gateway"][];
             preferred: string;
         };
-        /** @description What is seen. */
+        /** @description The health verdict. */
         Health: {
             verdict: components["schemas"]["VerdictEnum"];
             reason: string;
@@ -3918,10 +3918,10 @@ export interface components {
             operation: string | null;
             /**
              * Format: uuid
-             * @description The operation by which the portal took it back.
+             * @description The operation by which the portal rolled it back.
              */
             rollback: string | null;
-            /** @description The revision to go back to, when it failed. */
+            /** @description The revision to roll back to, when it failed. */
             revision: number | null;
         };
         /** @enum {string} */
@@ -4370,7 +4370,7 @@ export interface components {
             id: string;
             kind: string;
             summary: string;
-            /** @description The state of the subject that it brings about; 0 where none is. */
+            /** @description The generation of the subject that it applies; 0 if there is none. */
             generation: number;
             changes: components["schemas"]["FieldChange"][] | null;
             state: components["schemas"]["OperationStateEnum"];
@@ -4391,7 +4391,7 @@ export interface components {
             parent: string | null;
             /**
              * Format: uuid
-             * @description The newer request that took its place.
+             * @description The newer request that superseded it.
              */
             superseded_by: string | null;
             /** @description Return whether what was asked for has been applied, whether or not it works. */
@@ -4722,7 +4722,7 @@ export interface components {
             plan?: string;
             version?: string;
             /**
-             * @description With another plan: keep the sizes that stand in the service's own values, or take those of the plan.
+             * @description With another plan: keep the sizes in the service's own values, or use those of the plan.
              * @default keep
              */
             sizes: components["schemas"]["SizesEnum"];
@@ -4750,7 +4750,7 @@ export interface components {
             plan?: string;
             version?: string;
             /**
-             * @description With another plan: keep the sizes that stand in the service's own values, or take those of the plan.
+             * @description With another plan: keep the sizes in the service's own values, or use those of the plan.
              * @default keep
              */
             sizes: components["schemas"]["SizesEnum"];
@@ -4818,13 +4818,13 @@ export interface components {
         PracticeRequest: {
             name?: string;
         };
-        /** @description What a practice cluster was told to do. */
+        /** @description The current simulation settings of a practice cluster. */
         PracticeSettings: {
             fail: (components["schemas"]["FailEnum"] | components["schemas"]["NullEnum"]) | null;
             /** Format: double */
             ready_seconds: number;
         };
-        /** @description What a practice cluster is told to do. */
+        /** @description The simulation settings of a practice cluster. */
         PracticeSettingsRequest: {
             fail?: (components["schemas"]["FailEnum"] | components["schemas"]["NullEnum"]) | null;
             /** Format: double */
@@ -5143,7 +5143,7 @@ export interface components {
         /** @description How a repository is read. */
         RefreshRequest: {
             /**
-             * @description Take the list also when more than half of the packages are gone.
+             * @description Accept the list even if more than half of the packages are gone.
              * @default false
              */
             accept_removals: boolean;
@@ -5200,7 +5200,7 @@ export interface components {
         /**
          * @description What an uninstall would do: `data` is kept unless its deletion is asked for; `deleted` and `kept` in any case.
          *
-         *     `is_current` is false where the cluster could not be read and what was seen last is told.
+         *     `is_current` is false where the cluster could not be read and the last known state is returned.
          */
         Removal: {
             deleted: components["schemas"]["RemovalItem"][];
@@ -5264,7 +5264,7 @@ export interface components {
         };
         /** @description What changes of a repository; what is left out stays. */
         RepositoryChangeRequest: {
-            /** @description Asked in place of the address. */
+            /** @description Used instead of the address. */
             mirror?: string;
             /** @description The charts of a registry that does not list them. */
             charts?: string[];
@@ -5275,7 +5275,7 @@ export interface components {
             ca?: string;
             /** @description For a registry without TLS. */
             plain_http?: boolean;
-            /** @description Another host that gets user and password, where a registry has people signed in. */
+            /** @description The registry's authentication host, which also gets user and password. */
             auth_host?: string;
             /** @description A PGP public key, or that of cosign. With it, only charts signed by it are installed. */
             verification_key?: string;
@@ -5311,7 +5311,7 @@ export interface components {
              */
             added: number;
             /**
-             * @description Versions whose archive is another one now.
+             * @description Versions whose archive has changed.
              * @default 0
              */
             changed: number;
@@ -5330,14 +5330,14 @@ export interface components {
             /** @default [] */
             refusals: components["schemas"]["RefusedVersion"][];
             /**
-             * @description Why the list of before was kept.
+             * @description Why the previous list was kept.
              * @default
              */
             kept: string;
         };
         /** @description A repository to be added. */
         RepositoryRequest: {
-            /** @description Asked in place of the address. */
+            /** @description Used instead of the address. */
             mirror?: string;
             /** @description The charts of a registry that does not list them. */
             charts?: string[];
@@ -5348,7 +5348,7 @@ export interface components {
             ca?: string;
             /** @description For a registry without TLS. */
             plain_http?: boolean;
-            /** @description Another host that gets user and password, where a registry has people signed in. */
+            /** @description The registry's authentication host, which also gets user and password. */
             auth_host?: string;
             /** @description A PGP public key, or that of cosign. With it, only charts signed by it are installed. */
             verification_key?: string;
@@ -5413,7 +5413,7 @@ export interface components {
         RoleRequest: {
             role: components["schemas"]["RoleEnum"];
         };
-        /** @description The revision to go back to. */
+        /** @description The revision to roll back to. */
         RollbackRequest: {
             revision: number;
         };
@@ -5427,7 +5427,7 @@ export interface components {
             state: components["schemas"]["RolloutStateEnum"];
             stop_reason: components["schemas"]["StopReasonEnum"] | components["schemas"]["BlankEnum"];
             stages: number[];
-            /** @description The place of the present one in `stages`, from 0. */
+            /** @description The index of the current stage in `stages`, from 0. */
             stage: number;
             /** Format: date-time */
             stage_since: string;
@@ -5524,7 +5524,7 @@ export interface components {
             values: (number | null)[];
             limit: boolean;
         };
-        /** @description An installed service: what was asked for, what is being done, what is seen. */
+        /** @description An installed service: its desired state, latest operation and health. */
         Service: {
             /** Format: uuid */
             id: string;
@@ -5617,7 +5617,7 @@ export interface components {
         /** @description A port of a Service. */
         ServicePort: {
             port: number;
-            /** @description Empty when nothing tells. */
+            /** @description Empty when unknown. */
             protocol: string;
         };
         /** @enum {string} */
@@ -5724,7 +5724,7 @@ export interface components {
             service: string;
             port: number;
             protocol: string;
-            /** @description Who says it. */
+            /** @description The source of this information. */
             by: components["schemas"]["ByEnum"];
         };
         /** @description What the Connect page of a service will have, and what there is to choose from. */
@@ -5737,7 +5737,7 @@ export interface components {
         /** @description The login. */
         ShownLogin: {
             entries: components["schemas"]["LoginEntry"][];
-            /** @description Who says it. */
+            /** @description The source of this information. */
             by: components["schemas"]["ByEnum"];
         };
         /** @description What a provider sees of a service that it was asked about: no values, no names of people, no secrets. */
@@ -5855,7 +5855,7 @@ export interface components {
         StackPatchRequest: {
             plan?: string;
             /**
-             * @description With another plan: keep the sizes that stand in the service's own values, or take those of the plan.
+             * @description With another plan: keep the sizes in the service's own values, or use those of the plan.
              * @default keep
              */
             sizes: components["schemas"]["SizesEnum"];
@@ -5909,7 +5909,7 @@ export interface components {
              */
             watch_minutes: number;
             /**
-             * @description So many failures stop it. No more upgrades are under way at once than may still fail.
+             * @description This many failures stop it. No more upgrades are under way at once than may still fail.
              * @default 3
              */
             max_failures: number;
@@ -5929,13 +5929,13 @@ export interface components {
             finished_at: string | null;
             detail: string;
             /**
-             * @description What an administrator of the cluster applies for the step to go on.
+             * @description What an administrator of the cluster applies for the step to continue.
              * @default
              */
             manifest: string;
             /**
              * Format: uuid
-             * @description The operation that carries the step out.
+             * @description The operation that runs the step.
              */
             operation: string | null;
         };
@@ -6052,7 +6052,7 @@ export interface components {
             /** Format: date-time */
             from: string;
         };
-        /** @description Something that happened. `until` is null while it goes on, and where it had not ended at the end of the span. */
+        /** @description Something that happened. `until` is null while it lasts, and where it had not ended at the end of the span. */
         TimelineEntry: {
             id: string;
             kind: components["schemas"]["TimelineEntryKindEnum"];
@@ -6161,7 +6161,7 @@ export interface components {
             /** @default  */
             confirm: string;
             /**
-             * @description Although others are bound to it.
+             * @description Even if other services are bound to it.
              * @default false
              */
             force: boolean;
@@ -6194,7 +6194,7 @@ export interface components {
             automatic: boolean;
             window: components["schemas"]["UpdateWindow"] | null;
             allowed_by: string | null;
-            /** @description Why nothing is installed by itself although it may. */
+            /** @description Why nothing is installed automatically although that is allowed. */
             problem: string;
             last: components["schemas"]["LastOffer"] | null;
         };
@@ -6482,7 +6482,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -6514,7 +6514,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -6643,7 +6643,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -6807,11 +6807,11 @@ export interface operations {
                 cursor?: string;
                 /** @description One card for all packages of a name, with the number of publishers. */
                 grouped?: boolean;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description The packages of exactly this name, of all their publishers. */
                 name?: string;
-                /** @description Words to search for; typing errors are forgiven. */
+                /** @description Words to search for; typos are tolerated. */
                 q?: string;
                 sort?: "name" | "newest" | "popular" | "relevance";
             };
@@ -6877,7 +6877,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -6917,7 +6917,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -6951,7 +6951,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -7054,7 +7054,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -7092,7 +7092,7 @@ export interface operations {
     packages_icon: {
         parameters: {
             query?: {
-                /** @description Anything; another one is not answered from a cache. */
+                /** @description Any value; a new one bypasses caches. */
                 v?: string;
             };
             header?: never;
@@ -7127,7 +7127,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -7161,7 +7161,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -7263,7 +7263,7 @@ export interface operations {
     packages_release_notes: {
         parameters: {
             query?: {
-                /** @description The version that one has; all before `until` without it. */
+                /** @description The installed version; all before `until` without it. */
                 after?: string;
                 /** @description The version to upgrade to; the newest without it. */
                 until?: string;
@@ -7299,7 +7299,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -7476,7 +7476,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
             };
             path: {
@@ -7546,7 +7546,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -7813,7 +7813,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -7882,7 +7882,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -8059,7 +8059,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -8128,7 +8128,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -8168,7 +8168,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -8230,7 +8230,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -8269,7 +8269,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -8399,7 +8399,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -8437,7 +8437,7 @@ export interface operations {
     operations_events: {
         parameters: {
             query?: {
-                /** @description The `seq` of the last event one has. */
+                /** @description The `seq` of the last event received. */
                 after?: number;
                 /** @description The most events of a page, 500 when left out; a stream has all. */
                 limit?: number;
@@ -8475,7 +8475,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -8507,7 +8507,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -8614,7 +8614,7 @@ export interface operations {
                 cluster?: string[];
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id. May be repeated. */
                 service?: string[];
@@ -8691,7 +8691,7 @@ export interface operations {
                 actor?: string[];
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description Words that must all be found in who did it, what was done, the name it was done to, or the detail. May be repeated. */
                 q?: string[];
@@ -8760,7 +8760,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -8794,7 +8794,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -8834,7 +8834,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 q?: string;
             };
@@ -8869,7 +8869,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -8942,7 +8942,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -9045,7 +9045,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -9118,7 +9118,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -9158,7 +9158,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -9193,7 +9193,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -9227,7 +9227,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -9369,7 +9369,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -9403,7 +9403,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -9446,7 +9446,7 @@ export interface operations {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
                 kind?: "adopt" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "retry" | "rollback" | "scale" | "uninstall" | "uninstall_stack";
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
                 service?: string;
@@ -9490,7 +9490,7 @@ export interface operations {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
                 kind?: "adopt" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "retry" | "rollback" | "scale" | "uninstall" | "uninstall_stack";
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
                 service?: string;
@@ -9560,7 +9560,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
             };
             path: {
@@ -9598,7 +9598,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -9632,7 +9632,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -9674,9 +9674,9 @@ export interface operations {
                 cluster?: string[];
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description `name=value`, or a name alone for any value. Those of different names must all fit. May be repeated. */
+                /** @description `name=value`, or a name alone for any value. Those of different names must all match. May be repeated. */
                 label?: string[];
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description Name. May be repeated. */
                 namespace?: string[];
@@ -9684,13 +9684,13 @@ export interface operations {
                 package?: string[];
                 /** @description Words that must all be found in the names of service, package, cluster, stack or namespace. May be repeated. */
                 q?: string[];
-                /** @description `severity` is worst first, `age` newest first; `-` turns it. */
+                /** @description `severity` is worst first, `age` newest first; `-` reverses the order. */
                 sort?: "-age" | "-cluster" | "-name" | "-package" | "-severity" | "age" | "cluster" | "name" | "package" | "severity";
                 /** @description Name or id. May be repeated. */
                 stack?: string[];
                 /** @description `present` when left out. May be repeated. */
                 state?: ("all" | "planned" | "present" | "uninstalled")[];
-                /** @description What is seen. May be repeated. */
+                /** @description The health verdict. May be repeated. */
                 verdict?: ("degraded" | "failed" | "healthy" | "progressing" | "suspended" | "unknown")[];
             };
             header?: never;
@@ -9724,7 +9724,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -9835,9 +9835,9 @@ export interface operations {
                 cluster?: string[];
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description `name=value`, or a name alone for any value. Those of different names must all fit. May be repeated. */
+                /** @description `name=value`, or a name alone for any value. Those of different names must all match. May be repeated. */
                 label?: string[];
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description Name. May be repeated. */
                 namespace?: string[];
@@ -9845,13 +9845,13 @@ export interface operations {
                 package?: string[];
                 /** @description Words that must all be found in the names of service, package, cluster, stack or namespace. May be repeated. */
                 q?: string[];
-                /** @description `severity` is worst first, `age` newest first; `-` turns it. */
+                /** @description `severity` is worst first, `age` newest first; `-` reverses the order. */
                 sort?: "-age" | "-cluster" | "-name" | "-package" | "-severity" | "age" | "cluster" | "name" | "package" | "severity";
                 /** @description Name or id. May be repeated. */
                 stack?: string[];
                 /** @description `present` when left out. May be repeated. */
                 state?: ("all" | "planned" | "present" | "uninstalled")[];
-                /** @description What is seen. May be repeated. */
+                /** @description The health verdict. May be repeated. */
                 verdict?: ("degraded" | "failed" | "healthy" | "progressing" | "suspended" | "unknown")[];
             };
             header?: never;
@@ -9918,7 +9918,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description Words in the name or the package. */
                 q?: string;
@@ -9956,7 +9956,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -10064,7 +10064,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description Part of the name of the volume, its service or namespace. */
                 q?: string;
@@ -10101,7 +10101,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -10133,7 +10133,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -10204,7 +10204,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -10245,7 +10245,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -10280,7 +10280,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -10386,7 +10386,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -10425,7 +10425,7 @@ export interface operations {
     provider_packages_icon: {
         parameters: {
             query?: {
-                /** @description Anything; another one is not answered from a cache. */
+                /** @description Any value; a new one bypasses caches. */
                 v?: string;
             };
             header?: never;
@@ -10461,7 +10461,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -10496,7 +10496,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -10603,7 +10603,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -10638,7 +10638,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -10743,7 +10743,7 @@ export interface operations {
     provider_packages_release_notes: {
         parameters: {
             query?: {
-                /** @description The version that one has; all before `until` without it. */
+                /** @description The installed version; all before `until` without it. */
                 after?: string;
                 /** @description The version to upgrade to; the newest without it. */
                 until?: string;
@@ -10780,7 +10780,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -10962,7 +10962,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
             };
             path: {
@@ -11129,7 +11129,7 @@ export interface operations {
                 affected?: boolean;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 package?: string;
                 version?: string;
@@ -11196,7 +11196,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11230,7 +11230,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -11334,7 +11334,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11369,7 +11369,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11403,7 +11403,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -11443,7 +11443,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11507,7 +11507,7 @@ export interface operations {
     providers_support_logs: {
         parameters: {
             query?: {
-                /** @description Of each container the run before its last restart. */
+                /** @description Logs of each container's run before its last restart. */
                 previous?: boolean;
             };
             header?: never;
@@ -11543,7 +11543,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11578,7 +11578,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -11779,7 +11779,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -11819,7 +11819,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11853,7 +11853,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -11992,7 +11992,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -12089,7 +12089,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -12128,7 +12128,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -12167,7 +12167,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -12206,7 +12206,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -12275,7 +12275,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
                 "If-Match"?: string;
@@ -12353,7 +12353,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
                 "If-Match"?: string;
@@ -12430,7 +12430,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -12687,7 +12687,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -12822,7 +12822,7 @@ export interface operations {
                 after?: string;
                 /** @description Only of containers of this name. */
                 container?: string[];
-                /** @description As a text file. Asking is written down. */
+                /** @description As a text file. The download is audited. */
                 download?: boolean;
                 /** @description `false` ends after the existing lines or a `problem`. */
                 follow?: boolean;
@@ -12832,9 +12832,9 @@ export interface operations {
                 limit?: number;
                 /** @description Only of this pod. May be repeated. */
                 pod?: string[];
-                /** @description Of each container the run before its last restart. */
+                /** @description Logs of each container's run before its last restart. */
                 previous?: boolean;
-                /** @description Only lines with this text, whatever its case. */
+                /** @description Only lines with this text, ignoring case. */
                 q?: string;
                 /** @description A time as `2026-01-31T12:00:00Z`, or an age: `10m`, `2h`. */
                 since?: string;
@@ -13036,7 +13036,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
             };
             path: {
@@ -13103,7 +13103,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
                 "If-Match"?: string;
@@ -13151,7 +13151,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
                 "If-Match"?: string;
@@ -13198,7 +13198,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
                 "If-Match"?: string;
@@ -13245,7 +13245,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
                 "If-Match"?: string;
@@ -13292,7 +13292,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
                 "If-Match"?: string;
@@ -13373,7 +13373,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page says what was taken. */
+                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -13407,7 +13407,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -13515,7 +13515,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
                 "If-Match"?: string;
@@ -13592,7 +13592,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -13691,7 +13691,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header no state is required. */
                 "If-Match"?: string;
@@ -13739,7 +13739,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
             };
             path: {
@@ -13776,7 +13776,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header no state is required. */
                 "If-Match"?: string;
@@ -13853,7 +13853,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header no state is required. */
                 "If-Match"?: string;
@@ -13990,7 +13990,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;
@@ -14059,7 +14059,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The same key with the same body gives the first answer again, for 24 hours. */
+                /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
                 /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
                 "If-Match"?: string;

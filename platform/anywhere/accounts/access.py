@@ -74,7 +74,7 @@ def _memberships(user: Parameter, slug: Parameter) -> QuerySet[Membership]:
 
 
 def _record_use(membership: Any) -> None:
-    """Write down that the person works in this organization: at most every few minutes, sooner after another one."""
+    """Record that the person works in this organization: at most every few minutes, sooner after another one."""
     now = timezone.now()
     wait = USE_INTERVAL if membership.used_at == membership.newest_use else SWITCH_INTERVAL
     if membership.used_at is None or membership.used_at < now - wait:

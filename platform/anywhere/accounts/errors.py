@@ -27,11 +27,11 @@ def invalid_slug() -> UserFault:
 
 
 class InvalidCredentials(UserFault):
-    """Email and password do not fit; the answer never says which."""
+    """The email or the password is incorrect; the answer never says which."""
 
     code = "auth.invalid_credentials"
     http_status = 401
-    title = "Email or password is not right"
+    title = "Incorrect email or password"
 
 
 def invalid_credentials() -> InvalidCredentials:
@@ -52,10 +52,10 @@ def too_many_attempts(wait: int) -> TooManyAttempts:
 
 
 class WrongPassword(UserFault):
-    """The current password is not right."""
+    """The current password is incorrect."""
 
     code = "account.wrong_password"
-    title = "The current password is not right"
+    title = "The current password is incorrect"
 
 
 def wrong_password() -> WrongPassword:

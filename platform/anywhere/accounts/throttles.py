@@ -48,7 +48,7 @@ WRONG_CODES = FailureLimit(free=10, first_wait=5)
 
 
 def _with_fallback(ask: Callable[[], T], otherwise: T) -> T:
-    """Return the cache's answer; without the cache signing in goes on, unthrottled, and the log says so."""
+    """Return the cache's answer; without the cache signing in continues, unthrottled, and the log says so."""
     try:
         return ask()
     except (RedisError, OSError):
@@ -56,7 +56,7 @@ def _with_fallback(ask: Callable[[], T], otherwise: T) -> T:
         return otherwise
 
 
-class Guesses:
+class CodeAttempts:
     """The wrong one-time codes of a kind that came from one address."""
 
     def __init__(self, request: Request | HttpRequest, kind: str) -> None:
@@ -64,7 +64,7 @@ class Guesses:
         self.name = f"{kind}:wrong:{ip}"
 
     def wait(self) -> int:
-        """Return the seconds until the address may try again."""
+        """Return the seconds until the address may retry."""
         return _seconds_left([self.name])
 
     def wrong(self) -> None:

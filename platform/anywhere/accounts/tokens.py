@@ -80,7 +80,7 @@ def _signed_in(token: str) -> tuple[User, ApiToken]:
     now = timezone.now()
     found = _valid_tokens(digest(token), now).first()
     if found is None:
-        raise AuthenticationFailed("The token is not known, or it has expired.")
+        raise AuthenticationFailed("The token is unknown or has expired.")
     if found.last_used_at is None or found.last_used_at < now - USE_INTERVAL:
         ApiToken.objects.filter(pk=found.pk).update(last_used_at=now)
     return found.user, found

@@ -22,7 +22,7 @@ LONGEST_MUTE = timedelta(days=90)
 
 
 def acknowledge(alert: Alert, user: User, acknowledged: bool) -> Alert:
-    """Return the alert; reminders end when somebody has acknowledged it, and go on when that is taken back."""
+    """Return the alert; reminders end when somebody has acknowledged it, and continue when it is unacknowledged."""
     if (alert.acknowledged_at is not None) == acknowledged:
         return alert
     with transaction.atomic():
@@ -41,7 +41,7 @@ def mute(organization: Organization, user: User, until: datetime, **filters: Any
     """Return the new mute."""
     now = timezone.now()
     if not now < until <= now + LONGEST_MUTE:
-        problem = f"The end has to be in the future, at most {LONGEST_MUTE.days} days away."
+        problem = f"The end must be in the future, at most {LONGEST_MUTE.days} days away."
         raise InvalidRequest(problem, fields={"until": [problem]})
     if Mute.objects.filter(organization=organization, until__gt=now).count() >= MAX_MUTES:
         raise errors.too_many_mutes(MAX_MUTES)
@@ -118,7 +118,7 @@ def _save(row: Channel, user: User, action: str) -> None:
 def _set_up(row: Channel, given: Mapping[str, Any]) -> dict[str, Any]:
     """Set the channel's settings and secrets, and return the secrets that were made."""
     known = {setting.name: setting for setting in SENDERS[row.kind].settings}
-    problems = {f"settings.{name}": ["This setting is not known here."] for name in given if name not in known}
+    problems = {f"settings.{name}": ["Unknown setting."] for name in given if name not in known}
     shown, secrets = dict(row.settings), row.known_secrets()
     made: dict[str, Any] = {}
     for name, setting in known.items():

@@ -8,7 +8,7 @@ from anywhere.lib.errors import ConflictFault, UserFault
 
 def not_an_id(name: str) -> InvalidRequest:
     """Return the error of a query parameter that is not an id."""
-    return InvalidRequest(f"{name} is an id.", fields={name: ["This is no id."]})
+    return InvalidRequest(f"{name} must be an ID.", fields={name: ["This is not a valid ID."]})
 
 
 class ChannelNameTaken(ConflictFault):
@@ -56,14 +56,14 @@ class TooManyReceived(ConflictFault):
 
 def too_many_received(refused: int, most: int) -> TooManyReceived:
     """Return the error with the number of alerts that were refused, and the limit."""
-    return TooManyReceived(f"{refused} alerts were not taken: an organization has at most {most} that fire elsewhere.")
+    return TooManyReceived(f"{refused} alerts were rejected: an organization has at most {most} external alerts.")
 
 
 class ChannelUnavailable(UserFault):
-    """The portal has not what this kind of channel needs."""
+    """The portal lacks a setting that this kind of channel needs."""
 
     code = "channel.unavailable"
-    title = "This portal cannot send this way"
+    title = "The portal is not configured for this kind of channel"
 
 
 class NotDelivered(UserFault):
@@ -79,7 +79,7 @@ class NotDelivered(UserFault):
 
 def no_member(email: str) -> InvalidRequest:
     """Return the refusal of quiet hours for somebody outside of the organization."""
-    reason = f"{email} is no member of this organization."
+    reason = f"{email} is not a member of this organization."
     return InvalidRequest(reason, fields={"quiet_hours.person": [reason]})
 
 

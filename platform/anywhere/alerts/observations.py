@@ -70,7 +70,7 @@ def source(function: Source) -> Source:
 
 
 def collect(known: Known, now: datetime) -> list[Observation]:
-    """Return what all sources see; of one that breaks nothing is known, and the others go on."""
+    """Return what all sources see; of one that breaks nothing is known, and the others continue."""
     found: list[Observation] = []
     for one in _sources:
         try:

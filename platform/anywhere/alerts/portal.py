@@ -16,10 +16,10 @@ CHANNEL_AFTER = timedelta(days=1)
 EVALUATED_WITHIN = timedelta(minutes=2)
 PROCESSES = {
     "worker": ("No worker is running", "Installs and changes wait, and messages are sent by the watcher alone."),
-    "watcher": ("The watcher is not running", "The health of services is not seen, so no failure would be told."),
+    "watcher": ("The watcher is not running", "Service health is not monitored, so failures are not reported."),
     "beat": ("The scheduler (beat) is not running", "Lost operations are not found, and tokens are not renewed."),
 }
-RESTART = "Look at the log of this process and start it again."
+RESTART = "Check the log of this process and restart it."
 
 
 @source
@@ -56,8 +56,8 @@ def waiting_queue(organization: UUID, is_failing: bool) -> Observation:
         is_failing,
         code="portal.queue_waits",
         title="Operations wait for more than 5 minutes",
-        detail="The workers are busy with others, or they do not get any.",
-        next="Start more workers, or look at their logs.",
+        detail="The workers are busy, or they receive no tasks.",
+        next="Start more workers, or check their logs.",
     )
 
 

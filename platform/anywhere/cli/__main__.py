@@ -90,11 +90,11 @@ def common(
     org: Annotated[str, typer.Option(help="The organization, when you are in several.")] = "",
     server: Annotated[str, typer.Option(help="The server, when not the one you signed in to.")] = "",
     json: Annotated[
-        bool, typer.Option("--json", help="Print JSON, as the REST API returns it; may stand anywhere in the command.")
+        bool, typer.Option("--json", help="Print JSON, as the REST API returns it; allowed anywhere in the command.")
     ] = False,
     version: Annotated[bool, typer.Option("--version", callback=_version, is_eager=True)] = False,
 ) -> None:
-    """Take what holds for all commands."""
+    """Read the global options."""
     output.options.org, output.options.server = org, server
 
 

@@ -86,7 +86,7 @@ def _state(alert: dict[str, Any]) -> str:
 @app.command("ack")
 def acknowledge(
     alert_id: Annotated[str, typer.Argument(metavar="ID", help="The alert, as `anywhere alerts` lists it.")],
-    undo: Annotated[bool, typer.Option("--undo", help="Take it back: reminders are sent again.")] = False,
+    undo: Annotated[bool, typer.Option("--undo", help="Unacknowledge it: reminders are sent again.")] = False,
 ) -> None:
     """Acknowledge an alert: others see who takes care of it, and reminders end."""
     alert = connected().post(f"alerts/{alert_id}/acknowledge/", {"acknowledged": not undo})
@@ -101,14 +101,12 @@ def mute(
     severity: SeverityOption = None,
     everything: Annotated[bool, typer.Option("--everything", help="All alerts of the organization.")] = False,
     duration: Annotated[str, typer.Option("--for", help="How long: 30m, 8h or 2d; 90d at most.")] = "1h",
-    until: Annotated[str, typer.Option(help="Until when instead, such as 2030-01-31T08:00 by this clock.")] = "",
+    until: Annotated[str, typer.Option(help="An end time instead, such as 2030-01-31T08:00 in local time.")] = "",
     reason: Annotated[str, typer.Option(help="Why; others see it.")] = "",
 ) -> None:
     """Mute alerts: they are still listed, but no messages are sent until the mute ends."""
     if not (service or cluster or package or severity or everything):
-        raise CliError(
-            "What is to be muted?", "Give --service, --cluster, --package, --severity or --everything.", USAGE
-        )
+        raise CliError("Nothing to mute", "Specify --service, --cluster, --package, --severity or --everything.", USAGE)
     end = _end(duration, until)
     client = connected()
     body: dict[str, Any] = {
@@ -131,7 +129,7 @@ def _end(duration: str, until: str) -> datetime:
         return moment(until)
     given = length(duration)
     if given is None:
-        raise CliError("This is no length of time", f"{duration}: write it as 30m, 8h or 2d.", USAGE)
+        raise CliError("Invalid duration", f"{duration}: write it as 30m, 8h or 2d.", USAGE)
     return datetime.now(UTC) + given
 
 
@@ -210,7 +208,7 @@ def _parse_quiet_hours(hours: str, time_zone: str, person: str) -> dict[str, str
     if given is None:
         raise errors.no_quiet_hours(hours)
     if time_zone and person:
-        raise typer.BadParameter("Give --time-zone or --person, not both.")
+        raise typer.BadParameter("Specify --time-zone or --person, not both.")
     whose = {"time_zone": time_zone} if time_zone else {"person": person} if person else {}
     return {"from": given[1], "to": given[2], **whose}
 

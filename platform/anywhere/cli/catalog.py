@@ -25,7 +25,7 @@ BADGES = {"curated": "curated", "verified": "verified publisher", "signed": "sig
 
 @app.command("search")
 def search(
-    text: Annotated[str, typer.Argument(help="What to search for; typing errors are tolerated.")] = "",
+    text: Annotated[str, typer.Argument(help="What to search for; typos are tolerated.")] = "",
     category: Annotated[str, typer.Option(help="Only this category.")] = "",
     badge: Annotated[list[str] | None, typer.Option(help=f"Only with this badge: {', '.join(BADGES)}.")] = None,
 ) -> None:
@@ -124,7 +124,7 @@ def _listed(package: dict) -> None:
 def share(
     package: PackageName,
     organization: Annotated[str, typer.Option("--with", help="Only with this organization, at once.")] = "",
-    stop: Annotated[bool, typer.Option("--stop", help="With --with: no longer.")] = False,
+    stop: Annotated[bool, typer.Option("--stop", help="With --with: stop sharing.")] = False,
 ) -> None:
     """Ask for a package of your organization to be listed for everybody, or share it with one organization."""
     client, address = connected(), package_address(package)
@@ -132,7 +132,7 @@ def share(
         _listed(client.post(f"{address}share/"))
     elif stop:
         client.call("DELETE", f"{address}organizations/{quote(organization, safe='')}/")
-        output.out.print(f"{organization} finds {package} no longer. What it has installed stays.")
+        output.out.print(f"{organization} no longer finds {package}. What it has installed stays.")
     else:
         client.post(f"{address}organizations/", {"organization": organization})
         output.out.print(f"{organization} finds {package} now.")

@@ -19,7 +19,7 @@ from anywhere.cli.errors import FAILED, NOT_FOUND, TIMED_OUT, CliError, of_probl
 FINAL = {"succeeded", "failed", "cancelled", "superseded"}
 TIMEOUT = httpx.Timeout(30, connect=10)
 EDIT_ATTEMPTS = 3
-QUIET_ATTEMPTS = 4  # before a person is told what is waited for
+QUIET_ATTEMPTS = 4  # before a person is shown what is waited for
 SILENT_SECONDS = 15.0  # after which an event stream counts as broken
 SILENT_CLUSTER_SECONDS = 75.0  # longer than the portal waits for a cluster, so that its error arrives
 UNAVAILABLE = (502, 503, 504)  # what a proxy or the portal answers while it starts
@@ -254,7 +254,7 @@ class Client:
     def events(self, operation_id: str, until: float) -> Iterator[dict[str, Any]]:
         """Yield the events of an operation as they happen, until it ends; raise CliError when the time is up.
 
-        A stream that breaks and a portal that restarts are waited for: the operation goes on without them.
+        A stream that breaks and a portal that restarts are waited for: the operation continues without them.
         """
         last = 0
         self.retry_until = until
@@ -279,7 +279,7 @@ class Client:
     # logs
 
     def logs(self, service_id: str, **params: Any) -> Iterator[tuple[str, Any]]:
-        """Yield (event, data) of the logs of a service until they end; a broken connection goes on where it was.
+        """Yield (event, data) of the logs of a service until they end; a broken connection continues where it was.
 
         Logs that are not followed end with a CliError when several connections in a row bring no lines.
         """

@@ -31,7 +31,7 @@ def add(
     context: Annotated[str, typer.Option(help="The context, when the file has several.")] = "",
     namespace: Annotated[str, typer.Option(help="Restrict the access to one namespace.")] = "",
     practice: Annotated[
-        bool, typer.Option("--practice", help="Make a practice cluster instead, if the portal offers them.")
+        bool, typer.Option("--practice", help="Create a practice cluster instead, if the portal offers them.")
     ] = False,
     allow_insecure_tls: Annotated[
         bool, typer.Option("--allow-insecure-tls", help="Do not check its certificate.")
@@ -116,7 +116,7 @@ def _print(cluster: dict[str, Any]) -> None:
     for limit in access["limits"]:
         output.out.print(f"  ! {limit}")
     if access.get("outdated"):
-        output.out.print("  ! The account was created by an earlier portal, with other rights. To give it today's:")
+        output.out.print("  ! The account was created by an earlier portal, with other rights. To update them:")
         output.out.print(f"    anywhere clusters join {quote(cluster['name'])} --replace")
     rows = [
         (n["name"], n.get("zone") or "", "ready" if n["ready"] else "not ready",
@@ -140,7 +140,9 @@ def _lifetime(credential: dict[str, Any]) -> str:
     if expires_at <= now:
         return "expired"
     left = output.duration(expires_at - now)
-    return f"the portal may be off for {left}" if credential["kind"] == "service-account" else f"good for {left}"
+    return (
+        f"renewed automatically, valid for {left}" if credential["kind"] == "service-account" else f"valid for {left}"
+    )
 
 
 def _of(node: dict[str, Any], key: str, unit: int, name: str) -> str:
@@ -173,7 +175,7 @@ def refresh(
     wait: Annotated[bool, typer.Option(help="Wait until it is read.")] = True,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,
 ) -> int:
-    """Read again what a cluster has: nodes, storage classes, free capacity. It is read every five minutes, too."""
+    """Refresh a cluster's inventory: nodes, storage classes, free capacity. It is read every five minutes, too."""
     client = connected()
     operation = client.call("POST", f"clusters/{client.cluster(name)['id']}/refresh/", {})
     return output.follow(client, operation, wait, timeout)
@@ -183,7 +185,7 @@ def refresh(
 def remove(
     name: ClusterName,
     forget: Annotated[
-        bool, typer.Option("--forget", help="Although services run there; they run on, unmanaged.")
+        bool, typer.Option("--forget", help="Even if services run there; they keep running, unmanaged.")
     ] = False,
     wait: Annotated[bool, typer.Option(help="Wait until it is removed.")] = True,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,

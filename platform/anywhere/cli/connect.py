@@ -54,19 +54,21 @@ def connect(
     ] = None,
     cluster: Cluster = "",
     namespace: Namespace = "",
-    show: Annotated[bool, typer.Option("--show", help="Print the credentials too; asking is written down.")] = False,
+    show: Annotated[
+        bool, typer.Option("--show", help="Print the credentials too; this is recorded in the audit trail.")
+    ] = False,
     forward: Annotated[
         str,
-        typer.Option(metavar="[PORT]", help="Let a port of this machine lead to the service, until Ctrl+C ends it."),
+        typer.Option(metavar="[PORT]", help="Forward a local port to the service, until Ctrl+C."),
     ] = "",
-    endpoint: Annotated[str, typer.Option(help="Forward this address of it, when not the first.")] = "",
+    endpoint: Annotated[str, typer.Option(help="The endpoint to forward; the first by default.")] = "",
     execute: Annotated[
         bool, typer.Option("--exec", help="Start a client here that is signed in, such as psql, and forward meanwhile.")
     ] = False,
 ) -> int:
     """Show how to connect, or bring the service to this machine: no kubeconfig is needed for that.
 
-    With --json the credentials are included, and asking for them is written down.
+    With --json the credentials are included, and asking for them is recorded.
     """
     if program and not execute:
         raise errors.client_without_exec(program[0])
@@ -184,7 +186,7 @@ class _Forwarding:
         addresses = ", ".join(f"{HOST}:{one.port}" for one in listeners)
         output.out.print(Text.assemble((f"{name} is at ", ""), (addresses, "bold"), (". Ctrl+C ends it.", "")))
         if self.port is None and first.port != first.target["port"]:
-            output.out.print(f"Port {first.target['port']} of this machine is taken.")
+            output.out.print(f"Local port {first.target['port']} is in use.")
         facts = {"host": HOST, "port": str(first.port)}
         for snippet in self.offer["snippets"]:
             if snippet["language"] == "shell":

@@ -27,8 +27,8 @@ SILENT_SECONDS = 45.0  # the server gives a sign of life every ten
 CHUNK = 32 * 1024
 ENDS = {
     "idle": "The console was closed, as it was idle for too long.",
-    "longest": "The console was closed: no console is open longer.",
-    "cut": "The connection to the container was cut.",
+    "longest": "The console was closed: it reached the time limit.",
+    "cut": "The connection to the container was lost.",
 }
 
 
@@ -117,7 +117,7 @@ class _Session:
             self.send_control(here=True)
         elif event["event"] == "closing":
             stay = "Press a key to keep it open." if self.is_terminal else "Input or output keeps it open."
-            way = stay if event["why"] == "idle" else "No console is open longer."
+            way = stay if event["why"] == "idle" else "It is reaching the time limit."
             sys.stderr.write(f"\r\nThis console closes in {event['seconds']} seconds. {way}\r\n")
             sys.stderr.flush()
 

@@ -22,7 +22,7 @@ def correct(
     version: Annotated[str, typer.Option(help="From this version on; the newest when not given.")] = "",
     file: Annotated[
         str,
-        typer.Option("-f", "--file", help="A YAML file in place of all corrections; - reads standard input."),
+        typer.Option("-f", "--file", help="A YAML file that replaces all corrections; - reads standard input."),
     ] = "",
     title: Annotated[str, typer.Option(help="The name on the card.")] = "",
     summary: Annotated[str, typer.Option(help="What it is, in a sentence.")] = "",

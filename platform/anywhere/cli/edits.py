@@ -73,10 +73,10 @@ def takes_plan_size(client: Client, service: dict[str, Any], body: dict[str, Any
     then = ", ".join(f"{one['title']}: {quoted(one['plan'])}" for one in found)
     if output.options.json or not sys.stdin.isatty():
         if not output.options.json:
-            output.err.print(Text(f"Kept {now}. Plan {body['plan']} has {then}; take that with --plan-size."))
+            output.err.print(Text(f"Kept {now}. Plan {body['plan']} has {then}; apply that with --plan-size."))
         return False
     output.err.print(Text(f"{service['name']} has {now}. Plan {body['plan']} has {then}."))
-    return typer.confirm("Take what the plan has?", default=False, err=True)
+    return typer.confirm("Use the plan's size?", default=False, err=True)
 
 
 def plan(client: Client, address: str, body: dict[str, Any], timeout: float) -> int:

@@ -76,7 +76,7 @@ def not_anywhere(status: int) -> CliError:
 
 def invalid_address(server: str) -> CliError:
     """Return the error of an address without a scheme."""
-    return CliError("The server's address begins with https:// or http://", server, USAGE)
+    return CliError("The server's address must begin with https:// or http://", server, USAGE)
 
 
 def password_missing() -> CliError:
@@ -94,7 +94,7 @@ def not_found(noun: str, name: str, hint: str = "") -> CliError:
 
 def changed_meanwhile(fields: Iterable[str]) -> CliError:
     """Return the error of an edit whose fields somebody else has just changed."""
-    detail = f"Nothing was saved: somebody else changed {', '.join(fields)}. Look at it, and run the command again."
+    detail = f"Nothing was saved: somebody else changed {', '.join(fields)}. Review it, and run the command again."
     return of_problem(412, {"code": CHANGED_MEANWHILE, "title": "This was changed in the meantime", "detail": detail})
 
 
@@ -131,7 +131,7 @@ def no_terminal_here() -> CliError:
 
 def client_without_exec(program: str) -> CliError:
     """Return the error of a client that is named without --exec."""
-    return CliError("What is this for?", f"To start {program} here put --exec before it.", USAGE)
+    return CliError("Unexpected arguments", f"To start {program} here put --exec before it.", USAGE)
 
 
 def client_missing(service: str) -> CliError:
@@ -161,8 +161,12 @@ def nothing_to_forward(service: str, endpoint: str, known: Iterable[str]) -> Cli
 
 def port_taken(port: int, cause: OSError, is_fixed: bool) -> CliError:
     """Return the error of a port of this machine that cannot be listened on."""
-    why = "The service sends its clients to this very port. End what uses it." if is_fixed else "Choose another one."
-    return CliError(f"Port {port} of this machine cannot be used", f"{cause.strerror}. {why}", REFUSED)
+    why = (
+        "The service redirects its clients to this exact port. Stop what uses it."
+        if is_fixed
+        else "Choose another one."
+    )
+    return CliError(f"Local port {port} cannot be used", f"{cause.strerror}. {why}", REFUSED)
 
 
 def invalid_port(text: str) -> CliError:
@@ -204,7 +208,7 @@ def not_confirmed() -> CliError:
 
 def monitoring_options_conflict() -> CliError:
     """Return the error of several changes of a cluster's monitoring at once."""
-    return CliError("These options exclude each other", "Give one of --install, --use and --forget.", USAGE)
+    return CliError("These options are mutually exclusive", "Specify one of --install, --use and --forget.", USAGE)
 
 
 def not_a_prometheus_address(text: str) -> CliError:
@@ -233,9 +237,7 @@ def join_ended(cluster: str, state: str) -> CliError:
 
 def join_waits(title: str, exit_code: int) -> CliError:
     """Return the error of a wait that ends before a cluster came, while the command stays valid."""
-    return CliError(
-        title, "The command stays valid: for 30 minutes from its beginning, or until it is used.", exit_code
-    )
+    return CliError(title, "The command stays valid: for 30 minutes from its creation, or until it is used.", exit_code)
 
 
 def without_needs_stack(package: str) -> CliError:
@@ -256,7 +258,7 @@ def stack_without_labels() -> CliError:
 def no_label(text: str) -> CliError:
     """Return the error of a label that cannot be read."""
     detail = f"{text}: write team=payments to set a label, and team- to remove it from a service."
-    return CliError("This is no label", detail, USAGE)
+    return CliError("Invalid label", detail, USAGE)
 
 
 def portal_not_installed(module: str) -> CliError:
@@ -298,12 +300,12 @@ def upload_not_finished(seconds: int, exit_code: int) -> CliError:
 
 def no_length(text: str) -> CliError:
     """Return the error of a length of time that cannot be read."""
-    return CliError("This is no length of time", f"{text}: write it as 30m, 8h or 2d.", USAGE)
+    return CliError("Invalid duration", f"{text}: write it as 30m, 8h or 2d.", USAGE)
 
 
 def no_quiet_hours(text: str) -> CliError:
     """Return the error of quiet hours that cannot be read."""
-    return CliError("These are no quiet hours", f"{text}: write them as 22:00-07:00, or off.", USAGE)
+    return CliError("Invalid quiet hours", f"{text}: write them as 22:00-07:00, or off.", USAGE)
 
 
 def time_zone_unknown() -> CliError:
@@ -313,12 +315,12 @@ def time_zone_unknown() -> CliError:
 
 def no_stages(text: str) -> CliError:
     """Return the error of stages that cannot be read."""
-    return CliError("These are no stages", f"{text}: write percentages that grow to 100, such as 5,25,100.", USAGE)
+    return CliError("Invalid stages", f"{text}: write percentages that increase to 100, such as 5,25,100.", USAGE)
 
 
 def no_window(text: str) -> CliError:
     """Return the error of hours that cannot be read."""
-    return CliError("These are no hours", f"{text}: write them as sat,sun 02:00-05:00 Europe/Berlin.", USAGE)
+    return CliError("Invalid time window", f"{text}: write them as sat,sun 02:00-05:00 Europe/Berlin.", USAGE)
 
 
 # bindings

@@ -36,7 +36,7 @@ def export(
 ) -> None:
     """Print a service as a file for another tool, which takes the release over as it runs. Secrets are left out.
 
-    Standard output has the file alone; what goes with it is told beside it.
+    Standard output has the file alone; what goes with it is printed beside it.
     """
     client = connected()
     service = client.service(name, cluster, namespace)

@@ -23,10 +23,10 @@ HOST = "127.0.0.1"
 SIGN_SECONDS = 20.0  # proxies close a connection on which nothing goes
 SILENT_SECONDS = 90.0  # without the portal's own signs, of which one comes every 20, it is gone
 CHUNK = 64 * 1024
-PORTAL_SILENT = "Nothing comes from the portal any more. Connections to the service were closed."
+PORTAL_SILENT = "The portal stopped responding. Connections to the service were closed."
 ENDS = {
-    "idle": "A connection was closed, as nothing went over it for long.",
-    "longest": "A connection was closed: none is open longer.",
+    "idle": "A connection was closed, as it was idle for too long.",
+    "longest": "A connection was closed: it reached the time limit.",
 }
 CLOSED = (aiohttp.WSMsgType.CLOSE, aiohttp.WSMsgType.CLOSING, aiohttp.WSMsgType.CLOSED)
 FINAL = (401, 403, 404)  # answers that stay the same
@@ -48,7 +48,7 @@ class PortListener:
 def listen(targets: Sequence[dict[str, Any]], wanted: int | None = None) -> list[PortListener]:
     """Return an open port for each target: `wanted`, else its own number, else any that is free.
 
-    Raise CliError when a port is taken that no other can stand for.
+    Raise CliError when a port is in use that no other can replace.
     """
     found: list[PortListener] = []
     for target in targets:
@@ -66,7 +66,7 @@ def listen(targets: Sequence[dict[str, Any]], wanted: int | None = None) -> list
 
 
 class Forwarder:
-    """Carries the connections of some ports, in a thread of its own, until it is closed or refused for good."""
+    """Carries the connections of some ports, in a thread of its own, until it is closed or refused permanently."""
 
     def __init__(self, client: Client, service_id: str, listeners: Sequence[PortListener]) -> None:
         self.address = str(client.http.base_url.join(f"services/{service_id}/forward/"))
@@ -84,7 +84,7 @@ class Forwarder:
 
     def close(self) -> None:
         """End every connection and close the ports."""
-        with suppress(RuntimeError):  # it has ended by itself
+        with suppress(RuntimeError):  # it has ended on its own
             self._loop.call_soon_threadsafe(self._running.cancel)
         self._thread.join(5)
 
@@ -136,7 +136,7 @@ class Forwarder:
                     await asyncio.gather(*parts, return_exceptions=True)
         except aiohttp.WSServerHandshakeError as exc:
             self._print_once(
-                f"The portal answered {exc.status}. A reverse proxy in front of it has to pass WebSockets on."
+                f"The portal answered {exc.status}. A reverse proxy in front of it must forward WebSockets."
             )
         except aiohttp.ClientError as exc:
             self._print_once(f"The portal cannot be reached: {exc}")
@@ -176,7 +176,7 @@ class Forwarder:
             self._print_once(f"A connection was refused: {error.title}. {error.detail}")
 
     def _print_once(self, text: str) -> None:
-        """Print a text, once: programs try again and again."""
+        """Print a text, once: programs retry repeatedly."""
         if text not in self._printed:
             self._printed.add(text)
             output.err.print(text, markup=False, soft_wrap=True)

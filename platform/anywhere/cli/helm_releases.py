@@ -40,7 +40,7 @@ def adopt(
     wait: WaitForEnd = False,
     timeout: Timeout = 300,
 ) -> int:
-    """Make a service of a Helm release. Nothing of it restarts."""
+    """Adopt a Helm release as a service. Nothing restarts."""
     client = connected()
     body = {"name": name, "namespace": namespace}
     operation = client.post(f"clusters/{client.cluster(cluster)['id']}/releases/adopt/", body)

@@ -13,10 +13,10 @@ from anywhere.cli import binds, completion, errors, labels, output, releases
 from anywhere.cli.auth import connected
 from anywhere.cli.binds import Binds
 from anywhere.cli.client import Client
-from anywhere.cli.values import Files, Given, Jsons, SetFiles, Sets, Strings
+from anywhere.cli.values import Files, Jsons, SetFiles, Sets, Strings, ValueOptions
 
-Wait = Annotated[bool, typer.Option("--wait", help="Wait until it works, and show how it goes.")]
-WaitForEnd = Annotated[bool, typer.Option("--wait", help="Wait until it is done, and show how it goes.")]
+Wait = Annotated[bool, typer.Option("--wait", help="Wait until it works, and show the progress.")]
+WaitForEnd = Annotated[bool, typer.Option("--wait", help="Wait until it is done, and show the progress.")]
 Timeout = Annotated[float, typer.Option(help="Seconds to wait at most.")]
 HookTimeout = Annotated[int, typer.Option(help="Seconds that each hook may run; 0 is what its package says.")]
 
@@ -26,7 +26,7 @@ def install(
         str,
         typer.Argument(help="The package or stack, as in anywhere catalog search.", autocompletion=completion.packages),
     ],
-    name: Annotated[str, typer.Argument(help="What to call the service; the services of a stack are called after it.")],
+    name: Annotated[str, typer.Argument(help="What to call the service; the services of a stack are named after it.")],
     cluster: Annotated[
         str, typer.Option(help="The cluster; needed when there are several.", autocompletion=completion.clusters)
     ] = "",
@@ -62,7 +62,7 @@ def install(
     def form() -> Any:
         return client.form(package, version or found["version"])
 
-    values = Given(files, sets, strings, jsons, set_files).read(form)
+    values = ValueOptions(files, sets, strings, jsons, set_files).read(form)
     if bind:
         place = {"cluster": body["cluster"], "namespace": namespace or name}
         values = binds.with_bindings(client, form(), place, bind, values or {})

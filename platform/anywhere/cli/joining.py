@@ -19,7 +19,7 @@ POLL_SECONDS = 1.0
 
 
 def join(
-    name: Annotated[str, typer.Argument(help="What to call it; one whose credential has ended gets a new one.")],
+    name: Annotated[str, typer.Argument(help="What to call it; one whose credential has expired gets a new one.")],
     namespace: Annotated[str, typer.Option(help="Restrict the access to one namespace.")] = "",
     replace: Annotated[
         bool, typer.Option("--replace", help="Replace the credential of the cluster of this name, which works.")
@@ -27,8 +27,8 @@ def join(
     agent: Annotated[
         bool, typer.Option("--agent", help="Reach it through an agent, even if the portal could connect to it itself.")
     ] = False,
-    agent_proxy: Annotated[str, typer.Option(help="The HTTP proxy by which the agent gets to the portal.")] = "",
-    agent_no_proxy: Annotated[str, typer.Option(help="What the proxy is not for.")] = "",
+    agent_proxy: Annotated[str, typer.Option(help="The HTTP proxy through which the agent reaches the portal.")] = "",
+    agent_no_proxy: Annotated[str, typer.Option(help="Hosts that bypass the proxy.")] = "",
     agent_ca: Annotated[str, typer.Option(help="A file with the CA of the portal's certificate, for the agent.")] = "",
     run: Annotated[bool, typer.Option("--run", help="Run the command here, with this machine's kubectl.")] = False,
     wait: Annotated[bool, typer.Option(help="Wait until somebody has run it and the cluster is connected.")] = True,

@@ -104,4 +104,4 @@ def _print_panel(panel: dict[str, Any], span: str) -> None:
             for value in (newest, min(known, default=None), max(known, default=None))
         ]
         rows.append((one["label"], *shown, "" if one["limit"] else sparkline(one["values"])))
-    output.table(("SERIES", "NOW", "LEAST", "MOST", f"LAST {span}"), rows, "No values in this time.")
+    output.table(("SERIES", "NOW", "LEAST", "MOST", f"LAST {span}"), rows, "No data in this time range.")

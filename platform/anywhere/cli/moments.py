@@ -25,7 +25,7 @@ def moment(text: str) -> datetime:
     try:
         return datetime.fromisoformat(text).astimezone(UTC)
     except (ValueError, OverflowError):
-        raise CliError("This is no time", f"{text}: write it as 2030-01-31T08:00.", USAGE) from None
+        raise CliError("Invalid time", f"{text}: write it as 2030-01-31T08:00.", USAGE) from None
 
 
 def own_time_zone(etc: Path = Path("/etc")) -> str | None:

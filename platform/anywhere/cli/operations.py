@@ -11,7 +11,7 @@ from anywhere.cli import output
 from anywhere.cli.auth import connected
 from anywhere.cli.client import FINAL
 
-app = typer.Typer(no_args_is_help=True, help="See what is being done, and stop it.")
+app = typer.Typer(no_args_is_help=True, help="List, watch and cancel operations.")
 
 
 @app.command("list")
@@ -30,7 +30,7 @@ def list_operations(
          (o["error"] or {}).get("title", ""))
         for o in found
     ]  # fmt: skip
-    output.table(("ID", "KIND", "OF", "STATE", "AGE", ""), rows, "Nothing has been done yet.")
+    output.table(("ID", "KIND", "OF", "STATE", "AGE", ""), rows, "No operations yet.")
 
 
 @app.command("show")
@@ -57,7 +57,7 @@ def watch(operation_id: str, timeout: Annotated[float, typer.Option(help="Second
 
 @app.command("cancel")
 def cancel(operation_id: str) -> None:
-    """Ask an operation to stop."""
+    """Cancel an operation."""
     client = connected()
     operation = client.post(f"operations/{operation_id}/cancel/")
     if output.options.json:

@@ -49,7 +49,7 @@ def invitations() -> None:
     """List the invitations that you can accept or decline."""
     rows = connected().pages("invitations/")
     shown = [{**one, "organization": one["organization"]["slug"]} for one in rows] if not output.options.json else rows
-    _table(shown, ("organization", "role", "invited_by"), "No invitation waits for you.")
+    _table(shown, ("organization", "role", "invited_by"), "You have no pending invitations.")
 
 
 @app.command("accept")

@@ -302,7 +302,7 @@ def _is_undone(requested: dict[str, Any], operation: dict[str, Any]) -> bool:
 
 
 def follow(client: Client, operation: dict[str, Any], wait: bool, timeout: float) -> int:
-    """Return the exit code after printing an operation: as it was taken on, or as it ended."""
+    """Return the exit code after printing an operation: as it was accepted, or as it ended."""
     requested = operation
     if wait:
         operation = watch_latest(client, operation, timeout)

@@ -21,6 +21,6 @@ def show(removal: dict[str, Any], delete_data: bool) -> None:
          output.age(item["made_at"]), item["note"])
         for item, goes in listed
     ]  # fmt: skip
-    output.table(("", "KIND", "NAME", "SIZE", "AGE", ""), rows, "Nothing of it is in the cluster.")
+    output.table(("", "KIND", "NAME", "SIZE", "AGE", ""), rows, "It has no objects in the cluster.")
     for note in removal["notes"]:
         output.err.print(Text(note, "yellow"))

@@ -11,7 +11,7 @@ from anywhere.cli.auth import connected
 from anywhere.cli.client import Client
 from anywhere.cli.errors import DONE
 
-app = typer.Typer(no_args_is_help=True, help="Bring packages from Helm repositories and OCI registries.")
+app = typer.Typer(no_args_is_help=True, help="Import packages from Helm repositories and OCI registries.")
 Name = Annotated[str, typer.Argument(help="The repository, as `anywhere repositories list` names it.")]
 User = Annotated[str, typer.Option(help="The user of a private repository.")]
 PasswordStdin = Annotated[
@@ -21,7 +21,7 @@ CaFile = Annotated[str, typer.Option(help="A file with its own certificate autho
 KeyFile = Annotated[
     str, typer.Option(help="A PGP public key or that of cosign: only charts signed by it are installed.")
 ]
-Mirror = Annotated[str, typer.Option(help="An address that is asked in place of the repository's.")]
+Mirror = Annotated[str, typer.Option(help="An address that is used instead of the repository's.")]
 Charts = Annotated[list[str] | None, typer.Option(help="A chart of a registry that does not list its own.")]
 AuthHost = Annotated[str, typer.Option(help="Another host that gets user and password, for tokens.")]
 
@@ -61,7 +61,7 @@ def add(
         bool, typer.Option("--everybody", help="For all organizations; administrators of the portal add these.")
     ] = False,
 ) -> int:
-    """Add a repository, and show what came of it."""
+    """Add a repository, and show the result."""
     client = connected()
     body: dict[str, Any] = {"name": name, "url": url, "user": user, "mirror": mirror, "charts": chart}
     body |= {"plain_http": plain_http, "auth_host": auth_host, "everybody": everybody}
@@ -107,7 +107,7 @@ def show(name: Name) -> None:
     write = output.out.print
     write(f"{found['name']}  {found['url']}", markup=False, soft_wrap=True)
     if found["mirror"]:
-        write(f"Asked by its mirror {found['mirror']}", markup=False, soft_wrap=True)
+        write(f"Read through its mirror {found['mirror']}", markup=False, soft_wrap=True)
     write(f"For {'everybody' if found['everybody'] else found['organization']}. {_state(found)}.", markup=False)
     if found["refreshed_at"]:
         write(f"Refreshed {output.age(found['refreshed_at'])} ago.")
@@ -120,10 +120,10 @@ def show(name: Name) -> None:
 def refresh(
     name: Name,
     accept_removals: Annotated[
-        bool, typer.Option("--accept-removals", help="Take the list also when more than half of the packages are gone.")
+        bool, typer.Option("--accept-removals", help="Accept the list even if more than half of the packages are gone.")
     ] = False,
 ) -> int:
-    """Read a repository now, and show what came of it."""
+    """Read a repository now, and show the result."""
     client = connected()
     found = _find(client, name)
     body = {"accept_removals": accept_removals}
@@ -135,7 +135,7 @@ def remove(name: Name) -> None:
     """Remove a repository and its packages. Installed services stay as they are."""
     client = connected()
     client.call("DELETE", f"repositories/{_find(client, name)['id']}/")
-    output.result(None, f"{name} is removed. What was installed from it goes on.")
+    output.result(None, f"{name} is removed. Services installed from it keep running.")
 
 
 @app.command("suggestions")
@@ -170,11 +170,11 @@ def _suggestion(client: Client, name: str) -> Any:
     for suggestion in client.get("repositories/suggestions/"):
         if suggestion["name"] == name:
             return suggestion
-    raise errors.not_found("suggestion", name, "Give the repository's address, too.")
+    raise errors.not_found("suggestion", name, "Specify the repository's address, too.")
 
 
 def _state(row: dict[str, Any]) -> str:
-    labels = {"new": "is read for the first time", "ok": "ok", "kept": "list of before kept", "failing": "fails"}
+    labels = {"new": "is read for the first time", "ok": "ok", "kept": "previous list kept", "failing": "fails"}
     return labels[row["state"]]
 
 

@@ -26,9 +26,9 @@ def start(
     version: Version,
     stages: Annotated[str, typer.Option(help="Percent of the services that have an older version.")] = "5,25,100",
     watch: Annotated[str, typer.Option(help="How long each service and stage is watched, such as 30m or 8h.")] = "30m",
-    failures: Annotated[int, typer.Option(help="So many failures stop it.")] = 3,
+    failures: Annotated[int, typer.Option(help="This many failures stop it.")] = 3,
 ) -> None:
-    """Offer a version to a growing share of the services. It stops by itself when upgrades fail."""
+    """Offer a version to a growing share of the services. It stops automatically when upgrades fail."""
     length = moments.length(watch)
     if length is None:
         raise errors.no_length(watch)
@@ -107,13 +107,13 @@ def _steer(package: str, verb: str) -> None:
 
 @app.command("pause")
 def pause(package: PackageName) -> None:
-    """Offer the version to nobody until the rollout goes on. Upgrades under way are finished."""
+    """Offer the version to nobody until the rollout continues. Upgrades under way are finished."""
     _steer(package, "pause")
 
 
 @app.command("continue")
 def continue_rollout(package: PackageName) -> None:
-    """Go on with a paused rollout, with the same services."""
+    """Continue a paused rollout, with the same services."""
     _steer(package, "continue")
 
 

@@ -15,7 +15,7 @@ from anywhere.cli.client import reference_of
 from anywhere.cli.completion import Namespace, ServiceName, clusters
 from anywhere.cli.errors import DONE
 from anywhere.cli.install import HookTimeout, Timeout, Wait, WaitForEnd
-from anywhere.cli.values import Files, Given, Jsons, SetFiles, Sets, Strings
+from anywhere.cli.values import Files, Jsons, SetFiles, Sets, Strings, ValueOptions
 
 app = typer.Typer(no_args_is_help=True, help="Manage services.")
 app.command("bindable")(binds.bindable)
@@ -60,7 +60,7 @@ def list_services(
 
 @app.command("show")
 def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") -> None:
-    """Show a service: what was asked for, what is being done, what is seen."""
+    """Show a service: its desired state, latest operation and health."""
     client = connected()
     service = client.get(f"services/{client.service(name, cluster, namespace)['id']}/")
     if output.options.json:
@@ -71,18 +71,18 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
         f"[bold]{service['name']}[/bold]  {server} on {service['cluster']['name']}, namespace {service['namespace']}"
     )
     desired, operation = service["desired"], service["operation"]
-    output.out.print(f"You asked for  package {desired['version']}, plan {desired['plan'] or 'none'}")
+    output.out.print(f"Desired        package {desired['version']}, plan {desired['plan'] or 'none'}")
     doing = f"{output.operation_title(operation)} {operation['state']}" if operation else "nothing"
-    output.out.print(Text(f"We are doing   {doing}"))
-    output.out.print(Text.assemble("We see         ", output.verdict(service), f"  {service['health']['reason']}"))
+    output.out.print(Text(f"Operation      {doing}"))
+    output.out.print(Text.assemble("Health         ", output.verdict(service), f"  {service['health']['reason']}"))
     if service.get("version_state") in ("withdrawn", "deprecated"):
         details = {key: service[name] for key, name in (("reason", "version_reason"), ("successor", "successor"))}
         notice = releases.version_text({"version": service["version"], "state": service["version_state"], **details})
-        output.out.print(Text(f"Its package    {notice}", "yellow"), soft_wrap=True)
+        output.out.print(Text(f"Package        {notice}", "yellow"), soft_wrap=True)
     if service.get("labels"):
-        output.out.print(Text(f"Its labels     {labels.labels_text(service['labels'])}"), soft_wrap=True)
+        output.out.print(Text(f"Labels         {labels.labels_text(service['labels'])}"), soft_wrap=True)
     if service["costs"]:
-        output.out.print("It asks for    " + _costs(service["costs"]))
+        output.out.print("Requests       " + _costs(service["costs"]))
 
 
 def _costs(costs: list[dict[str, Any]]) -> str:
@@ -106,7 +106,7 @@ def change(
     sets: Sets = None,
     plan_size: Annotated[
         bool | None,
-        typer.Option("--plan-size/--keep-size", help="With --plan: take its number of pods, or keep the one set here."),
+        typer.Option("--plan-size/--keep-size", help="With --plan: use its number of pods, or keep the one set here."),
     ] = None,
     strings: Strings = None,
     jsons: Jsons = None,
@@ -125,7 +125,7 @@ def change(
     def form() -> Any:
         return client.form(reference_of(service["package"]), version or service["version"])
 
-    given = Given(files, sets, strings, jsons, set_files).read(form)
+    given = ValueOptions(files, sets, strings, jsons, set_files).read(form)
     if bind:
         where = {"cluster": service["cluster"]["id"], "namespace": service["namespace"]}
         given = binds.with_bindings(client, form(), where, bind, given or {})
@@ -151,7 +151,7 @@ def rollback(
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Go back to an earlier revision."""
+    """Roll back to an earlier revision."""
     client = connected()
     service = client.service(name, cluster, namespace)
     if not revision:
@@ -184,9 +184,9 @@ def scale(
 def share(
     name: ServiceName,
     domain: Annotated[str, typer.Argument(help="The domain, such as notes.example.org.")] = "",
-    issuer: Annotated[str, typer.Option(help="The issuer of cert-manager that makes the certificate.")] = "",
+    issuer: Annotated[str, typer.Option(help="The issuer of cert-manager that issues the certificate.")] = "",
     tls_secret: Annotated[str, typer.Option(help="The Secret of the namespace that has the certificate.")] = "",
-    gateway: Annotated[str, typer.Option(help="The Gateway that leads it there, as namespace/name, or: ingress.")] = "",
+    gateway: Annotated[str, typer.Option(help="The Gateway that routes to it, as namespace/name, or: ingress.")] = "",
     stop: Annotated[bool, typer.Option("--stop", help="Do not share it any more.")] = False,
     cluster: Cluster = "",
     namespace: Namespace = "",
@@ -221,7 +221,7 @@ def retry(
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Apply what was asked for once more."""
+    """Apply the desired state again."""
     client = connected()
     service = client.service(name, cluster, namespace)
     permissions = {"adopt": adopt, "recreate_jobs": recreate_jobs, "skip_hooks": skip_hooks}
@@ -244,7 +244,7 @@ def restart(
 def run(
     name: ServiceName,
     procedure: Annotated[str, typer.Argument(help="Which procedure; without it, they are listed.")] = "",
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask, whatever it costs.")] = False,
+    yes: Annotated[bool, typer.Option("--yes", help="Do not ask for confirmation.")] = False,
     cluster: Cluster = "",
     namespace: Namespace = "",
     wait: WaitForEnd = False,
@@ -285,7 +285,7 @@ def _ask(chosen: dict[str, Any]) -> None:
 
 @app.command("nodes")
 def nodes(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") -> None:
-    """Show the pods of a service, as they say they are now."""
+    """Show the pods of a service, with the state that they report."""
     client = connected()
     found = client.get(f"services/{client.service(name, cluster, namespace)['id']}/nodes/")["results"]
     if output.options.json:
@@ -336,9 +336,9 @@ def uninstall(
     name: ServiceName,
     cluster: Cluster = "",
     namespace: Namespace = "",
-    delete_data: Annotated[bool, typer.Option("--delete-data", help="Delete its volumes too, for good.")] = False,
+    delete_data: Annotated[bool, typer.Option("--delete-data", help="Delete its volumes too, permanently.")] = False,
     confirm: Annotated[str, typer.Option(help="The service's name, typed again, to delete its data.")] = "",
-    force: Annotated[bool, typer.Option("--force", help="Although other services are bound to it.")] = False,
+    force: Annotated[bool, typer.Option("--force", help="Even if other services are bound to it.")] = False,
     forget: Annotated[
         bool, typer.Option("--forget", help="Only remove the entry; leave everything in the cluster.")
     ] = False,

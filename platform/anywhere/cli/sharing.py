@@ -37,5 +37,5 @@ def show(connection: dict[str, Any]) -> int:
         urls = [one["url"] for one in connection["endpoints"] if one["host"] == domain["host"] and one["url"]]
         output.out.print(Text(next(iter(urls), domain["host"])), soft_wrap=True)
         rows = [(one["type"], one["name"], one["value"]) for one in domain["records"]]
-        output.table(("DNS RECORD", "NAME", "VALUE"), rows, "It has no address yet, to which DNS could lead.")
+        output.table(("DNS RECORD", "NAME", "VALUE"), rows, "It has no address yet for DNS to point to.")
     return DONE

@@ -14,7 +14,7 @@ from anywhere.cli.client import reference_of
 from anywhere.cli.completion import Namespace, StackName, clusters
 from anywhere.cli.errors import DONE
 from anywhere.cli.install import Timeout, Wait, WaitForEnd
-from anywhere.cli.values import Files, Given, Jsons, SetFiles, Sets, Strings
+from anywhere.cli.values import Files, Jsons, SetFiles, Sets, Strings, ValueOptions
 
 app = typer.Typer(no_args_is_help=True, help="Manage stacks: several services installed as one.")
 Cluster = Annotated[
@@ -43,7 +43,7 @@ def list_stacks(
 
 @app.command("show")
 def show(name: StackName, cluster: Cluster = "", namespace: Namespace = "") -> None:
-    """Show a stack: its services, how they are, and what each is bound to."""
+    """Show a stack: its services, their health, and what each is bound to."""
     client = connected()
     stack = client.get(f"stacks/{client.stack(name, cluster, namespace)['id']}/")
     if output.options.json:
@@ -51,10 +51,10 @@ def show(name: StackName, cluster: Cluster = "", namespace: Namespace = "") -> N
         return
     title = f"{stack['package']['title']} on {stack['cluster']['name']}, namespace {stack['namespace']}"
     output.out.print(f"[bold]{stack['name']}[/bold]  {title}")
-    output.out.print(f"You asked for  plan {stack['plan']}")
+    output.out.print(f"Desired        plan {stack['plan']}")
     operation = stack["operation"]
-    output.out.print(f"We are doing   {operation['kind'] + ' ' + operation['state'] if operation else 'nothing'}")
-    output.out.print(Text.assemble("We see         ", output.verdict(stack), f"  {stack['health']['reason']}"))
+    output.out.print(f"Operation      {operation['kind'] + ' ' + operation['state'] if operation else 'nothing'}")
+    output.out.print(Text.assemble("Health         ", output.verdict(stack), f"  {stack['health']['reason']}"))
     rows = [
         (m["title"], m["name"], m["plan"], _health(m), ", ".join(m["bound_to"]), m["reason"])
         for m in stack["members"]
@@ -78,7 +78,7 @@ def change(
     jsons: Jsons = None,
     set_files: SetFiles = None,
     plan_size: Annotated[
-        bool, typer.Option("--plan-size/--keep-size", help="With --plan: take its sizes, or keep those set here.")
+        bool, typer.Option("--plan-size/--keep-size", help="With --plan: use its sizes, or keep those set here.")
     ] = False,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would change.")] = False,
     wait: Wait = False,
@@ -89,7 +89,7 @@ def change(
     stack = client.stack(name, cluster, namespace)
     body: dict[str, Any] = {"plan": plan, "sizes": "plan" if plan_size else "keep"} if plan else {}
     form = partial(client.form, reference_of(stack["package"]), stack["version"])
-    if given := Given(files, sets, strings, jsons, set_files).read(form):
+    if given := ValueOptions(files, sets, strings, jsons, set_files).read(form):
         body["values"] = given
     if not body:
         raise errors.nothing_to_change("--plan, -f or --set")
@@ -121,7 +121,7 @@ def scale(
 def retry(
     name: StackName, cluster: Cluster = "", namespace: Namespace = "", wait: Wait = False, timeout: Timeout = 1800
 ) -> int:
-    """Go on with the services that are not installed."""
+    """Retry the services that are not installed."""
     client = connected()
     stack = client.stack(name, cluster, namespace)
     operation = client.post(f"stacks/{stack['id']}/retry/", seen=stack.get("generation"))
@@ -133,7 +133,9 @@ def uninstall(
     name: StackName,
     cluster: Cluster = "",
     namespace: Namespace = "",
-    delete_data: Annotated[bool, typer.Option("--delete-data", help="Delete all its volumes too, for good.")] = False,
+    delete_data: Annotated[
+        bool, typer.Option("--delete-data", help="Delete all its volumes too, permanently.")
+    ] = False,
     confirm: Annotated[str, typer.Option(help="The stack's name, typed again, to delete its data.")] = "",
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would be deleted and kept.")] = False,
     wait: WaitForEnd = False,

@@ -32,8 +32,8 @@ class EntryKind(StrEnum):
 
 def timeline(
     name: ServiceName,
-    since: Annotated[str, typer.Option(help="From when on: 2h, 7d, or 2030-01-31T08:00 by this clock.")] = "24h",
-    until: Annotated[str, typer.Option(help="Until when, in the same forms; now when left out.")] = "",
+    since: Annotated[str, typer.Option(help="Start time: 2h, 7d, or 2030-01-31T08:00 in local time.")] = "24h",
+    until: Annotated[str, typer.Option(help="End time, in the same formats; now when left out.")] = "",
     kind: Annotated[
         list[EntryKind] | None, typer.Option(help="Only this; may be repeated. Only log counts errors in the logs.")
     ] = None,
@@ -57,9 +57,13 @@ def timeline(
          Text(one["title"], SEVERITIES.get(one["severity"], "")), _remark(one))
         for one in reversed(answer["entries"])
     ]  # fmt: skip
-    output.table((f"TIME ({now.astimezone():%Z})", "FOR", "KIND", "WHAT", ""), rows, "Nothing happened in this time.")
+    output.table(
+        (f"TIME ({now.astimezone():%Z})", "FOR", "KIND", "WHAT", ""), rows, "Nothing happened in this time range."
+    )
     if answer["cut"]:
-        output.err.print(f"Only the newest are shown of: {', '.join(answer['cut'])}. Choose a shorter time.")
+        output.err.print(
+            f"Only the newest entries are shown for: {', '.join(answer['cut'])}. Choose a shorter time range."
+        )
     if answer["logs"]:
         output.err.print(answer["logs"]["detail"])
 
@@ -70,7 +74,7 @@ def _moment(text: str, now: datetime) -> datetime:
 
 
 def _duration(entry: dict[str, Any]) -> str:
-    """Return how long something lasted, "" for a moment and for what goes on."""
+    """Return how long something lasted, "" for a moment and for what is ongoing."""
     if entry["until"] is None:
         return ""
     begin, end = require_time(entry["at"]), require_time(entry["until"])

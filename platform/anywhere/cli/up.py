@@ -17,7 +17,7 @@ NEEDED = (LAUNCHER, "django", "celery", "granian")  # any of them missing: this 
 
 
 def up(
-    port: Annotated[int, typer.Option(envvar="ANYWHERE_PORT", min=1, max=65532, help="The port to listen at.")] = 8000,
+    port: Annotated[int, typer.Option(envvar="ANYWHERE_PORT", min=1, max=65532, help="The port to listen on.")] = 8000,
     home: Annotated[
         str, typer.Option(envvar="ANYWHERE_HOME", help="The folder that keeps everything: ~/.local/share/anywhere.")
     ] = "",

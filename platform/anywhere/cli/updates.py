@@ -27,7 +27,7 @@ def window_of(text: str) -> dict[str, Any]:
 def updates(
     name: ServiceName,
     automatic: Annotated[
-        bool | None, typer.Option("--automatic/--tell", help="Install them by themselves, or only tell of them.")
+        bool | None, typer.Option("--automatic/--tell", help="Install updates automatically, or only notify.")
     ] = None,
     window: Annotated[
         str | None,
@@ -36,7 +36,7 @@ def updates(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Choose whether versions that are rolled out are installed by themselves. Without an option, show what holds."""
+    """Choose whether versions that are rolled out are installed automatically. Without an option, show the setting."""
     hours = window_of(window) if window else None
     client = connected()
     address = f"services/{client.service(name, cluster, namespace)['id']}/updates/"
@@ -57,8 +57,8 @@ def updates(
 
 def _updates_text(found: dict[str, Any]) -> str:
     if not found["automatic"]:
-        return "You are told of updates, and nothing is installed by itself."
+        return "You are notified of updates; nothing is installed automatically."
     hours = found["window"]
     when = f" on {', '.join(hours['days'])} {hours['from']}-{hours['to']} {hours['time_zone']}" if hours else ""
     problem = f" {found['problem']}" if found["problem"] else ""
-    return f"Updates are installed by themselves{when}, as {found['allowed_by'] or 'nobody'}.{problem}"
+    return f"Updates are installed automatically{when}, as {found['allowed_by'] or 'nobody'}.{problem}"

@@ -66,7 +66,7 @@ def _address(package: str) -> str:
 
 @prices_app.command("list")
 def list_prices(package: PackageName) -> None:
-    """List the prices of a package's plans: those to come, those that hold, and earlier ones."""
+    """List the prices of a package's plans: future, current and past."""
     found = connected().pages(_address(package))
     if output.options.json:
         output.document(found)
@@ -85,25 +85,25 @@ PARTS = ("per_hour", "per_cpu_hour", "per_memory_hour", "per_storage_month")
 @prices_app.command("set")
 def set_price(
     package: PackageName,
-    currency: Annotated[str, typer.Option(help="Its three letters, such as EUR.")],
+    currency: Annotated[str, typer.Option(help="A three-letter code, such as EUR.")],
     plan: Annotated[str, typer.Option(help="The plan; all that have no price of their own without it.")] = "",
     per_hour: Annotated[str, typer.Option(help="For an hour of the plan.")] = "0",
     per_cpu_hour: Annotated[str, typer.Option(help="For each requested core and hour.")] = "0",
     per_memory_hour: Annotated[str, typer.Option(help="For each requested GiB of memory and hour.")] = "0",
     per_storage_month: Annotated[str, typer.Option(help="For each GiB of volumes and 730 hours.")] = "0",
-    since: Annotated[str, typer.Option(help="From when on, such as 2027-01-01T00:00Z; now without it.")] = "",
+    since: Annotated[str, typer.Option(help="Start time, such as 2027-01-01T00:00Z; now without it.")] = "",
 ) -> None:
     """Set what a plan costs from now on or later. What was used already keeps its price."""
     body = {"plan": plan, "currency": currency, "since": since or None}
     amounts = dict(zip(PARTS, (per_hour, per_cpu_hour, per_memory_hour, per_storage_month), strict=True))
     found = connected().post(_address(package), body | amounts)
-    output.result(found, f"The price holds from {found['since'][:16].replace('T', ' ')} UTC on.")
+    output.result(found, f"The price takes effect at {found['since'][:16].replace('T', ' ')} UTC.")
 
 
 @prices_app.command("remove")
 def remove_price(
     package: PackageName, price: Annotated[str, typer.Argument(help="The ID, as `anywhere prices list` shows it.")]
 ) -> None:
-    """Remove a price that does not hold yet."""
+    """Remove a price that is not in effect yet."""
     connected().call("DELETE", f"{_address(package)}{price}/")
     output.result(None, "The price was removed.")

@@ -26,7 +26,7 @@ FormOf = Callable[[], Mapping[str, Any]]
 
 
 @dataclass(frozen=True)
-class Given:
+class ValueOptions:
     """What the options say."""
 
     files: list[str] | None = None

@@ -35,12 +35,12 @@ def list_volumes(cluster: Cluster = "") -> None:
 @app.command("delete")
 def delete(
     name: str,
-    confirm: Annotated[str, typer.Option(help="The volume's name, typed again: its data goes for good.")] = "",
+    confirm: Annotated[str, typer.Option(help="The volume's name, typed again: its data is deleted permanently.")] = "",
     cluster: Cluster = "",
     wait: WaitForEnd = False,
     timeout: Timeout = 300,
 ) -> int:
-    """Delete a kept volume and its data for good."""
+    """Delete a kept volume and its data permanently."""
     client = connected()
     volume = _volume(client, name, cluster)
     operation = client.post(f"volumes/{volume['id']}/delete/", {"confirm": confirm})

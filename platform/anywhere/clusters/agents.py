@@ -8,11 +8,11 @@ from typing import Any
 
 from anywhere.clusters.connection import UPLOADED, access_with
 from anywhere.clusters.models import Cluster, ClusterState, Credential
-from anywhere.gate.agents import Expected
+from anywhere.gate.agents import ExpectedAgent
 from anywhere.gate.manifest import NAMESPACE, user_name
 
 
-def expected_agent(cluster_id: str) -> Expected | None:
+def expected_agent(cluster_id: str) -> ExpectedAgent | None:
     """Return how a cluster is trusted and who its agent is there; None for one that has no agent.
 
     A certificate is always checked, for it alone tells the cluster from somebody who answers in its place.
@@ -23,7 +23,7 @@ def expected_agent(cluster_id: str) -> Expected | None:
         return None
     access = access_with(cluster, given or {})
     namespaces = {NAMESPACE, cluster.namespace} - {""}
-    return Expected(
+    return ExpectedAgent(
         replace(access, token=None, client_certificate=None, client_key=None, insecure_skip_tls_verify=False),
         frozenset(user_name(cluster.pk, namespace) for namespace in namespaces),
     )

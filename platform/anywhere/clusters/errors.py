@@ -85,7 +85,11 @@ class ClusterHasServices(ConflictFault):
 def cluster_has_services(services: Sequence[Mapping[str, str]]) -> ClusterHasServices:
     """Return the error with the services, as {id, name, namespace}, that run on the cluster."""
     names = ", ".join(one["name"] for one in services[:5])
-    remove = {"action": "forget", "title": "Remove the cluster anyway", "detail": "Its services run on, unmanaged."}
+    remove = {
+        "action": "forget",
+        "title": "Remove the cluster anyway",
+        "detail": "Its services keep running, unmanaged.",
+    }
     return ClusterHasServices(
         f"{names} still run there. Uninstall them first, or remove the cluster and leave them unmanaged.",
         next=[remove],
@@ -107,7 +111,7 @@ def cluster_being_removed(name: str) -> ClusterNotReady:
 
 def cluster_was_removed(name: str) -> ClusterNotReady:
     """Return the error of a credential that comes for a cluster which was removed meanwhile."""
-    return ClusterNotReady(f"{name} was removed from Anywhere. To have it there again, connect it as a new cluster.")
+    return ClusterNotReady(f"{name} was removed from Anywhere. To add it again, connect it as a new cluster.")
 
 
 def cluster_not_registered(name: str) -> ClusterNotReady:
@@ -228,7 +232,7 @@ class OtherCluster(ConflictFault):
     """The command for one cluster was run for another."""
 
     code = "join.other_cluster"
-    title = "This is another cluster"
+    title = "This is a different cluster"
 
 
 def joined_other_cluster(name: str) -> OtherCluster:

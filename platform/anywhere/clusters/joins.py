@@ -1,7 +1,7 @@
-"""Clusters that connect by a command: a one-time code, what the script is told to create, and the registration.
+"""Clusters that connect by a command: a one-time code, what the script must create, and the registration.
 
 1. `ask` makes a join and its code, of which only the digest is kept.
-2. The script comes with the facts of its cluster (`arrive`) and is told which account to create there.
+2. The script comes with the facts of its cluster (`arrive`) and learns which account to create there.
 3. It comes again with a token of that account (`accept`): the code is used up, and the registration starts. The same
    token once more gets the same answer, for the first one may have been lost on its way.
 """

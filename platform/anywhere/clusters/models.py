@@ -107,7 +107,7 @@ class JoinState(models.TextChoices):
 class Join(Row):
     """A cluster that is expected: somebody will run the command with its one-time code where kubectl works.
 
-    `seen` is what the script told: {context, identity, namespace, account, cluster, agent}, and in the end the digest
+    `seen` is what the script reported: {context, identity, namespace, account, cluster, agent}, and finally the digest
     of its token; no secret is among it.
     `refusal` is why its last attempt was refused, {code, title, detail}; the code may then be used again.
     """

@@ -12,7 +12,7 @@ from anywhere.alerts.observations import Known, Observation, Subject, source
 from anywhere.clusters.connection import PORTAL
 from anywhere.clusters.models import Cluster, ClusterState, Credential
 
-FRESH = timedelta(seconds=25)  # an inventory counts once: two of them must agree before anybody is told of a node
+FRESH = timedelta(seconds=25)  # an inventory counts once: two of them must agree before anybody is notified of a node
 ENDS_SOON, ENDS_NOW = timedelta(days=7), timedelta(days=1)
 NODE_PREFIX = "node:"
 PREFIXES = ("cluster:", NODE_PREFIX, "credential:")
@@ -73,7 +73,7 @@ def _reachability(row: Cluster) -> Observation:
         code="cluster.unreachable",
         title=f"Cluster {row.name} does not answer",
         detail=row.unreachable_reason,
-        next="Look whether the cluster runs, and whether the network between it and the portal does.",
+        next="Check that the cluster is running and that the portal can reach it.",
         cluster=Subject(row.pk, row.name),
     )
 
@@ -88,7 +88,7 @@ def _nodes(row: Cluster, nodes: Sequence[Mapping[str, Any]], known: Sequence[str
             code="cluster.node_away",
             title=f"Node {name} of {row.name} does not answer",
             detail="Its pods are moved to other nodes where that is possible.",
-            next="Look at the machine. If it will not come back, delete the node from the cluster.",
+            next="Check the machine. If it will not come back, delete the node from the cluster.",
             cluster=Subject(row.pk, row.name),
             covered_by=(cluster_key(row.pk),),
         )
@@ -110,7 +110,7 @@ def _credentials(now: datetime) -> Iterator[Observation]:
             is_failing=left < ENDS_SOON and (is_late or not is_renewed),
             severity="critical" if left < ENDS_NOW else "warning",
             code="cluster.credential_ends",
-            title=f"The {noun} for {row.cluster.name} ends on {row.expires_at:%Y-%m-%d}",
+            title=f"The {noun} for {row.cluster.name} expires on {row.expires_at:%Y-%m-%d}",
             detail="The portal cannot reach the cluster after that.",
             next="Open the cluster and replace its credential.",
             cluster=Subject(row.cluster_id, row.cluster.name),

@@ -17,7 +17,7 @@ import aiohttp
 from aiohttp import web
 
 from anywhere.gate.proxy_url import proxy_url
-from anywhere.gate.tunnel import HEAD, HELLO, LARGEST_MESSAGE, Broken, Stream, Tunnel
+from anywhere.gate.tunnel import HEAD, HELLO, LARGEST_MESSAGE, Stream, StreamBroken, Tunnel
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import GatewayError, Unauthorized
 from anywhere.kubernetes.watch import ClusterStream
@@ -35,11 +35,11 @@ MOST_WAITING_EACH = 4  # of them for one cluster
 MOST_EACH = 4  # agents of one cluster that were let in; a rollout has two
 MOST_CHECKS = 64  # at a time
 MOST_STREAMS = 1000  # of one agent
-LONGEST_REASON = 120  # a WebSocket's last message has room for 123 bytes
+LONGEST_REASON = 120  # a WebSocket's last message holds at most 123 bytes
 
 
 @dataclass(frozen=True)
-class Expected:
+class ExpectedAgent:
     """What is known of a cluster whose agent may dial in: how it is trusted, and the names its agent may have there."""
 
     access: ClusterAccess
@@ -55,12 +55,12 @@ class Hello:
 
     @classmethod
     def read(cls, payload: bytes) -> Hello:
-        """Return the message; Broken when it is another one."""
+        """Return the message; StreamBroken when it is another one."""
         try:
             hello = json.loads(payload)
             return cls(str(hello["token"]), str(hello["digest"])[:64])
         except (ValueError, KeyError, TypeError, RecursionError):
-            raise Broken("The first message is not that of an agent.") from None
+            raise StreamBroken("The first message is not that of an agent.") from None
 
 
 @dataclass(frozen=True)
@@ -71,7 +71,7 @@ class Visit:
     """
 
     cluster: str
-    expected: Expected
+    expected: ExpectedAgent
     socket: web.WebSocketResponse
     on_admitted: Callable[[], None]
     hellos: asyncio.Queue[bytes] = field(default_factory=partial(asyncio.Queue, 1))
@@ -80,13 +80,13 @@ class Visit:
 class Agents:
     """The tunnels that this gate holds, by cluster, the newest last: it gets new streams, older ones finish theirs.
 
-    `look_up` gives what is known of a cluster, `on_change` is told with its agent's digest when one was let in, and
+    `look_up` gives what is known of a cluster, `on_change` is called with its agent's digest when one was let in, and
     with "" when the last one left.
     """
 
     def __init__(
         self,
-        look_up: Callable[[str], Awaitable[Expected | None]],
+        look_up: Callable[[str], Awaitable[ExpectedAgent | None]],
         on_change: Callable[[str, str], Awaitable[None]],
         proxy: str,
     ) -> None:
@@ -104,7 +104,7 @@ class Agents:
         cluster = request.match_info["cluster"]
         with ExitStack() as waiting:
             if not self._has_room(cluster):
-                return web.Response(status=503, text="Too many agents are dialling in. Retry.\n")
+                return web.Response(status=503, text="Too many agents are connecting. Retry.\n")
             self._waiting[cluster] += 1
             waiting.callback(self._stop_waiting, cluster)
             expected = await self._look_up(cluster)
@@ -144,8 +144,8 @@ class Agents:
             await self._add_tunnel(visit, tunnel, await self._proved(visit, tunnel, HELLO_SECONDS))
             await self._while_proved(visit, tunnel)
         except Exception as error:  # whatever it is, nobody stays who was not let in
-            is_known = isinstance(error, AppError | Broken | TimeoutError)
-            reason = _reason(error) if is_known else "The portal cannot check who the agent is."
+            is_known = isinstance(error, AppError | StreamBroken | TimeoutError)
+            reason = _reason(error) if is_known else "The portal cannot authenticate the agent."
             extra = {"cluster": visit.cluster, "reason": reason}
             logger.warning("agent.refused", extra=extra, exc_info=not is_known)
             await visit.socket.close(code=1008, message=reason.encode()[:LONGEST_REASON])
@@ -168,7 +168,7 @@ class Agents:
         await self._close(self.tunnels[visit.cluster][:-MOST_EACH], "Newer agents of this cluster have connected.")
 
     async def _while_proved(self, visit: Visit, tunnel: Tunnel) -> None:
-        """Return when the tunnel is closed; raise Broken once the token was refused, or not confirmed for an hour.
+        """Return when the tunnel is closed; raise StreamBroken once the token is refused, or unconfirmed for an hour.
 
         Agents of earlier portals say who they are only once. They dial in again at once, until they are upgraded.
         """
@@ -179,7 +179,7 @@ class Agents:
             with suppress(TimeoutError, GatewayError):  # the API server may be unavailable for a while
                 await self._proved(visit, tunnel, left)
                 ends = time.monotonic() + PROVED_SECONDS
-        raise Broken("The agent has not proved for an hour who it is.")
+        raise StreamBroken("The agent has not authenticated for an hour.")
 
     async def _forget(self, cluster: str, tunnel: Tunnel) -> None:
         self._sockets.pop(tunnel, None)
@@ -190,8 +190,8 @@ class Agents:
                 del self.tunnels[cluster]
                 await self._on_change(cluster, "")
 
-    async def _verify(self, expected: Expected, tunnel: Tunnel, token: str) -> None:
-        """Return when the cluster itself says that the token is the agent's; raise Broken or a GatewayError.
+    async def _verify(self, expected: ExpectedAgent, tunnel: Tunnel, token: str) -> None:
+        """Return when the cluster itself says that the token is the agent's; raise StreamBroken or a GatewayError.
 
         The question goes through the tunnel, so the answer comes from whoever is behind it. Only the real API server
         has a certificate of the authority that was stored when the cluster was connected.
@@ -204,21 +204,21 @@ class Agents:
             async with ClusterStream(access) as api:
                 answer = await api.post(REVIEW, question, seconds=VERIFY_SECONDS)
         except Unauthorized:
-            raise Broken(TOKEN_UNKNOWN) from None
+            raise StreamBroken(TOKEN_UNKNOWN) from None
         finally:
             del self._unverified[name]
         user = _user_in(answer)
         if user not in expected.users:
-            raise Broken(TOKEN_OF_OTHERS)
+            raise StreamBroken(TOKEN_OF_OTHERS)
 
     async def open(self, cluster: str) -> Stream | None:
-        """Return a new stream to the API server of a cluster, None without its agent; Broken when it cannot be."""
+        """Return a new stream to the API server of a cluster, None without its agent; StreamBroken on failure."""
         held = self.tunnels.get(cluster)
         tunnel = held[-1] if held else self._unverified.get(cluster)
         if tunnel is None:
             return None
         if len(tunnel.streams) >= MOST_STREAMS:
-            raise Broken("it carries too many connections")
+            raise StreamBroken("it carries too many connections")
         return await tunnel.open()
 
     async def drop(self, cluster: str, reason: str) -> None:
@@ -234,7 +234,7 @@ async def _receive(visit: Visit, tunnel: Tunnel) -> None:
     has_sent_hello = False
     async for message in visit.socket:
         if message.type is not aiohttp.WSMsgType.BINARY:
-            raise Broken("the agent sends something else")
+            raise StreamBroken("the agent sends something else")
         if has_sent_hello:
             tunnel.receive(message.data)
         if not has_sent_hello or message.data[0] == HELLO:
@@ -244,7 +244,7 @@ async def _receive(visit: Visit, tunnel: Tunnel) -> None:
 
 
 def _reason(error: Exception) -> str:
-    return getattr(error, "detail", "") or str(error) or "The agent did not say who it is in time."
+    return getattr(error, "detail", "") or str(error) or "The agent did not authenticate in time."
 
 
 def _user_in(answer: object) -> str:

@@ -55,7 +55,7 @@ def objects(
     secret["data"] = {key: base64.b64encode(value.encode()).decode() for key, value in options.items() if value}
     account = _object("ServiceAccount", name, namespace) | {"automountServiceAccountToken": False}
     code, deployment = program(cluster_id, namespace, image=image)
-    # Pods do not notice a changed Secret by themselves.
+    # Pods do not notice a changed Secret automatically.
     noted = hashlib.sha256(json.dumps(options).encode()).hexdigest()[:16]
     deployment["spec"]["template"]["metadata"]["annotations"]["anywhere/settings"] = noted
     return [*([space] if namespace == NAMESPACE else []), account, secret, code, deployment]

@@ -18,7 +18,7 @@ from redis.exceptions import RedisError
 from anywhere.gate.agents import Agents
 from anywhere.gate.holders import Holders
 from anywhere.gate.proxy_url import secret_of
-from anywhere.gate.tunnel import PIECE, Broken, carry
+from anywhere.gate.tunnel import PIECE, StreamBroken, carry
 
 logger = logging.getLogger(__name__)
 HEAD_SECONDS = 5.0
@@ -70,7 +70,7 @@ class Proxy:
     ) -> None:
         try:
             stream = await self.agents.open(wanted.cluster)
-        except Broken as error:
+        except StreamBroken as error:
             raise Refusal(502, f"The cluster's agent cannot connect: {error}") from error
         if stream is None:
             await self._pass_on(wanted, reader, writer)

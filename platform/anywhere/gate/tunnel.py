@@ -26,7 +26,7 @@ SILENCE_SECONDS = 45.0  # after so long without a message the connection is dead
 LINGER_SECONDS = 60.0  # for the other half of a stream, once one half has ended
 
 
-class Broken(ConnectionError):
+class StreamBroken(ConnectionError):
     """The stream was refused or reset, or its tunnel is gone."""
 
 
@@ -46,12 +46,12 @@ class Stream:
         self._has_credit = asyncio.Event()
 
     async def read(self) -> bytes:
-        """Return the next bytes, none at the end; Broken when the stream was reset."""
+        """Return the next bytes, none at the end; StreamBroken when the stream was reset."""
         while not self._pieces:
             if self._ended:
                 return b""
             if self.reason:
-                raise Broken(self.reason)
+                raise StreamBroken(self.reason)
             self._arrived.clear()
             await self._arrived.wait()
         piece = self._pieces.popleft()
@@ -59,7 +59,7 @@ class Stream:
         self._owed += len(piece)
         if self._owed >= WINDOW // 4 and not self._ended:
             owed, self._owed = self._owed, 0
-            with suppress(Broken):  # what has arrived is handed on all the same
+            with suppress(StreamBroken):  # what has arrived is handed on all the same
                 await self.tunnel.send(CREDIT, self.number, owed.to_bytes(4, "big"))
         return piece
 
@@ -71,7 +71,7 @@ class Stream:
                 self._has_credit.clear()
                 await self._has_credit.wait()
             if self.reason:
-                raise Broken(self.reason)
+                raise StreamBroken(self.reason)
             size = min(len(view), self._credit, PIECE)
             self._credit -= size
             await self.tunnel.send(DATA, self.number, view[:size])
@@ -83,11 +83,11 @@ class Stream:
             await self.tunnel.send(END, self.number)
 
     def receive(self, kind: int, payload: bytes) -> None:
-        """Take one message in, without waiting; Broken when the other end sends more than it may."""
+        """Handle one message without waiting; StreamBroken when the other end sends more than it may."""
         if kind == DATA:
             self._held += len(payload)
             if self._held > WINDOW:
-                raise Broken("the other end sends more than it may")
+                raise StreamBroken("the other end sends more than it may")
             if payload:  # none would be taken for the end
                 self._pieces.append(payload)
         elif kind == CREDIT:
@@ -124,7 +124,7 @@ class Tunnel:
     async def send(self, kind: int, number: int = 0, payload: bytes | memoryview = b"") -> None:
         """Return when the message is handed to the connection."""
         if self.reason:
-            raise Broken(self.reason)
+            raise StreamBroken(self.reason)
         message = b"".join((HEAD.pack(kind, number), payload))
         async with self._turn:
             await self._send(message)
@@ -137,9 +137,9 @@ class Tunnel:
         return stream
 
     def receive(self, message: bytes) -> None:
-        """Take one message in. It never waits, so that no stream holds up the others; Broken for what is no message."""
+        """Handle one message without waiting, so that no stream blocks the others; StreamBroken if it is invalid."""
         if not HEAD.size <= len(message) <= LARGEST_MESSAGE:
-            raise Broken("the other end sends something else")
+            raise StreamBroken("the other end sends something else")
         self._heard = time.monotonic()
         kind, number = HEAD.unpack_from(message)
         payload = message[HEAD.size :]
@@ -159,7 +159,7 @@ class Tunnel:
         self.streams.clear()
 
     async def run(self, receiving: Awaitable[None]) -> None:
-        """End as `receiving` does, which takes messages in until the connection is gone; Broken after a long silence.
+        """End as `receiving` does, which reads messages until the connection ends; StreamBroken after a long silence.
 
         A message goes out every few seconds, whatever else does.
         """
@@ -182,7 +182,7 @@ class Tunnel:
     async def _listen(self) -> None:
         while (left := self._heard + SILENCE_SECONDS - time.monotonic()) > 0:
             await asyncio.sleep(left)
-        raise Broken(f"nothing was heard for {SILENCE_SECONDS:.0f} s")
+        raise StreamBroken(f"nothing was heard for {SILENCE_SECONDS:.0f} s")
 
 
 async def carry(stream: Stream, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -206,7 +206,7 @@ async def carry(stream: Stream, reader: asyncio.StreamReader, writer: asyncio.St
         await asyncio.wait(tasks, timeout=0 if _has_failed(tasks) else LINGER_SECONDS)
         if _has_failed(tasks) or not all(task.done() for task in tasks):
             await stream.tunnel.send(RESET, stream.number)
-    except Broken:
+    except StreamBroken:
         pass  # the tunnel is gone, and the stream with it
     finally:
         for task in tasks:

@@ -210,14 +210,14 @@ class HelmClient:
         self._staged[check_chart(request.chart)] = chart
         self._upgrade(replace(request, values={}), chart, h.never, only_starts=True)
 
-    def install_or_upgrade(self, request: ReleaseRequest, is_hopeless: Callable[[], bool] = h.never) -> Release:
+    def install_or_upgrade(self, request: ReleaseRequest, should_abort: Callable[[], bool] = h.never) -> Release:
         """Return the new revision."""
         chart = check_chart(request.chart)
         if staged := self._staged.pop(chart, None):
             link = staged.with_suffix(".link")
             link.symlink_to(chart)
             link.replace(staged)
-        answer = self._upgrade(request, staged or chart, is_hopeless)
+        answer = self._upgrade(request, staged or chart, should_abort)
         if not answer.get("version"):
             return self._existing_release(request.release, request.namespace)
         if "manifest" in answer:
@@ -228,7 +228,7 @@ class HelmClient:
         self,
         request: ReleaseRequest,
         chart: Path,
-        is_hopeless: Callable[[], bool],
+        should_abort: Callable[[], bool],
         *,
         only_starts: bool = False,
         only_renders: bool = False,
@@ -240,7 +240,7 @@ class HelmClient:
         seconds = request.timeout_seconds + SPARE_SECONDS if request.no_hooks else UNTIL_STOPPED
         command = self._command(online=True, seconds=seconds, secrets=request.secrets)
         is_server_side = command.client_version().major >= 4
-        command.cancelled = lambda: self.cancelled() or is_hopeless()
+        command.cancelled = lambda: self.cancelled() or should_abort()
         command.waiting, command.only_starts = self._waiting, only_starts
         command.held, command.only_renders = self._held, only_renders
         # The server itself refuses unknown fields; Helm would read its whole OpenAPI document to find out that it does.
@@ -258,7 +258,7 @@ class HelmClient:
                 description=request.description,
                 namespace=request.namespace,
                 reset_values=True,
-                # A release that was last applied by the client would else go on so, where conflicts cannot be forced.
+                # A release last applied client-side would otherwise stay so, and there conflicts cannot be forced.
                 server_side="true" if is_server_side else None,
                 force_conflicts=request.force_conflicts and is_server_side,
                 take_ownership=request.take_ownership,
@@ -322,7 +322,7 @@ class HelmClient:
     def _existing_release(self, name: str, namespace: str) -> Release:
         found = self.status(name, namespace)
         if found is None:
-            raise BadResponse("Helm said it was done, but the cluster has no such release.", code="release.vanished")
+            raise BadResponse("Helm reported success, but the cluster has no such release.", code="release.vanished")
         return found
 
     def status(self, name: str, namespace: str) -> Release | None:

@@ -125,10 +125,8 @@ def error_from_result(ended: ProcessResult, secrets: Iterable[str] = ()) -> Gate
     stderr = ended.stderr.decode("utf-8", "replace")
     if ended.code < 0:
         if ended.is_over_limit:
-            return HelmFailed(
-                "Helm used more processor time than it may.", code="helm.over_limit", outcome_unknown=True
-            )
-        killed_detail = f"Helm was ended by signal {-ended.code}, perhaps because the machine had no memory left."
+            return HelmFailed("Helm exceeded its CPU time limit.", code="helm.over_limit", outcome_unknown=True)
+        killed_detail = f"Helm was killed by signal {-ended.code}, perhaps because the machine had no memory left."
         return HelmFailed(killed_detail, code="helm.killed", outcome_unknown=True)
     message = "\n".join(line for line in stderr.splitlines() if not _KLOG.match(line)).strip() or stderr
     detail = redact.text(_last_message(message), secrets, limit=MAX_DETAIL)
@@ -141,7 +139,7 @@ def error_from_result(ended: ProcessResult, secrets: Iterable[str] = ()) -> Gate
             if isinstance(error, InvalidChart) and (where := _WHERE.match(_whole_message(message))):
                 error.place = where[1]
             return error
-    return HelmFailed(detail or f"Helm ended with code {ended.code}.", outcome_unknown=True)
+    return HelmFailed(detail or f"Helm exited with code {ended.code}.", outcome_unknown=True)
 
 
 def _last_message(stderr: str) -> str:

@@ -16,14 +16,14 @@ class InvalidChart(GatewayError):
 
 
 class RefusedByChart(InvalidChart):
-    """The chart says by itself what is wrong with the values, by `fail` or `required`."""
+    """The chart itself says what is wrong with the values, by `fail` or `required`."""
 
 
 class ChartTooHeavy(InvalidChart):
     """Rendering the chart takes more memory or time than Helm may use."""
 
     code = "chart.too_heavy"
-    title = "The chart is too heavy"
+    title = "Rendering the chart exceeds the limits"
     whose = "package"
 
 

@@ -113,6 +113,6 @@ def values_of(record: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def set_owner(kubernetes: KubernetesGateway, release: FoundRelease, owner: str) -> None:
-    """Write down whose a release is, on Helm's record alone: no object of the release is touched."""
+    """Record the owner of a release, on Helm's record alone: no object of the release is touched."""
     ref = Ref.named("Secret", storage.secret_name(release.name, release.revision), release.namespace)
     kubernetes.patch(ref, {"metadata": {"labels": {OWNER_LABEL: owner}}})

@@ -28,7 +28,7 @@ class ReleaseRequest:
     """One release as it should be. `secrets` are taken out of everything Helm says.
 
     `description` is kept by Helm with the revision: operation id and epoch, so that a later worker knows who made it.
-    `force_conflicts` takes back fields another manager changed (Helm 4's server-side apply only). `take_ownership`
+    `force_conflicts` reverts fields another manager changed (Helm 4's server-side apply only). `take_ownership`
     adopts objects that are there and belong to no release, `no_hooks` leaves the chart's hooks out. `timeout_seconds`
     is the longest wait for one hook. `unset_replicas` names the workloads, as (kind, name), whose number of pods
     has another owner: it is left out of what is applied.
@@ -108,7 +108,7 @@ class HelmGateway(Protocol):
     def begin_install(self, request: ReleaseRequest) -> list[Object] | None:
         """Return what `template` gives with `server`, from a Helm that then waits until the same install is requested.
 
-        Nothing is changed before that. None when the chart has to be rendered by itself: then `template` says why.
+        Nothing is changed before that. None when the chart has to be rendered separately: then `template` says why.
         """
         ...
 
@@ -116,10 +116,10 @@ class HelmGateway(Protocol):
         """Return at once; the same request is carried out sooner when it is made, with whatever values."""
         ...
 
-    def install_or_upgrade(self, request: ReleaseRequest, is_hopeless: Callable[[], bool] = never) -> Release:
+    def install_or_upgrade(self, request: ReleaseRequest, should_abort: Callable[[], bool] = never) -> Release:
         """Return the new revision. Objects are sent, hooks are waited for, workloads are not.
 
-        `is_hopeless` is asked again and again meanwhile, and ends the wait with Stopped. ReleaseBusy when a pending
+        `should_abort` is asked again and again meanwhile, and ends the wait with Stopped. ReleaseBusy when a pending
         revision is in the way; after outcome_unknown errors check `history`.
         """
         ...

@@ -1,4 +1,4 @@
-"""A Helm that has rendered a release and changes nothing until it is told to go on.
+"""A Helm that has rendered a release and changes nothing until it is signalled to continue.
 
 To start Helm costs more processor time than all that it does for a small release, so one process checks and applies an
 install. A post-renderer, which Helm runs between rendering and its first change, holds it: it hands over the
@@ -32,7 +32,7 @@ tee "$1" && echo rendered > "/dev/fd/$2" && read -r word < "/dev/fd/$3" && [ "$w
 
 @dataclass(frozen=True)
 class HeldHelm:
-    """One Helm that waits; it ends with `discard`, or by itself after `apply`."""
+    """One Helm that waits; it ends with `discard`, or on its own after `apply`."""
 
     pipes: process.Pipes
     word: int
@@ -86,7 +86,7 @@ def start(
             if signal.read(1):
                 return HeldHelm(pipes, word, _objects(manifests), values)
         except GatewayError:
-            pass  # what is wrong with the chart or its manifests is said by whoever renders it by itself
+            pass  # what is wrong with the chart or its manifests is said by whoever renders it separately
         except BaseException:
             _end(pipes, word)
             raise

@@ -152,7 +152,7 @@ def run(
     cancelled: Callable[[], bool] = lambda: False,
     started: subprocess.Popen[bytes] | Pipes | None = None,
 ) -> ProcessResult:
-    """Return how the program ended, when it did by itself.
+    """Return how the program ended, when it exited on its own.
 
     `started` is the same one, begun before with `start`; as Pipes it has had its input.
 

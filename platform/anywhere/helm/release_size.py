@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 LIMIT = 1024 * 1024
-_WORST = 1.5  # what base64 makes of data that cannot be compressed, and some room for the rest of the record
+_WORST = 1.5  # what base64 makes of data that cannot be compressed, and some space for the rest of the record
 
 
 def packed_size(chart: Path, values: Mapping[str, Any], objects: Sequence[Mapping[str, Any]]) -> int:

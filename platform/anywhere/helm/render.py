@@ -121,7 +121,7 @@ def _faults_of_charts(server: bool = False) -> Iterator[None]:
         if isinstance(error, Stopped | InvalidChart) or server and isinstance(error, CLUSTER_ERRORS):
             raise
         if error.code in ("helm.killed", "helm.over_limit", "cluster.timed_out", "cluster.too_large"):
-            detail = "Rendering this chart takes more time or memory than it may."
+            detail = "Rendering this chart exceeds the time or memory limit."
             raise ChartTooHeavy(detail) from error
         raise InvalidChart(error.detail, code=error.code if error.code.startswith("chart.") else None) from error
 

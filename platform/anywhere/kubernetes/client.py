@@ -15,11 +15,11 @@ from anywhere.kubernetes.gateway import (
     MANAGER,
     MERGE_PATCH,
     AccountToken,
+    ExecResult,
     KubernetesVersion,
     Lines,
     Object,
     Objects,
-    Ran,
     Ref,
 )
 from anywhere.kubernetes.kinds import named, resource_of
@@ -227,7 +227,7 @@ class KubernetesClient:
         container: str | None = None,
         seconds: float = 60.0,
         on_line: Callable[[str], None] | None = None,
-    ) -> Ran:
+    ) -> ExecResult:
         """Return how the command ended."""
         path = self._path(Ref.named("Pod", pod, namespace), "exec")
         return commands.run(
@@ -296,7 +296,7 @@ class KubernetesClient:
         answer = _object(self.request("POST", path, body=kind | {"spec": {"expirationSeconds": seconds}}))
         status = answer.get("status") or {}
         if not status.get("token"):
-            raise BadResponse("The server gave no token.")
+            raise BadResponse("The server returned no token.")
         return AccountToken(status["token"], status.get("expirationTimestamp", ""))
 
     def api_versions(self) -> Lines:

@@ -177,7 +177,7 @@ def _connect_via(endpoint: CheckedEndpoint) -> socket.socket:
 
 def gate_away() -> Unreachable:
     """Return the error of the way to agents being closed at the portal's own end."""
-    return Unreachable("The process gate of the portal, which leads to the cluster's agent, does not answer.")
+    return Unreachable("The portal's gate process, which connects to the cluster's agent, does not answer.")
 
 
 def _secure(raw: socket.socket, context: ssl.SSLContext, server_name: str) -> CallSocket:

@@ -72,5 +72,5 @@ def choose(server: str, policy: AddressPolicy, resolver: Resolver = resolve) -> 
             raise Unreachable(refused.detail, code="cluster.name_not_found") from None
         raise ClusterAddressRefused(refused.detail, code=refused.code) from None
     except (OSError, UnicodeError) as exc:
-        raise Unreachable(f"The name {parsed.host} has no address.", code="cluster.name_not_found") from exc
+        raise Unreachable(f"The name {parsed.host} does not resolve.", code="cluster.name_not_found") from exc
     return CheckedEndpoint(tuple(allowed), parsed.port, parsed.host, parsed.path)

@@ -8,7 +8,7 @@ from anywhere.lib.errors import AppError
 
 
 class GatewayError(AppError):
-    """A call to a cluster or to Helm did not do what was asked.
+    """A call to a cluster or to Helm failed.
 
     `retryable`: the same call may work later. `outcome_unknown`: the call was sent and the answer is missing, so
     whether it was done has to be read from the cluster before anything is sent again. `whose`: who can fix it.
@@ -16,7 +16,7 @@ class GatewayError(AppError):
 
     code = "cluster.fault"
     http_status = 502
-    title = "The cluster did not do this"
+    title = "The cluster request failed"
     whose = "cluster"
 
     def __init__(self, detail: str = "", *, retryable: bool | None = None, outcome_unknown: bool = False, **kw: Any):
@@ -64,7 +64,7 @@ class CommandTimedOut(TimedOut):
 
 
 class Throttled(GatewayError):
-    """The cluster asks for fewer requests, and went on asking after our waits."""
+    """The cluster throttles requests, even after retries with backoff."""
 
     code = "cluster.throttled"
     http_status = 503
@@ -80,7 +80,7 @@ class TlsFailed(GatewayError):
 
 
 class ClusterAddressRefused(GatewayError):
-    """The cluster's name leads to an address the portal does not connect to."""
+    """The cluster's name resolves to an address the portal does not connect to."""
 
     code = "cluster.address_refused"
     title = "The portal does not connect to this address"
@@ -97,7 +97,7 @@ class Forbidden(GatewayError):
     """The credential may not do this."""
 
     code = "cluster.forbidden"
-    title = "The credential may not do this"
+    title = "The credential lacks this permission"
 
 
 class NotFound(GatewayError):
@@ -105,7 +105,7 @@ class NotFound(GatewayError):
 
     code = "cluster.not_found"
     http_status = 404
-    title = "The cluster does not have this"
+    title = "Not found in the cluster"
 
 
 class Conflict(GatewayError):
@@ -127,7 +127,7 @@ class Invalid(GatewayError):
 
 
 class QuotaExceeded(Invalid):
-    """The namespace's quota leaves no room for the object."""
+    """The object would exceed the namespace's quota."""
 
     code = "cluster.quota_exceeded"
     whose = "cluster"
@@ -142,14 +142,14 @@ class BadResponse(GatewayError):
 
 
 class TooLarge(GatewayError):
-    """The answer is larger than the portal reads."""
+    """The answer exceeds the portal's size limit."""
 
     code = "cluster.too_large"
     title = "The cluster's answer is too large"
 
 
 class Stopped(GatewayError):
-    """The call was ended by us: the operation was cancelled, or its lease was lost."""
+    """The portal aborted the call: the operation was cancelled, or its lease was lost."""
 
     code = "operation.stopped"
     http_status = 409

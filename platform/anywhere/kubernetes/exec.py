@@ -27,7 +27,7 @@ from anywhere.kubernetes.exec_protocol import (
     STDOUT,
     exit_code_of,
 )
-from anywhere.kubernetes.gateway import Ran
+from anywhere.kubernetes.gateway import ExecResult
 from anywhere.kubernetes.transport import Transport
 from anywhere.lib import redact
 
@@ -107,7 +107,7 @@ def run(
     container: str | None,
     seconds: float,
     on_line: OnLine | None,
-) -> Ran:
+) -> ExecResult:
     """Return the result of the command; `path` is the pod's exec subresource."""
     query = [("command", word) for word in command] + [("stdout", "true"), ("stderr", "true")]
     if container:
@@ -132,7 +132,7 @@ def run(
             socket.shutdown()
 
 
-def _read(socket: websocket.WebSocket, call: Call, output: _Output) -> Ran:
+def _read(socket: websocket.WebSocket, call: Call, output: _Output) -> ExecResult:
     """Read the messages of both output channels until the status comes."""
     while True:
         opcode, message = socket.recv_data()
@@ -150,5 +150,5 @@ def _disconnected(reason: str) -> Unreachable:
     return Unreachable(f"The connection to the running command broke: {reason}.", outcome_unknown=True)
 
 
-def _result(data: bytes, output: _Output) -> Ran:
-    return Ran(exit_code_of(data), output.text(), output.is_cut, output.errors())
+def _result(data: bytes, output: _Output) -> ExecResult:
+    return ExecResult(exit_code_of(data), output.text(), output.is_cut, output.errors())

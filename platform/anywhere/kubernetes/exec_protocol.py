@@ -25,9 +25,9 @@ def exit_code_of(data: bytes) -> int:
     try:
         status = json.loads(data)
     except (ValueError, RecursionError) as exc:
-        raise BadResponse("The server does not say how the command ended.") from exc
+        raise BadResponse("The server did not report the command's exit status.") from exc
     if not isinstance(status, Mapping):
-        raise BadResponse("The server does not say how the command ended.")
+        raise BadResponse("The server did not report the command's exit status.")
     if status.get("status") == "Success":
         return 0
     code = _exit_code(status)

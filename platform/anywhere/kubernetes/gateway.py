@@ -64,10 +64,10 @@ class AccountToken:
 
 
 @dataclass(frozen=True)
-class Ran:
+class ExecResult:
     """How a command in a container ended. `output` is the last of both its streams, as they came.
 
-    They come in their order only roughly, so the last of stderr is told apart too.
+    They come in their order only roughly, so the last of stderr is kept separately too.
     """
 
     exit_code: int
@@ -160,11 +160,11 @@ class KubernetesGateway(Protocol):
         container: str | None = None,
         seconds: float = 60.0,
         on_line: Callable[[str], None] | None = None,
-    ) -> Ran:
-        """Return how a command in a running container ended; `on_line` is told each line of output as it comes.
+    ) -> ExecResult:
+        """Return how a command in a running container ended; `on_line` is called with each line of output as it comes.
 
         CommandTimedOut when it does not end in time, Stopped when the operation is cancelled: both stop waiting, and
-        the command may go on. `command.not_started` when the container does not have it, NotFound without the pod,
+        the command may continue. `command.not_started` when the container does not have it, NotFound without the pod,
         Unreachable with outcome_unknown when the connection broke.
         """
         ...

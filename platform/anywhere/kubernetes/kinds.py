@@ -61,7 +61,7 @@ class Pods:
     """What pods a workload asks for. `template` leads to the object whose `spec` is that of the pods.
 
     `count` is the field of the workload's spec that says how many there are, `default` how many without it. Pods that
-    are not `lasting` end by themselves. `rolled_out`: when the template changes, the controller replaces the pods.
+    are not `lasting` end on their own. `rolled_out`: when the template changes, the controller replaces the pods.
     `name_suffix` is a regular expression for what follows the workload's name in those of its pods.
     """
 

@@ -90,7 +90,7 @@ class ClusterStream:
             self._endpoint = await asyncio.wait_for(lookup, CONNECT_SECONDS)
         except TimeoutError:
             raise Unreachable(
-                "The name of the cluster's server is not answered.", code="cluster.name_timeout"
+                "The DNS lookup of the cluster's server timed out.", code="cluster.name_timeout"
             ) from None
 
     def _checked(self) -> CheckedEndpoint:
@@ -272,7 +272,7 @@ class ClusterStream:
             lines = (rest + chunk).split(b"\n") if rest else chunk.split(b"\n")
             rest = lines.pop()
             if len(rest) > MAX_LINE:
-                raise TooLarge("One object of the cluster is larger than the portal reads.")
+                raise TooLarge("One object of the cluster exceeds the portal's size limit.")
             for line in lines:
                 if line:
                     yield line
@@ -280,7 +280,7 @@ class ClusterStream:
 
 
 async def _refuse_redirect(*_: object) -> None:
-    raise BadResponse("The server sends to another address, which is not followed.")
+    raise BadResponse("The server redirects to another address, which is not followed.")
 
 
 def _event(line: bytes) -> tuple[str, dict[str, Any]]:

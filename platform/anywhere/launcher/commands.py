@@ -10,7 +10,7 @@ CELERY = "anywhere.web.celery"
 
 
 @dataclass(frozen=True)
-class Listening:
+class ListenConfig:
     """Where the processes listen, and the folder they may write to."""
 
     host: str
@@ -24,7 +24,7 @@ class Listening:
     home: Path
 
 
-def commands(at: Listening) -> dict[str, list[str]]:
+def commands(at: ListenConfig) -> dict[str, list[str]]:
     """Return the command of each process by its name."""
     python = [sys.executable, "-m"]
     granian = [*python, "granian", "--workers", "1", "--http", "1", "--log-level", "warning"]

@@ -18,7 +18,7 @@ class CannotStart(Exception):
 
 
 def invalid_port(text: str, highest: int) -> CannotStart:
-    """Return the error of a port that is no number, or leaves no room for the ports after it."""
+    """Return the error of a port that is no number, or is too high for the ports after it."""
     return CannotStart(f"ANYWHERE_PORT is {text!r}.", f"Set a number from 1 to {highest}.")
 
 

@@ -25,7 +25,7 @@ def rotate(logs: Iterable[Path], largest: int = LARGEST, kept: int = KEPT) -> li
                 older.replace(numbered(log, number + 1))
         shutil.copyfile(log, numbered(log, 1))
         numbered(log, 1).chmod(0o600)
-        with log.open("r+b") as file:  # writers append, so they go on at the new end
+        with log.open("r+b") as file:  # writers append, so they continue at the new end
             file.truncate(0)
         rotated.append(log)
     return rotated

@@ -11,7 +11,7 @@ import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from anywhere.launcher.commands import Listening, commands
+from anywhere.launcher.commands import ListenConfig, commands
 from anywhere.launcher.keys import load_keys
 from anywhere.launcher.options import TUNNELS
 from anywhere.launcher.places import Home, write_private
@@ -25,7 +25,7 @@ def command_of(arguments: Sequence[str], environment: Mapping[str, str]) -> list
     """Return the command of a process, None when there is none of this name."""
     manage = [sys.executable, "-m", "django"]
     host, port = environment.get("ANYWHERE_HOST", "0.0.0.0"), int(environment.get("ANYWHERE_PORT", "8000"))
-    listening = Listening(
+    listening = ListenConfig(
         host=host,
         port=port,
         web_host=host,

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from anywhere.launcher import errors
-from anywhere.launcher.commands import Listening, commands
+from anywhere.launcher.commands import ListenConfig, commands
 from anywhere.launcher.helm import NEEDED_MAJOR, major_of, provide_helm
 from anywhere.launcher.keys import Keys
 from anywhere.launcher.options import GATE, PRACTICE, TUNNELS, WEB, Options
@@ -82,7 +82,7 @@ def fetched_helm(home: Home) -> Path:
 def application_programs(options: Options, home: Home, environment: Mapping[str, str]) -> list[Program]:
     """Return the processes of the application; those without which nothing answers come first."""
     loopback = "127.0.0.1"
-    at = Listening(
+    at = ListenConfig(
         host=options.host,
         port=options.port,
         web_host=loopback,
@@ -99,7 +99,7 @@ def application_programs(options: Options, home: Home, environment: Mapping[str,
             name,
             command[name],
             environment,
-            # A worker whose supervisor is gone ends at once; what it did is taken up by the next one.
+            # A worker whose supervisor is gone ends at once; what it did is resumed by the next one.
             death_signal=signal.SIGKILL if name == "worker" else signal.SIGTERM,
             waits_for_ready=name not in NEEDED_FIRST,
             folder=ROOT,

@@ -94,7 +94,7 @@ def end_leftovers(home: Home) -> None:
 
 
 def check_ports(options: Options) -> None:
-    """Return when the ports of this run are free, or CannotStart with the one that is taken."""
+    """Return when the ports of this run are free, or CannotStart with the one that is in use."""
     wanted = {options.port: options.host, options.port + GATE: options.host}
     wanted |= {options.port + distance: "127.0.0.1" for distance in (WEB, TUNNELS)}
     if has_practice():

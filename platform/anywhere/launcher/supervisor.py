@@ -120,7 +120,7 @@ class Supervisor:
         if child.quick_ends < KEEPS_ENDING:
             self.report(f"{name} {end}; it starts again in {pause:.1f} s.")
         elif child.quick_ends == KEEPS_ENDING:
-            self.report(f"{name} {end} and keeps ending: read {child.log}. It is started again and again.")
+            self.report(f"{name} {end} and keeps exiting: read {child.log}. It is restarted each time.")
         self._orphans_due = 0.0
 
     def end_orphans(self) -> None:

@@ -146,7 +146,7 @@ class AddressPolicy:
             if str(address) not in addresses:
                 addresses.append(str(address))
         if not addresses:
-            raise AddressRefused(f"The name {host} has no address.", code="address.unknown_host")
+            raise AddressRefused(f"The name {host} does not resolve.", code="address.unknown_host")
         return addresses
 
     def _check_loopback(self, name: str) -> None:
@@ -211,7 +211,7 @@ def canonical_host(host: str) -> str:
         try:
             text = text.encode("idna").decode("ascii")
         except UnicodeError:
-            raise _malformed("The host of the server's URL is not a name of the internet.") from None
+            raise _malformed("The host of the server's URL is not a public host name.") from None
     labels = text.split(".")
     if _NUMBER.match(labels[-1]):
         return str(_odd_ipv4(labels))

@@ -73,7 +73,7 @@ class UserFault(AppError):
 
 
 class PlatformFault(AppError):
-    """Something of ours is wrong; the person gets a general sentence and a number to quote."""
+    """An internal error; the response has a general message and an ID to quote."""
 
     code = "portal.fault"
     http_status = 500

@@ -162,7 +162,7 @@ def to_yaml(values: Any) -> str:
 
 
 def merge_values(below: dict[str, Any], above: dict[str, Any]) -> None:
-    """Lay values over others in place: maps by key, everything else replaced."""
+    """Merge values into others in place: maps by key, everything else replaced."""
     for key, value in above.items():
         if isinstance(value, dict) and isinstance(below.get(key), dict):
             merge_values(below[key], value)
@@ -239,7 +239,7 @@ class _Builder:
 
     def _alias(self, event: yaml.AliasEvent) -> tuple[Any, int]:
         if any(each.anchor == event.anchor for each in self.open):
-            raise BadYaml(f"*{event.anchor} stands in itself.", _line(event), "yaml.unsafe")
+            raise BadYaml(f"*{event.anchor} refers to itself.", _line(event), "yaml.unsafe")
         if event.anchor not in self.anchors:
             raise BadYaml(f"*{event.anchor} is used, but there is no &{event.anchor}.", _line(event))
         value, count, depth = self.anchors[event.anchor]

@@ -14,7 +14,7 @@ def lock_until_commit(name: str) -> None:
 
 
 def try_lock_until_commit(name: str) -> bool:
-    """Take the lock unless another transaction has it, and return whether it was taken."""
+    """Take the lock unless another transaction has it, and return whether it was acquired."""
     with connection.cursor() as cursor:
         cursor.execute("SELECT pg_try_advisory_xact_lock(%s)", [_key(name)])
         return bool(cursor.fetchone()[0])

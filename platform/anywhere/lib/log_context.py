@@ -25,7 +25,7 @@ def begin(**facts: str) -> contextvars.Token[Facts]:
 
 
 def end(token: contextvars.Token[Facts]) -> None:
-    """Go back to what was before `begin`."""
+    """Restore the state from before `begin`."""
     _facts.reset(token)
 
 

@@ -103,5 +103,5 @@ def _resolve(target: Destination) -> list[str]:
     try:
         found = socket.getaddrinfo(target.host, target.port, type=socket.SOCK_STREAM)
     except (OSError, UnicodeError):
-        raise UnknownHost(f"The name {target.host} has no address.") from None
+        raise UnknownHost(f"The name {target.host} does not resolve.") from None
     return [str(info[4][0]) for info in found]

@@ -22,7 +22,7 @@ def limit(connection: Any, **_: object) -> None:
     _apply(connection, LIMITS)
 
 
-def lift(using: str, **_: object) -> None:
+def disable_timeouts(using: str, **_: object) -> None:
     """Take the limit of time off before migrations: an index of a large table takes longer than any request may.
 
     That of waiting for a lock stays: behind a migration that waits for a long backup, all requests would wait too.
@@ -43,5 +43,5 @@ def _apply(connection: Any, limits: dict[str, str]) -> None:
 def install() -> None:
     """Connect the signals, once."""
     connection_created.connect(limit, dispatch_uid="statement limits")
-    pre_migrate.connect(lift, dispatch_uid="statement limits")
+    pre_migrate.connect(disable_timeouts, dispatch_uid="statement limits")
     post_migrate.connect(restore, dispatch_uid="statement limits")

@@ -80,7 +80,7 @@ def announce(kind: str, rows: Collection[tuple[UUID, UUID]]) -> None:
         )
 
 
-def hurry() -> None:
+def notify_streams() -> None:
     """Notify the event streams to send what was committed now, instead of after their next poll."""
     pubsub.publish(URGENT_CHANNEL, {})
 

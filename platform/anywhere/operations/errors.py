@@ -98,8 +98,8 @@ class LeaseLost(Exception):
     """Another worker holds the operation now; the handler stops at once and writes nothing more."""
 
 
-class TryAgainLater(Exception):
-    """Something is temporarily unavailable: the operation is requeued and tried again later."""
+class RetryLater(Exception):
+    """Something is temporarily unavailable: the operation is requeued and retried later."""
 
     def __init__(self, detail: str, after_seconds: float | None = None) -> None:
         super().__init__(detail)

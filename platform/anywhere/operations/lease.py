@@ -23,7 +23,7 @@ from anywhere.operations import access
 from anywhere.operations.models import HELD, Operation, State
 
 logger = logging.getLogger(__name__)
-SAFE_FRACTION = 0.65  # of the lease's duration; without a renewal in that time the owner stops by itself
+SAFE_FRACTION = 0.65  # of the lease's duration; without a renewal in that time the owner stops automatically
 MAX_PAUSE = timedelta(minutes=1)
 GRACE = timedelta(seconds=5)
 CLOCK_JUMP = timedelta(minutes=1)  # an expiry this long past means that the clock was set or the portal was down

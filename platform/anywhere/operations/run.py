@@ -205,7 +205,7 @@ class Run:
             self._publish_step(step)
 
     def detail(self, name: str, text: str, manifest: str = "") -> None:
-        """Set the detail shown beside a step, such as what it waits for, with a manifest for the cluster to go on."""
+        """Set the detail shown beside a step, such as what it waits for, with a manifest that unblocks it."""
         step = next(s for s in self.steps if s["name"] == name)
         text = redact.text(text, self.secrets, 500)
         if (step["detail"], step.get("manifest", "")) != (text, manifest):

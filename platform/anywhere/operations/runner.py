@@ -19,7 +19,7 @@ from anywhere.operations.errors import (
     CheckAgain,
     LeaseLost,
     OperationFailed,
-    TryAgainLater,
+    RetryLater,
     WaitFor,
     cancelled_document,
 )
@@ -73,7 +73,7 @@ def _release_lease(operation: Operation) -> None:
         if lease.release(operation):
             enqueue(operation.pk)
     except (DatabaseError, InterfaceError):
-        return  # the lease expires by itself
+        return  # the lease expires automatically
 
 
 def _execute(run: Run) -> str:
@@ -89,7 +89,7 @@ def _execute(run: Run) -> str:
         return _finish_cancelled(run, stop)
     except OperationFailed as failure:
         run.finish(State.FAILED, failure.as_error())
-    except (WaitFor, CheckAgain, TryAgainLater) as pause:
+    except (WaitFor, CheckAgain, RetryLater) as pause:
         return _pause(run, pause)
     except GatewayError as exc:
         if run.should_stop():
@@ -113,8 +113,8 @@ def _call(run: Run) -> None:
     run.handler.function(run)
 
 
-def _pause(run: Run, pause: WaitFor | CheckAgain | TryAgainLater) -> str:
-    if not isinstance(pause, TryAgainLater):
+def _pause(run: Run, pause: WaitFor | CheckAgain | RetryLater) -> str:
+    if not isinstance(pause, RetryLater):
         return _suspend(run, pause)
     return _requeue(run, pause.detail, pause.after_seconds)
 
@@ -160,7 +160,7 @@ def _requeue(run: Run, detail: str, after: float | None = None) -> str:
         return _finish_stopped(run)
     state = State.VERIFYING if operation.subject_type != "none" else State.QUEUED
     pause = max(after or 0, backoff.seconds(operation.attempt))
-    run.log(f"{detail} Trying again in {pause:.0f} s.", level="warning")
+    run.log(f"{detail} Retrying in {pause:.0f} s.", level="warning")
     if lease.requeue(operation, state, pause):
         logger.info("operation.requeued", extra={"operation": str(operation.pk), "seconds": pause})
     return state.value

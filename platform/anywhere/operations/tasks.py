@@ -41,6 +41,6 @@ def release_leases_of_killed_workers(**kwargs: Any) -> None:
         if lease.release_dead_leases():
             sweeper.sweep()
     except DatabaseError:
-        logger.warning("worker.database_away")  # the leases expire by themselves
+        logger.warning("worker.database_away")  # the leases expire automatically
     finally:
         connection.close()

@@ -108,7 +108,7 @@ def mail_server(url: str) -> MailServer:
     except ValueError:
         raise BadEnvironment("The port in ANYWHERE_EMAIL_URL is not a number from 1 to 65535.") from None
     if parts.scheme not in ("smtp", "smtps") or not parts.hostname:
-        raise BadEnvironment("ANYWHERE_EMAIL_URL is no address such as smtps://user:password@mail.example.org.")
+        raise BadEnvironment("ANYWHERE_EMAIL_URL is not an address such as smtps://user:password@mail.example.org.")
     if set(options) - {"tls"} or options.get("tls", "on") not in ("on", "off"):
         raise BadEnvironment("The query of ANYWHERE_EMAIL_URL can be tls=on or tls=off.")
     is_tls, has_tls = parts.scheme == "smtps", options.get("tls") != "off"

@@ -38,7 +38,7 @@ LARGEST_BODY = UPLOAD_LIMIT
 BODY_WITHIN = 60.0  # seconds for a client to send its body
 CONNECT_WITHIN = 5.0
 ANSWER_WITHIN = 60.0  # seconds the web process may be silent
-RESTART_WAIT = (0.1, 0.2, 0.4, 0.8, 1.0)  # while the web process restarts nothing was sent yet, so trying again is safe
+RESTART_WAIT = (0.1, 0.2, 0.4, 0.8, 1.0)  # while the web process restarts nothing was sent yet, so retrying is safe
 
 
 class ReverseProxy:
@@ -98,8 +98,8 @@ class ReverseProxy:
                 send,
                 408,
                 "request.too_slow",
-                "The request came too slowly",
-                f"Its body was not here after {BODY_WITHIN:.0f} seconds.",
+                "The request timed out",
+                f"Its body was not received within {BODY_WITHIN:.0f} seconds.",
             )
             return
         except ClientGone:
@@ -113,8 +113,7 @@ class ReverseProxy:
                 502,
                 "portal.web_unavailable",
                 "Anywhere does not answer right now",
-                "The part that answers requests is not running. It is started again on its own; "
-                "retry in a few seconds.",
+                "The web process is not running. It is restarted automatically; retry in a few seconds.",
                 [(b"retry-after", b"2")],
             )
             return
@@ -195,7 +194,7 @@ def is_stream(scope: Scope) -> bool:
 async def read_body(scope: Scope, receive: Receive) -> bytes | None:
     """Return the whole body, None when the request has none; BodyTooLarge before more than the limit is held.
 
-    It is taken in here, so that a slow client occupies this process's loop and never a thread of the web process.
+    It is read here, so that a slow client occupies this process's loop and never a thread of the web process.
     """
     lengths = [value for name, value in scope["headers"] if name == b"content-length"]
     has_body = bool(lengths) or any(name == b"transfer-encoding" for name, _ in scope["headers"])

@@ -12,7 +12,7 @@ from aiohttp import web
 from redis.exceptions import RedisError
 
 from anywhere.clusters.agents import expected_agent, without_agent
-from anywhere.gate.agents import Agents, Expected
+from anywhere.gate.agents import Agents, ExpectedAgent
 from anywhere.gate.holders import EVERY_SECONDS, Holders
 from anywhere.gate.proxy import Proxy
 from anywhere.operations.api.changes import in_thread
@@ -49,7 +49,7 @@ class Tunnels:
 
     async def _close(self, _: web.Application) -> None:
         clusters = list(self.agents.tunnels)
-        await asyncio.gather(*(self.agents.drop(cluster, "The portal starts again.") for cluster in clusters))
+        await asyncio.gather(*(self.agents.drop(cluster, "The portal is restarting.") for cluster in clusters))
 
     async def _renew(self) -> None:
         """Keep written which agents are here, and drop those of clusters that were removed."""
@@ -70,7 +70,7 @@ class Tunnels:
             await self.agents.drop(cluster, "The cluster was removed from the portal.")
             await self.holders.forget(cluster)
 
-    async def _look_up(self, cluster: str) -> Expected | None:
+    async def _look_up(self, cluster: str) -> ExpectedAgent | None:
         return await in_thread(expected_agent, cluster)
 
     async def _note(self, cluster: str, digest: str) -> None:

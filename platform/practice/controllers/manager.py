@@ -68,7 +68,7 @@ class Manager:
         self._task = asyncio.get_running_loop().create_task(self._run())
 
     def stop(self) -> None:
-        """Work no more."""
+        """Stop the controllers."""
         if self._task:
             self._task.cancel()
         self._state.cancel_timers()

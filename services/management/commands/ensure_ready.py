@@ -52,7 +52,7 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """Do it; CommandError when no password is given."""
+        """Prepare the portal; CommandError when no password is given."""
         charts = Path(options["charts"])
         if options["only_charts"]:
             self._publish(charts)

@@ -1,4 +1,4 @@
-"""`manage.py reseal_secrets`: seals what is stored with the newest key, so that older ones can be taken away."""
+"""`manage.py reseal_secrets`: seals what is stored with the newest key, so that older ones can be removed."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ class Command(BaseCommand):
     help = "Seal all stored secrets with the first key of ANYWHERE_FIELD_KEYS. Safe to repeat."
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """Do it; CommandError when a value still needs an older key."""
+        """Reseal the secrets; CommandError when a value still needs an older key."""
         counts = [reseal_all(model, sealed) for model, sealed in sealed_columns()]
         done, left = sum(count for count, _ in counts), sum(count for _, count in counts)
         self.stdout.write(f"{done} sealed with the newest key.")

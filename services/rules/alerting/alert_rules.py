@@ -98,7 +98,7 @@ def _checked(rule: Rule, lasts: str, place: ServiceScope, *, confine: bool = Fal
     except promql.ExpressionRefused as refusal:
         return replace(rule, problem=str(refusal))
     except ValueError:
-        return replace(rule, problem=f"{lasts[:40]} is no duration.")
+        return replace(rule, problem=f"{lasts[:40]} is not a valid duration.")
     return replace(
         rule,
         expression=expression,

@@ -1,7 +1,7 @@
 """From what an expression gives in each round to whether its alert fires, as Prometheus does it with two differences:
 
 - time in which nobody could look does not count as time in which the expression held, and
-- an alert whose data are missing goes on, and says so.
+- an alert whose data are missing continues, and says so.
 """
 
 from __future__ import annotations

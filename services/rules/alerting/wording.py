@@ -40,4 +40,4 @@ def _cause(rule: Rule, state: Active) -> str:
 
 def unknown_since(when: datetime, why: str) -> str:
     """Return the sentence for an alert that nobody can judge any more."""
-    return f"{why} since {when:%H:%M} UTC on {when.day} {when:%B}, so nobody knows whether this goes on."
+    return f"{why} since {when:%H:%M} UTC on {when.day} {when:%B}, so it is unknown whether this persists."

@@ -20,7 +20,7 @@ class ContainerRun:
     """One run of a container, from a start to its end."""
 
     id: str
-    ended: str = ""  # by the node's clock in whole seconds, "" while it goes on
+    ended: str = ""  # by the node's clock in whole seconds, "" while it lasts
     is_previous: bool = False  # how its log is asked for
 
 
@@ -77,12 +77,12 @@ def containers_of(pod: Raw, now: datetime) -> list[Container]:
         for spec in mappings_at(pod, "spec", kind):
             name = text_at(spec, "name")
             status = statuses.get(name, {})
-            is_failing = (cause is not None and cause.container == name) or _crashed_lately(status, now)
+            is_failing = (cause is not None and cause.container == name) or _crashed_recently(status, now)
             found.append(_container(pod, name, status, is_failing, cause.title if cause else ""))
     return found
 
 
-def _crashed_lately(status: Raw, now: datetime) -> bool:
+def _crashed_recently(status: Raw, now: datetime) -> bool:
     """Return whether a container runs again after an error: one in a crash loop does, for moments."""
     ended = mapping_at(status, "lastState", "terminated")
     return number_at(ended, "exitCode") != 0 and elapsed(now, parse_time(ended.get("finishedAt"))) < pod_health.RECENT

@@ -27,7 +27,7 @@ _KLOG_LEVELS = {"E": "error", "F": "error", "W": "warning", "I": "info", "D": "d
 def level_of(text: str, before: str = "") -> str:
     """Return a line's level, "" where it names none.
 
-    `before` is the level of the line before: an indented line, such as those of a stack trace, goes on with it.
+    `before` is the level of the line before: an indented line, such as those of a stack trace, continues with it.
     """
     if not text or text.startswith((" ", "\t", "Caused by:")):
         return before

@@ -14,7 +14,7 @@ from services.rules.logs.cursor import Position
 from services.rules.logs.levels import level_of
 
 LONGEST = 16 * 1024  # of one line; the rest is counted, never held
-_END_SLACK = timedelta(seconds=2)  # the end is told in whole seconds, and the last line may be written after it
+_END_SLACK = timedelta(seconds=2)  # the end is reported in whole seconds, and the last line may be written after it
 _REMOVED = "unable to retrieve container logs for "  # what a kubelet sends in place of the log, with status 200
 _TIME = 31  # bytes that the node writes before the text
 _FRACTION = re.compile(r"[^.]*\.(\d+)")
@@ -62,7 +62,7 @@ class LineCutter:
 
 
 class Log:
-    """The log of one run as it is read: it goes on where it was left when it is asked for again."""
+    """The log of one run as it is read: it continues where it was left when it is asked for again."""
 
     def __init__(self, source: LogSource, secrets: Iterable[str] = (), position: Position | None = None) -> None:
         self.source = source

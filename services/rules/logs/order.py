@@ -16,7 +16,7 @@ by_order = attrgetter("order")
 
 
 class HeldLines:
-    """Lines between logs and a reader who may be slower. Whoever adds some waits for room, or drops the oldest."""
+    """Lines between logs and a reader who may be slower. Whoever adds some waits for space, or drops the oldest."""
 
     def __init__(self, late: float = LATE, most: int = MOST) -> None:
         self.late, self.most = late, most
@@ -44,7 +44,7 @@ class HeldLines:
             self._heard.append((now, newest))
 
     def drop_oldest(self) -> None:
-        """Make room, and count what is lost."""
+        """Free space, and count what is lost."""
         self._lines.sort(key=by_order)
         count = 0
         while self._size > self.most * 3 // 4:

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 OFF = "The metrics of this service are off, so the panels of its package are empty. Switching them on may restart it."
-NOT_COLLECTED = "Prometheus has none of this service's own metrics in this time."
+NOT_COLLECTED = "Prometheus has none of this service's own metrics in this time range."
 NEEDS_MONITOR = "If the Prometheus Operator runs it, the service needs a PodMonitor, which metrics.operator creates."
 NEEDS_SELECTOR = (
     "If the Prometheus Operator runs it, its podMonitorSelector and podMonitorNamespaceSelector must match the "

@@ -58,7 +58,7 @@ def common_panels(namespace: str, members: Members, step: int) -> list[Panel]:
     found = [
         Panel("cpu", "CPU", "line", "cores", "Cores in use.", (Query("{{pod}}", cpu),)),
         Panel(
-            "memory", "Memory", "line", "bytes", "A container that reaches its limit is ended and started again.",
+            "memory", "Memory", "line", "bytes", "A container that reaches its limit is killed and restarted.",
             (Query("{{pod}}", memory),),
         ),
         Panel("restarts", "Restarts", "bar", "count", "How often containers restarted.", (Query("{{pod}}", restarts),)),

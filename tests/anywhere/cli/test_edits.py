@@ -32,7 +32,7 @@ def test_a_service_is_labelled_and_found_by_its_labels(aw: CommandLine):
     assert aw.json("services", "label", "db", "env-") == {"team": "payments"}
     assert [one["name"] for one in aw.json("services", "list", "--label", "team=payments")] == ["db"]
     assert aw.json("services", "list", "--label", "env") == []
-    assert "Its labels     team=payments" in aw.run("services", "show", "db")
+    assert "Labels         team=payments" in aw.run("services", "show", "db")
     aw.run("services", "label", "db", "payments", code=2)
 
 

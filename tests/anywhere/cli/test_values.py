@@ -9,7 +9,7 @@ import pytest
 
 from anywhere.cli import files
 from anywhere.cli.errors import USAGE, CliError
-from anywhere.cli.values import Given
+from anywhere.cli.values import ValueOptions
 from tests.support.helm_values import FILES, OPTIONS, OPTIONS_WITH_FILES, as_json, write_files
 
 FORM = {
@@ -38,15 +38,15 @@ def stdin(monkeypatch):
 
 
 def test_nothing_given_is_nothing():
-    assert Given().read() is None
-    assert Given(files=[], sets=[]).read() is None
+    assert ValueOptions().read() is None
+    assert ValueOptions(files=[], sets=[]).read() is None
 
 
 def test_files_and_options_win_in_the_order_of_helm(tmp_path):
     (tmp_path / "a.yaml").write_text("a: {b: 1, c: 2}\nd: [1]\ne: 1")
     (tmp_path / "b.yaml").write_text("a: {b: 3}\nd: [2]")
     (tmp_path / "text").write_bytes(b"one\r\ntwo\n")
-    given = Given(
+    given = ValueOptions(
         files=[str(tmp_path / "a.yaml"), str(tmp_path / "b.yaml")],
         sets=["a.c=x,e=2", "f.g=1"],
         strings=["f.g=2"],
@@ -61,10 +61,10 @@ def test_files_and_options_win_in_the_order_of_helm(tmp_path):
 def test_a_file_is_read_as_helm_reads_it(stdin, case):
     stdin(case["text"].encode())
     if "values" in case:
-        assert as_json(Given(files=["-"]).read()) == as_json(case["values"])
+        assert as_json(ValueOptions(files=["-"]).read()) == as_json(case["values"])
         return
     with pytest.raises(CliError) as refused:
-        Given(files=["-"]).read()
+        ValueOptions(files=["-"]).read()
     assert refused.value.exit_code == USAGE
     assert f"Line {case.get('line', '')}" in refused.value.detail
 
@@ -72,7 +72,7 @@ def test_a_file_is_read_as_helm_reads_it(stdin, case):
 @pytest.mark.parametrize("case", OPTIONS)
 def test_an_option_is_read_as_helm_reads_it(case):
     name = {"--set": "sets", "--set-string": "strings", "--set-json": "jsons"}[case["option"]]
-    given = Given(**{name: [case["text"]]})
+    given = ValueOptions(**{name: [case["text"]]})
     if "values" in case:
         assert as_json(given.read()) == as_json(case["values"])
         return
@@ -84,7 +84,7 @@ def test_an_option_is_read_as_helm_reads_it(case):
 @pytest.mark.parametrize("case", OPTIONS_WITH_FILES)
 def test_an_option_that_names_files_is_read_as_helm_reads_it(case, tmp_path, monkeypatch):
     monkeypatch.chdir(write_files(case, tmp_path))
-    given = Given(**{{"--set-file": "set_files", "--values": "files"}[case["option"]]: [case["text"]]})
+    given = ValueOptions(**{{"--set-file": "set_files", "--values": "files"}[case["option"]]: [case["text"]]})
     if "values" in case:
         assert as_json(given.read()) == as_json(case["values"])
         return
@@ -96,12 +96,12 @@ def test_an_option_that_names_files_is_read_as_helm_reads_it(case, tmp_path, mon
 def test_a_list_of_files_may_be_longer_than_the_name_of_a_file(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "a.yaml").write_text("a: 1")
-    assert Given(files=[",".join(["a.yaml"] * 50)]).read() == {"a": 1}
+    assert ValueOptions(files=[",".join(["a.yaml"] * 50)]).read() == {"a": 1}
 
 
 def test_set_file_gives_the_text_of_a_utf_16_file_without_its_mark(stdin):
     stdin("Zürich".encode("utf-16"))
-    assert Given(set_files=["a=-"]).read() == {"a": "Zürich"}
+    assert ValueOptions(set_files=["a=-"]).read() == {"a": "Zürich"}
 
 
 @pytest.mark.parametrize(
@@ -118,11 +118,11 @@ def test_set_file_gives_the_text_of_a_utf_16_file_without_its_mark(stdin):
     ],
 )
 def test_where_the_package_wants_text_a_number_arrives_as_it_was_typed(text, values):
-    assert Given(sets=[text]).read(lambda: FORM) == values
+    assert ValueOptions(sets=[text]).read(lambda: FORM) == values
 
 
 def test_the_form_is_only_asked_for_when_it_matters():
-    assert Given(sets=["a=text,b=null"], strings=["c=1"]).read(lambda: pytest.fail("asked")) == {
+    assert ValueOptions(sets=["a=text,b=null"], strings=["c=1"]).read(lambda: pytest.fail("asked")) == {
         "a": "text",
         "b": None,
         "c": "1",
@@ -133,7 +133,7 @@ def test_the_form_is_only_asked_for_when_it_matters():
 def test_files_of_windows_programs_are_read(tmp_path, encoding):
     path = tmp_path / "values.yaml"
     path.write_bytes("word: abc\r\nlist:\r\n  - Zürich\r\n".encode(encoding))
-    assert Given(files=[str(path)]).read() == {"word": "abc", "list": ["Zürich"]}
+    assert ValueOptions(files=[str(path)]).read() == {"word": "abc", "list": ["Zürich"]}
 
 
 @pytest.mark.parametrize(
@@ -144,13 +144,13 @@ def test_another_encoding_is_refused_with_its_cause(tmp_path, data, words):
     path = tmp_path / "values.yaml"
     path.write_bytes(data)
     with pytest.raises(CliError) as refused:
-        Given(files=[str(path)]).read()
+        ValueOptions(files=[str(path)]).read()
     assert words in refused.value.detail
 
 
 def test_a_file_that_is_not_there_is_a_wrong_use():
     with pytest.raises(CliError) as refused:
-        Given(files=["/no/such/file"]).read()
+        ValueOptions(files=["/no/such/file"]).read()
     assert (refused.value.exit_code, "No such file" in refused.value.detail) == (USAGE, True)
 
 

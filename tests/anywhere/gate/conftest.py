@@ -15,7 +15,7 @@ from aiohttp.test_utils import TestServer
 from django.conf import settings
 
 from anywhere.gate.agent import Agent
-from anywhere.gate.agents import Agents, Expected
+from anywhere.gate.agents import Agents, ExpectedAgent
 from anywhere.gate.holders import Holders
 from anywhere.gate.manifest import user_name
 from anywhere.gate.proxy import Proxy
@@ -30,7 +30,7 @@ LARGE = 8 * 1024 * 1024
 class Gate:
     """One gate; `expected` holds the clusters that have an agent."""
 
-    def __init__(self, expected: dict[str, Expected]) -> None:
+    def __init__(self, expected: dict[str, ExpectedAgent]) -> None:
         self.expected = expected
         self.changes: list[tuple[str, str]] = []
 
@@ -49,7 +49,7 @@ class Gate:
     async def _connect(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         await self.proxy.serve(reader, writer)
 
-    async def _look_up(self, cluster: str) -> Expected | None:
+    async def _look_up(self, cluster: str) -> ExpectedAgent | None:
         return self.expected.get(cluster)
 
     async def _note(self, cluster: str, digest: str) -> None:
@@ -90,7 +90,7 @@ class World:
         self.api = OddServer(folder, answer)
         # In its own network the cluster has an address that nobody can reach from here.
         self.access = ClusterAccess("https://10.96.0.1:443", self.api.ca, tls_server_name="odd.test")
-        self.expected = {"one": Expected(self.access, frozenset({user_name("one", "")}))}
+        self.expected = {"one": ExpectedAgent(self.access, frozenset({user_name("one", "")}))}
         self.gates: list[Gate] = []
         self.running: list[asyncio.Task[None]] = []
 

@@ -8,7 +8,7 @@ import os
 import pytest
 
 from anywhere.gate import tunnel
-from anywhere.gate.tunnel import PIECE, WINDOW, Broken, Stream, Tunnel
+from anywhere.gate.tunnel import PIECE, WINDOW, Stream, StreamBroken, Tunnel
 
 
 class Pair:
@@ -73,14 +73,14 @@ async def test_a_stream_that_nobody_reads_holds_one_window_and_delays_no_other()
 
 async def test_whoever_sends_more_than_was_granted_loses_the_tunnel():
     _, far = await Pair().open()
-    with pytest.raises(Broken):
+    with pytest.raises(StreamBroken):
         for _ in range(WINDOW // PIECE + 1):
             far.receive(tunnel.DATA, bytes(PIECE))
 
 
 @pytest.mark.parametrize("message", [b"", b"\x03", bytes(tunnel.LARGEST_MESSAGE + 1)])
 async def test_what_is_no_message_ends_the_tunnel(message):
-    with pytest.raises(Broken):
+    with pytest.raises(StreamBroken):
         Pair().near.receive(message)
 
 
@@ -90,9 +90,9 @@ async def test_a_closed_tunnel_tells_readers_and_writers_why():
     reading = asyncio.create_task(near.read())
     await asyncio.sleep(0)
     pair.near.close("the agent left")
-    with pytest.raises(Broken, match="the agent left"):
+    with pytest.raises(StreamBroken, match="the agent left"):
         await reading
-    with pytest.raises(Broken, match="the agent left"):
+    with pytest.raises(StreamBroken, match="the agent left"):
         await near.write(b"x")
 
 
@@ -107,7 +107,7 @@ async def test_what_arrived_before_the_end_is_still_read():
 
 async def test_silence_ends_the_connection(monkeypatch):
     monkeypatch.setattr(tunnel, "SILENCE_SECONDS", 0.2)
-    with pytest.raises(Broken, match=r"\b0 s$"):
+    with pytest.raises(StreamBroken, match=r"\b0 s$"):
         await Pair().near.run(asyncio.sleep(5))
 
 

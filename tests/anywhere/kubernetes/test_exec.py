@@ -62,7 +62,7 @@ def upgrade(talk: Conversation, *frames: bytes, protocol: str = "v5.channel.k8s.
     talk.sock.sendall("\r\n".join(head).encode() + b"\r\n\r\n" + b"".join(frames))
 
 
-def run(server: OddServer, seconds: float = 5.0, **more: object) -> commands.Ran:
+def run(server: OddServer, seconds: float = 5.0, **more: object) -> commands.ExecResult:
     """Run a command on it."""
     heard = more.pop("on_line", None)
     return _api(server, **more).run("shop", "db-0", ["move", "it"], seconds=seconds, on_line=heard)  # type: ignore[arg-type]

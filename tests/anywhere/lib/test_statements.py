@@ -17,7 +17,7 @@ def limits() -> tuple[str, str]:
 @pytest.mark.django_db
 def test_a_new_connection_is_limited_and_migrations_wait_for_no_lock() -> None:
     assert limits() == ("15s", "5s")
-    statements.lift(using="default")
+    statements.disable_timeouts(using="default")
     assert limits() == ("0", "5s")
     statements.restore(using="default")
     assert limits() == ("15s", "5s")

@@ -64,7 +64,7 @@ def test_the_mark_stays_when_only_the_time_is_written_anew():
 
 @pytest.mark.parametrize("text", ["entries: {web: []}", '{"entries": {}}', "entries:\n - a", "a: b", "<html>", ""])
 def test_another_layout_is_unusual(text):
-    with pytest.raises(index.Unusual):
+    with pytest.raises(index.UnexpectedLayout):
         read(text)
 
 

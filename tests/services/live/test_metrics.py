@@ -15,7 +15,7 @@ from catalog import cache
 from catalog.actions import publish_archive
 from catalog.bundled import pack_folder
 from catalog.errors import InvalidPackage
-from practice.simulated import STDOUT, Pretended
+from practice.simulated import STDOUT, SimulatedResult
 from services.api.metrics import MetricsOut
 from services.live import metrics
 from services.models import Sighting
@@ -135,7 +135,7 @@ def with_volume(there, *answers):
         ran.append(command)
         if isinstance(reply := answers[len(ran) - 1], Exception):
             raise reply
-        return Pretended(output=[(STDOUT, reply)])
+        return SimulatedResult(output=[(STDOUT, reply)])
 
     there.commands = answer
     return made, ran

@@ -45,10 +45,10 @@ class Cluster:
 def find(monkeypatch):
     """Return a function that looks for the pod behind port 8080; pods whose name begins with "other" are not ours."""
 
-    async def learn(members, pods):
+    async def resolve_owners(members, pods):
         members._known |= {pod["metadata"]["uid"]: not pod["metadata"]["name"].startswith("other") for pod in pods}
 
-    monkeypatch.setattr(pod_ports.OwnPods, "learn", learn)
+    monkeypatch.setattr(pod_ports.OwnPods, "resolve_owners", resolve_owners)
 
     async def look(*slices: dict, name: str = "web", port: int = 8080) -> PodAddress:
         return await PodPorts(Cluster(slices=list(slices)), Service(name="web", namespace="shop")).find(name, port)

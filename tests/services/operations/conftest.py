@@ -157,7 +157,7 @@ class MortalHelm(fakes.FakeHelm):
 
     cluster: Cell
 
-    def install_or_upgrade(self, request: ReleaseRequest, is_hopeless: Callable[[], bool] = h.never) -> Release:
+    def install_or_upgrade(self, request: ReleaseRequest, should_abort: Callable[[], bool] = h.never) -> Release:
         """Return the new revision."""
         self.cluster.requests.append(request)
         if self.cluster.dies_applying:
@@ -167,7 +167,7 @@ class MortalHelm(fakes.FakeHelm):
             words = "Preparing upgrade" if kept else "Initial install underway"
             self.cluster.begin(request.release, words, owner=request.owner)
             raise Killed
-        done = super().install_or_upgrade(request, is_hopeless)
+        done = super().install_or_upgrade(request, should_abort)
         self.cluster.applied.append(dict(request.values))
         return done
 

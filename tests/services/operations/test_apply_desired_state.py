@@ -242,7 +242,7 @@ def test_a_revision_of_another_live_operation_is_waited_for(world):
 @pytest.mark.parametrize("error", [
     TimedOut("no answer", outcome_unknown=True),
     Unreachable("cut off", outcome_unknown=True),
-    HelmFailed("Helm was ended by signal 9", code="helm.killed", outcome_unknown=True),
+    HelmFailed("Helm was killed by signal 9", code="helm.killed", outcome_unknown=True),
 ])  # fmt: skip
 def test_a_write_without_an_answer_is_looked_up_and_not_sent_twice(world, monkeypatch, error):
     from tests.services.operations.conftest import MortalHelm

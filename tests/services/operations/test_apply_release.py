@@ -90,7 +90,7 @@ def failing_hook(world, monkeypatch, message="failed post-install: 1 error occur
     """Have the chart's hook fail while Helm waits for it, its pod still there."""
     also_renders(world, HOOK)
 
-    def install_or_upgrade(self, request, is_hopeless):
+    def install_or_upgrade(self, request, should_abort):
         self.cluster.becomes_ready = False
         job = self.cluster.put({**HOOK, "status": {"conditions": [{"type": "Failed", "status": "True"}]}})
         owner = {"kind": "Job", "name": "db-migrate", "uid": job["metadata"]["uid"]}
@@ -131,7 +131,7 @@ def test_a_hook_whose_image_is_not_there_ends_the_wait_with_the_reason(world, mo
     _, operation = world.install()
     also_renders(world, HOOK)
 
-    def install_or_upgrade(self, request, is_hopeless):
+    def install_or_upgrade(self, request, should_abort):
         self.cluster.becomes_ready = False
         job = self.cluster.put(HOOK)
         owner = {"kind": "Job", "name": "db-migrate", "uid": job["metadata"]["uid"]}
@@ -141,7 +141,7 @@ def test_a_hook_whose_image_is_not_there_ends_the_wait_with_the_reason(world, mo
                                                              "state": {"waiting": waiting}}]}  # fmt: skip
         self.cluster.put({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "status": status})
         ends = time.monotonic() + 10
-        while not is_hopeless():
+        while not should_abort():
             assert time.monotonic() < ends, "the wait goes on"
             time.sleep(0.02)
         raise Stopped("The operation was stopped.", outcome_unknown=True)

@@ -10,7 +10,7 @@ import pytest
 from django.utils import timezone
 
 from anywhere.kubernetes.gateway import Object
-from practice.simulated import STDERR, Pretended
+from practice.simulated import STDERR, SimulatedResult
 from services.actions import service_requests, volume_requests
 from services.models import Service, Volume
 from tests.services.operations.conftest import World, finish, work
@@ -155,7 +155,7 @@ def test_the_broken_pod_of_a_release_that_was_replaced_meanwhile_stays(world):
 def test_a_scale_in_leaves_a_claim_that_was_recreated_since_it_was_planned(world):
     world.version = publish_ring(world, "")
     service = installed(world, 2)
-    world.cell.answers["forget"] = Pretended(1, 0, [(STDERR, "not now\n")])
+    world.cell.answers["forget"] = SimulatedResult(1, 0, [(STDERR, "not now\n")])
     assert work(scale(world, service, 1)) == "failed"
     world.cell.answers.clear()
     recreate(world, claim("data-ring-1", "ring"))

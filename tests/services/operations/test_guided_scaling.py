@@ -14,7 +14,7 @@ from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation, OperationEvent
 from catalog.actions import publish_archive
 from catalog.models import Version
-from practice.simulated import STDERR, STDOUT, Pretended
+from practice.simulated import STDERR, STDOUT, SimulatedResult
 from services.actions import service_requests
 from services.models import Revision, Service
 from services.operations import desired_release, guided_scaling
@@ -63,18 +63,18 @@ class RingCell(Cell):
 
     ran: list[tuple[str, str]] = field(default_factory=list)  # (pod, words), as they began
     dies_in: str = ""  # the word of the command in which the worker is killed
-    answers: dict[str, Pretended] = field(default_factory=dict)
+    answers: dict[str, SimulatedResult] = field(default_factory=dict)
     pending: set[str] = field(default_factory=set)  # pods that do not start
 
     def __post_init__(self) -> None:
         self.commands = self._run
 
-    def _run(self, namespace: str, pod: str, command: list[str]) -> Pretended:
+    def _run(self, namespace: str, pod: str, command: list[str]) -> SimulatedResult:
         self.ran.append((pod, " ".join(command)))
         if command[0] == self.dies_in:
             self.dies_in = ""
             raise Killed
-        return self.answers.get(command[0], Pretended(output=[(STDOUT, f"{command[0]} is done\n")]))
+        return self.answers.get(command[0], SimulatedResult(output=[(STDOUT, f"{command[0]} is done\n")]))
 
     def put(self, obj: Object) -> Object:
         """Return the stored object; pods follow the number of a StatefulSet."""
@@ -334,7 +334,7 @@ def test_a_worker_killed_while_helm_applies_a_round_is_replaced(ring):
 def test_a_failed_command_fails_with_its_last_words_and_takes_nothing_away(ring):
     service = installed(ring, 3)
     output = [(STDERR, "2 replicas of orders have no place\n"), (STDOUT, "looking for room\n")]
-    ring.cell.answers["move"] = Pretended(4, 0, output)
+    ring.cell.answers["move"] = SimulatedResult(4, 0, output)
     operation = scale(ring, service, 2)
     assert work(operation) == "failed"
     operation.refresh_from_db()
@@ -354,7 +354,7 @@ def test_a_failed_command_fails_with_its_last_words_and_takes_nothing_away(ring)
 
 def test_what_a_failed_operation_left_to_do_is_done_by_the_next_one(ring):
     service = installed(ring, 3)
-    ring.cell.answers["forget"] = Pretended(1, 0, [(STDERR, "not now\n")])
+    ring.cell.answers["forget"] = SimulatedResult(1, 0, [(STDERR, "not now\n")])
     assert work(scale(ring, service, 2)) == "failed"
     assert applied(ring) == [(2, True)] and len(ring.cell.claims()) == 3
     ring.cell.answers.clear()
@@ -368,7 +368,7 @@ def test_what_a_failed_operation_left_to_do_is_done_by_the_next_one(ring):
 
 def test_commands_after_joining_that_failed_are_made_up_for(ring):
     service = installed(ring, 1)
-    ring.cell.answers["clean"] = Pretended(1)
+    ring.cell.answers["clean"] = SimulatedResult(1)
     assert work(scale(ring, service, 2)) == "failed"
     ring.cell.answers.clear()
     ring.cell.ran.clear()
@@ -379,7 +379,7 @@ def test_commands_after_joining_that_failed_are_made_up_for(ring):
 def test_a_node_that_never_worked_is_taken_away_without_its_commands(ring):
     service = installed(ring, 2)
     ring.cell.pending = {"ring-2"}
-    ring.cell.answers["spread"] = Pretended(1)
+    ring.cell.answers["spread"] = SimulatedResult(1)
     assert work(scale(ring, service, 3)) == "failed"
     assert ring.cell.claims() == ["data-ring-0", "data-ring-1", "data-ring-2"]
     ring.cell.ran.clear()
@@ -403,7 +403,7 @@ def test_a_cancel_between_steps_says_what_is_left(ring):
     operation = scale(ring, service, 2)
     answer = ring.cell.commands
 
-    def cancel(namespace: str, pod: str, command: list[str]) -> Pretended:
+    def cancel(namespace: str, pod: str, command: list[str]) -> SimulatedResult:
         operations.cancel(operation)
         import time
 
@@ -441,8 +441,8 @@ def test_secrets_in_what_commands_say_are_masked(ring):
     service = installed(ring, 2)
     service.refresh_from_db()
     password = service.secrets["auth.password"]
-    ring.cell.answers["move"] = Pretended(0, 0, [(STDOUT, f"connecting with {password}\n")])
-    ring.cell.answers["forget"] = Pretended(1, 0, [(STDERR, f"refused: {password}\n")])
+    ring.cell.answers["move"] = SimulatedResult(0, 0, [(STDOUT, f"connecting with {password}\n")])
+    ring.cell.answers["forget"] = SimulatedResult(1, 0, [(STDERR, f"refused: {password}\n")])
     operation = scale(ring, service, 1)
     assert work(operation) == "failed"
     operation.refresh_from_db()
@@ -463,7 +463,7 @@ def test_the_deadline_grows_by_what_the_commands_may_take(ring):
 def test_commands_follow_an_upgrade_that_names_them(ring):
     service = installed(ring, 2)
     operation = ring.change(service, values={"replicas": 2, "image": "2"})
-    ring.cell.answers["convert"] = Pretended(1)
+    ring.cell.answers["convert"] = SimulatedResult(1)
     assert work(operation) == "failed"
     assert ("Convert the files of ring-0", "failed") in titles(operation)
     ring.cell.answers.clear()

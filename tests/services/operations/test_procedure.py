@@ -8,7 +8,7 @@ import pytest
 
 from anywhere.accounts.models import AuditEntry
 from anywhere.operations.errors import OperationInProgress
-from practice.simulated import STDERR, STDOUT, Pretended
+from practice.simulated import STDERR, STDOUT, SimulatedResult
 from services import errors
 from services.actions import service_requests
 from services.live import nodes
@@ -75,7 +75,7 @@ def test_a_worker_killed_in_a_command_is_replaced_and_only_that_command_runs_aga
 
 
 def test_a_command_that_fails_says_its_last_words_and_stops_there(world, service):
-    world.cell.answers["repair"] = Pretended(2, 0, [(STDERR, "disk is full\n")])
+    world.cell.answers["repair"] = SimulatedResult(2, 0, [(STDERR, "disk is full\n")])
     operation = service_requests.request_procedure(service, world.owner, "repair")
     assert work(operation) == "failed"
     operation.refresh_from_db()
@@ -88,7 +88,7 @@ def test_a_command_that_fails_says_its_last_words_and_stops_there(world, service
 def test_a_single_step_that_fails_kept_nothing_and_home_says_why(world, service):
     Service.objects.filter(pk=service.pk).update(values={**service.values, "backup": True})
     service.refresh_from_db()
-    world.cell.answers["copy"] = Pretended(1, 0, [(STDERR, "there is no store\n")])
+    world.cell.answers["copy"] = SimulatedResult(1, 0, [(STDERR, "there is no store\n")])
     operation = service_requests.request_procedure(service, world.owner, "backup")
     assert work(operation) == "failed"
     operation.refresh_from_db()
@@ -104,7 +104,7 @@ def test_what_one_pod_did_is_kept_when_the_next_one_fails(world, service):
     world.version.save(update_fields=["definition"])
     answer = world.cell.commands
     world.cell.commands = lambda space, pod, command: (
-        Pretended(1, 0, [(STDERR, "no room\n")]) if pod == "ring-1" else answer(space, pod, command)
+        SimulatedResult(1, 0, [(STDERR, "no room\n")]) if pod == "ring-1" else answer(space, pod, command)
     )
     operation = service_requests.request_procedure(service, world.owner, "repair")
     assert work(operation) == "failed"
@@ -150,8 +150,8 @@ def asked(world: World, service: Service) -> list[dict[str, Any]]:
 
 
 def test_nodes_are_asked_for_their_role_and_lag(world, service):
-    world.cell.answers["role"] = Pretended(output=[(STDOUT, "leader\n")])
-    world.cell.answers["lag"] = Pretended(output=[(STDOUT, "42\n")])
+    world.cell.answers["role"] = SimulatedResult(output=[(STDOUT, "leader\n")])
+    world.cell.answers["lag"] = SimulatedResult(output=[(STDOUT, "42\n")])
     world.cell.objects["v1", "Pod", "ring", "ring-1"]["spec"]["nodeName"] = "n1"
     first, second = asked(world, service)
     assert first == {
@@ -162,9 +162,9 @@ def test_nodes_are_asked_for_their_role_and_lag(world, service):
 
 
 @pytest.mark.parametrize(("answer", "problem"), [
-    (Pretended(1, 0, [(STDERR, "not joined\n")]), "not joined"),
-    (Pretended(), ""),
-    (Pretended(seconds=60), "4 seconds"),
+    (SimulatedResult(1, 0, [(STDERR, "not joined\n")]), "not joined"),
+    (SimulatedResult(), ""),
+    (SimulatedResult(seconds=60), "4 seconds"),
 ])  # fmt: skip
 def test_a_node_that_does_not_answer_says_why(world, service, answer, problem):
     world.cell.answers["role"] = answer
@@ -175,7 +175,7 @@ def test_a_node_that_does_not_answer_says_why(world, service, answer, problem):
 
 def test_a_node_that_does_not_run_is_not_asked(world, service):
     world.cell.objects["v1", "Pod", "ring", "ring-1"]["status"] = {"phase": "Pending"}
-    world.cell.answers["role"] = Pretended(output=[(STDOUT, "leader\n")])
+    world.cell.answers["role"] = SimulatedResult(output=[(STDOUT, "leader\n")])
     first, second = asked(world, service)
     assert (first["role"], first["ready"]) == ("leader", True)
     assert (second["role"], second["ready"]) == (None, False) and second["problem"]
@@ -191,7 +191,7 @@ def test_many_silent_nodes_take_no_longer_than_a_few(world, service, monkeypatch
 def test_what_a_node_says_is_masked(world, service):
     service.refresh_from_db()
     password = service.secrets["auth.password"]
-    world.cell.answers["role"] = Pretended(output=[(STDOUT, f"{password}\n")])
+    world.cell.answers["role"] = SimulatedResult(output=[(STDOUT, f"{password}\n")])
     assert password not in str(asked(world, service))
 
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from services.rules import rounds
-from services.rules.rounds import Live, Round
+from services.rules.rounds import LiveWorkload, Round
 
 ENTRY: dict[str, Any] = {
     "component": "node", "title": "Nodes", "path": "replicas", "in": "guided", "out": "guided",
@@ -19,10 +19,10 @@ ENTRY: dict[str, Any] = {
 }  # fmt: skip
 
 
-def plan(before: int, after: int, live: Live | None = None, **more: Any) -> list[Round]:
+def plan(before: int, after: int, live: LiveWorkload | None = None, **more: Any) -> list[Round]:
     """Return the rounds of one workload from one number to another."""
     entry = {**ENTRY, **more}
-    now = live or Live("StatefulSet", before, tuple(f"db-{n}" for n in range(before)))
+    now = live or LiveWorkload("StatefulSet", before, tuple(f"db-{n}" for n in range(before)))
     return rounds.plan({"scaling": [entry]}, [entry], "db", "shop", {"db": now}, {"db": after})
 
 
@@ -80,7 +80,7 @@ def test_a_number_that_stays_or_may_change_freely_needs_no_round(before, after, 
 
 
 def test_numbers_of_a_set_may_begin_elsewhere_and_volumes_go_when_the_package_says_so():
-    live = Live("StatefulSet", 3, (), first_ordinal=5, claims=("data", "log"))
+    live = LiveWorkload("StatefulSet", 3, (), first_ordinal=5, claims=("data", "log"))
     (one,) = plan(3, 2, live, deleteClaims=True)
     assert one.leaving == ("db-7",)
     assert one.claims == ("data-db-7", "log-db-7")
@@ -96,13 +96,13 @@ def test_a_deployment_gives_its_newest_pods():
     live = rounds.live({"kind": "Deployment", "metadata": {"name": "db"}, "spec": {"replicas": 3}}, pods)
     (one,) = plan(3, 1, live)
     assert one.leaving == ("db-x", "db-k")
-    (more,) = plan(1, 2, Live("Deployment", 1, ("db-a",)))
+    (more,) = plan(1, 2, LiveWorkload("Deployment", 1, ("db-a",)))
     assert more.joining == () and words(more) == [["db-a", "clean"]]
 
 
 def test_who_shrinks_goes_first_and_the_others_keep_their_number_meanwhile():
     entries = [{**ENTRY, "component": c, "path": f"{c}.replicas", "workload": f"{{fullname}}-{c}"} for c in ("a", "b")]
-    now = {f"db-{c}": Live("StatefulSet", 2, (f"db-{c}-0", f"db-{c}-1")) for c in ("a", "b")}
+    now = {f"db-{c}": LiveWorkload("StatefulSet", 2, (f"db-{c}-0", f"db-{c}-1")) for c in ("a", "b")}
     found = rounds.plan({"scaling": entries}, entries, "db", "shop", now, {"db-a": 3, "db-b": 1})
     assert [(one.workload, one.numbers) for one in found] == [
         ("db-b", {"a.replicas": 2, "b.replicas": 1}), ("db-a", {"a.replicas": 3, "b.replicas": 1}),
@@ -115,7 +115,7 @@ def test_a_command_for_another_component_runs_in_its_pods():
         "beforeIn": [{"title": "Tell", "pods": "each", "component": "boss", "command": ["tell", "{replicas}"]}],
     }
     nodes = [{"component": "boss", "title": "Boss", "workload": "{fullname}-boss", "container": "main"}]
-    now = {"db": Live("StatefulSet", 3, ("db-0", "db-1", "db-2"))}
+    now = {"db": LiveWorkload("StatefulSet", 3, ("db-0", "db-1", "db-2"))}
     (one,) = rounds.plan({"scaling": [entry], "nodes": nodes}, [entry], "db", "shop", now, {"db": 2})
     (task,) = one.first
     assert (task.workload, task.container, task.pods, task.others) == ("db-boss", "main", (), ())
@@ -128,12 +128,12 @@ def test_a_round_is_kept_as_data_and_comes_back():
 
 def left(one: Round, states: dict[str, str], replicas: int, wanted: int = 9) -> list[Round]:
     """Return what is left of a round by the states of its steps."""
-    now = {"db": Live("StatefulSet", replicas, ())}
+    now = {"db": LiveWorkload("StatefulSet", replicas, ())}
     return rounds.unfinished_rounds([one], states, now, {"db": wanted})
 
 
 def test_what_was_applied_and_not_followed_up_is_left_over():
-    (one,) = plan(3, 2, Live("StatefulSet", 3, (), claims=("data",)), deleteClaims=True)
+    (one,) = plan(3, 2, LiveWorkload("StatefulSet", 3, (), claims=("data",)), deleteClaims=True)
     moved = {"r1-b-0-0": "done"}
     assert left(one, {**moved, "r1-apply": "pending"}, 3) == []
     (carried,) = left(one, {**moved, "r1-apply": "done"}, 2)

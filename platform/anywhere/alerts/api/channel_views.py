@@ -91,4 +91,4 @@ class ChannelTest(ApiView):
             outbox.send_test(row)
         except NotDelivered as error:
             return self.show(shapes.DeliveredOut, {"delivered": False, "detail": error.detail})
-        return self.show(shapes.DeliveredOut, {"delivered": True, "detail": "The receiver took the message."})
+        return self.show(shapes.DeliveredOut, {"delivered": True, "detail": "The receiver accepted the message."})

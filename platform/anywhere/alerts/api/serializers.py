@@ -109,7 +109,7 @@ class NoticeOut(Out):
 
 
 class AlertDetailOut(AlertOut):
-    """An alert with who was told."""
+    """An alert with who was notified."""
 
     notices = serializers.SerializerMethodField()
 

@@ -72,7 +72,7 @@ class _OneAlert(ApiView):
     """Shows one alert."""
 
     def show_alert(self, alert: Alert) -> Response:
-        """Return the alert with who was told."""
+        """Return the alert with who was notified."""
         return self.show(shapes.AlertDetailOut, alert, mutes=list(selectors.mutes(alert.organization)))
 
 
@@ -81,7 +81,7 @@ class AlertDetail(_OneAlert):
 
     @extend_schema(operation_id="alerts_show", responses=shapes.AlertDetailOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the alert with who was told."""
+        """Return the alert with who was notified."""
         return self.show_alert(access.get_alert(request.user, id))
 
 

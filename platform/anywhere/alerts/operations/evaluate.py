@@ -27,7 +27,7 @@ from anywhere.lib import redact
 
 INTERVAL = timedelta(seconds=8)
 PAUSE = timedelta(minutes=1)  # after more than this without an evaluation the portal counts as started again
-START = timedelta(minutes=2)  # after a start nothing is told for this long: much looks worse than it is
+START = timedelta(minutes=2)  # after a start nothing is sent for this long: much looks worse than it is
 MAX_AFFECTED = 20
 Key = tuple[UUID, str]
 
@@ -118,7 +118,7 @@ def _covering(by_key: Mapping[Key, Observation], now: datetime) -> set[Key]:
 
 
 def _rows(wanted: Collection[Key], now: datetime) -> dict[Key, Alert]:
-    """Return the newest alert of each cause that is not resolved, or was resolved lately."""
+    """Return the newest alert of each cause that is not resolved, or was resolved recently."""
     recent = ~Q(state=AlertState.RESOLVED) | Q(resolved_at__gt=now - lifecycle.WITHIN)
     found = Alert.objects.select_for_update().filter(recent, key__in={key for _, key in wanted})
     return {(row.organization_id, row.key): row for row in found.order_by("started_at")}

@@ -59,7 +59,9 @@ def write(events: AlertEvents, now: datetime) -> None:
     """Write the notices of these events. Call it in the transaction that changes the alerts."""
     if not events:
         return
-    knows = _who_knows([alert for alert, event in events if event in ONLY_TO_WHO_KNOWS or _has_grown(alert, event)])
+    knows = _notified_channels(
+        [alert for alert, event in events if event in ONLY_TO_WHO_KNOWS or _has_grown(alert, event)]
+    )
     organizations = {alert.organization_id for alert, _ in events}
     channels = Channel.objects.filter(organization__in=organizations, enabled=True)
     for channel in channels.select_related("quiet_for__user").defer("secrets_blob"):
@@ -96,7 +98,7 @@ def _knows_already(channel: Channel, alert: Alert) -> bool:
     return channel.kind == ChannelKind.ALERTMANAGER and alert.source == ALERTMANAGER
 
 
-def _who_knows(alerts: Collection[Alert]) -> dict[UUID, set[UUID]]:
+def _notified_channels(alerts: Collection[Alert]) -> dict[UUID, set[UUID]]:
     """Return the channels that were notified of each alert since it opened."""
     occurrence = {alert.pk: alert.occurrence for alert in alerts}
     rows = NoticeEntry.objects.filter(alert__in=list(occurrence)).values_list("alert", "occurrence", "notice__channel")
@@ -162,7 +164,7 @@ def _add(channel: Channel, events: AlertEvents, due_at: datetime, *, is_later: b
 
 
 def _pull_forward_held(channel: Channel, parts: Sequence[tuple[Notice, AlertEvents]], now: datetime) -> None:
-    """Move here what waits for the end of quiet hours about the same alerts: told later it would be out of date."""
+    """Move here what waits for the end of quiet hours about the same alerts: sent later it would be out of date."""
     waiting = Notice.objects.filter(channel=channel, state=NoticeState.WAITING, attempts=0, due_at__gt=now)
     held = [notice.pk for notice in waiting.select_for_update()]
     if not held:
@@ -213,21 +215,21 @@ def claim(channel: UUID | str, now: datetime | None = None) -> Notice | None:
 
 
 def deliver(notice: Notice, now: datetime | None = None) -> bool:
-    """Send a claimed notice and write down what became of it; return whether the next one may follow."""
+    """Send a claimed notice and record what became of it; return whether the next one may follow."""
     channel = notice.channel
     try:
         _send(channel, str(notice.pk), messages.from_json(notice.message or {}))
     except NotDelivered as error:
         return _failed(notice, error, now or timezone.now())
-    except Exception as error:  # a fault of the portal: written down like any other, else nobody would hear of it
+    except Exception as error:  # a fault of the portal: recorded like any other, else nobody would hear of it
         logger.exception("notice.fault", extra={"channel": str(channel.pk), "kind": channel.kind})
-        reason = f"The portal could not make this message ({type(error).__name__}). The log of its workers has more."
+        reason = f"The portal could not build this message ({type(error).__name__}). The log of its workers has more."
         fault = NotDelivered(reason, retryable=notice.attempts < FAULTY_ATTEMPTS)
         return _failed(notice, fault, now or timezone.now())
     now = now or timezone.now()
     with transaction.atomic():
         Notice.objects.filter(pk=notice.pk).update(state=NoticeState.DELIVERED, delivered_at=now, error="")
-        _works(channel, now)
+        _record_delivery(channel, now)
         _announce(notice)
     return True
 
@@ -237,15 +239,15 @@ def _announce(notice: Notice) -> None:
     changes.announce("alert", set(notice.entries.values_list("alert__organization", "alert")))
 
 
-def _works(channel: Channel, now: datetime) -> None:
-    """Write down that a message has arrived."""
+def _record_delivery(channel: Channel, now: datetime) -> None:
+    """Record that a message has arrived."""
     Channel.objects.filter(pk=channel.pk).update(
         last_delivered_at=now, failing_since=None, retry_at=None, last_error=""
     )
 
 
 def _failed(notice: Notice, error: NotDelivered, now: datetime) -> bool:
-    """Write down a failure; a message that the receiver refuses for good does not hold up the next one."""
+    """Record a failure; a message that the receiver refuses permanently does not hold up the next one."""
     is_over = not error.retryable or now - notice.created_at > GIVE_UP
     reason = redact.text(error.detail, limit=500)
     wait = min(FIRST_RETRY * 2 ** min(notice.attempts - 1, 10), LONGEST_RETRY)
@@ -272,7 +274,7 @@ def send_test(channel: Channel) -> None:
         "Messages about alerts will arrive here.", "", url, "", "", "", (), 0, now,
     )  # fmt: skip
     _send(channel, str(uuid4()), Message(channel.organization.name, url, (entry,), now))
-    _works(channel, timezone.now())
+    _record_delivery(channel, timezone.now())
 
 
 def _send(channel: Channel, id_: str, message: Message) -> None:
@@ -308,7 +310,7 @@ def _message(notice: Notice, now: datetime) -> Message:
 
 
 def _incidents(channel: Channel, entries: Collection[NoticeEntry]) -> dict[tuple[UUID, int], UUID]:
-    """Return the notice that told a channel first of each (alert, occurrence); one may have begun again meanwhile."""
+    """Return a channel's first notice of each (alert, occurrence); one may have begun again meanwhile."""
     rows = NoticeEntry.objects.filter(notice__channel=channel, alert__in={one.alert_id for one in entries})
     found = rows.order_by("-created_at").values_list("alert", "occurrence", "notice")
     return {(alert, occurrence): notice for alert, occurrence, notice in found}

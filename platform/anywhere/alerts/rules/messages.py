@@ -37,7 +37,7 @@ class MessageEntry:
     affected_count: int
     started_at: str
     resolved_at: str | None = None
-    incident: str = ""  # the notice that told this receiver of the alert first
+    incident: str = ""  # the notice that notified this receiver of the alert first
 
 
 @dataclass(frozen=True)
@@ -45,7 +45,7 @@ class Message:
     """One message: what it says of each alert, in an organization whose alerts are at `url`.
 
     `ended` are the incidents of which every alert is resolved. `before` are (alert, code, severity) as an Alertmanager
-    was told them earlier: it knows an alert by these, and they change.
+    received them earlier: it knows an alert by these, and they change.
     """
 
     organization: str
@@ -74,7 +74,7 @@ def headline(entry: MessageEntry, written_at: str) -> str:
     labels = {
         RESOLVED: f"Resolved after {lasted}: {entry.title}",
         REMINDER: f"Still open after {lasted}: {entry.title}",
-        UNSTEADY: f"Unsteady, it fails and recovers again and again: {entry.title}",
+        UNSTEADY: f"Flapping, it fails and recovers repeatedly: {entry.title}",
         TEST: entry.title,
     }
     return _line(labels.get(entry.event) or opened_text(entry.severity, entry.title))
@@ -91,7 +91,7 @@ def next_text(advice: str) -> str:
 
 
 def more_text(more: int, url: str) -> str:
-    """Return the line that leads to the alerts for which a message has no room."""
+    """Return the line that leads to the alerts that do not fit into a message."""
     return f"And {more} more: <{url}>"
 
 

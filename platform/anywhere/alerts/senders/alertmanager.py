@@ -1,6 +1,6 @@
-"""An Alertmanager of the user's own, which decides who is told: `POST /api/v2/alerts`.
+"""An Alertmanager of the user's own, which decides who is notified: `POST /api/v2/alerts`.
 
-Labels identify an alert there, and its code and severity are among them. When one changes, the alert that was told
+Labels identify an alert there, and its code and severity are among them. When one changes, the alert that was sent
 before has to end.
 """
 
@@ -17,7 +17,7 @@ from anywhere.alerts.senders import requests
 from anywhere.alerts.senders.sender import Delivery, Sender, Setting, optional_text_of
 from anywhere.lib.times import format_time, require_time
 
-LASTS = timedelta(days=30)  # an alert ends by itself then; without an end it would after five minutes
+LASTS = timedelta(days=30)  # an alert ends automatically then; without an end it would after five minutes
 SEVERITIES = ("critical", "warning")
 
 

@@ -19,7 +19,7 @@ MAX_RECEIVERS = 20
 
 def _addresses(value: Any) -> list[str]:
     if not isinstance(value, list) or not value or len(value) > MAX_RECEIVERS:
-        raise ValueError(f"Give a list of 1 to {MAX_RECEIVERS} addresses.")
+        raise ValueError(f"Enter 1 to {MAX_RECEIVERS} addresses.")
     for address in value:
         try:
             validate_email(address)

@@ -20,7 +20,7 @@ _KEY = re.compile(r"[A-Za-z0-9]{32}")
 
 def _key(value: Any) -> str:
     if not isinstance(value, str) or not _KEY.fullmatch(value):
-        raise ValueError("Give the integration key: 32 letters and digits.")
+        raise ValueError("Enter the integration key: 32 letters and digits.")
     return value
 
 

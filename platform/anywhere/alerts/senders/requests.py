@@ -27,7 +27,7 @@ TRY_AGAIN = frozenset({408, 425, 429})
 def read_url(value: Any) -> str:
     """Return the URL; raise ValueError when it is none that the portal may send to."""
     if not isinstance(value, str):
-        raise ValueError("Give an address that begins with https:// or http://.")
+        raise ValueError("Enter an address that begins with https:// or http://.")
     try:
         outgoing.policy().check_host(outgoing.parse(value.strip()).host)
     except AddressRefused as refused:
@@ -56,7 +56,7 @@ def _request(method: str, url: str, data: bytes | None, headers: Mapping[str, st
     except AddressRefused as refused:
         raise NotDelivered(outgoing.reason(refused)) from None
     except outgoing.UnknownHost:
-        raise NotDelivered("The name of the receiver has no address.", retryable=True) from None
+        raise NotDelivered("The receiver's host name does not resolve.", retryable=True) from None
     except ssl.SSLCertVerificationError:
         raise NotDelivered("The certificate of the receiver is not trusted.", retryable=True) from None
     except OSError as error:

@@ -18,13 +18,13 @@ _CHAT = re.compile(r"-?[0-9]{1,20}|@[A-Za-z0-9_]{4,40}")
 
 def _token(value: Any) -> str:
     if not isinstance(value, str) or not _TOKEN.fullmatch(value):
-        raise ValueError("Give the bot's token, as 123456:ABC…")
+        raise ValueError("Enter the bot's token, as 123456:ABC…")
     return value
 
 
 def _chat(value: Any) -> str:
     if not isinstance(value, str) or not _CHAT.fullmatch(value):
-        raise ValueError("Give the chat's number, or @name of a channel.")
+        raise ValueError("Enter the chat's ID, or @name of a channel.")
     return value
 
 

@@ -15,7 +15,7 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST, require_safe
 from rest_framework.exceptions import ValidationError
 
-from anywhere.accounts.throttles import Guesses
+from anywhere.accounts.throttles import CodeAttempts
 from anywhere.clusters import errors, join_script, joins
 from anywhere.clusters.api.serializers import ArriveIn, JoinTokenIn
 from anywhere.clusters.models import Join
@@ -30,7 +30,7 @@ def portal_of(request: HttpRequest) -> str:
 
 
 def _find(request: HttpRequest, code: Any, token: str = "") -> Join:
-    guesses = Guesses(request, "join")
+    guesses = CodeAttempts(request, "join")
     if wait := guesses.wait():
         raise errors.too_many_join_codes(wait)
     try:

@@ -78,7 +78,7 @@ class JoinIn(In):
     def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:
         """Return the fields when they say which cluster is meant."""
         if "name" not in attrs and "cluster" not in attrs:
-            raise serializers.ValidationError({"name": ["Give the cluster a name."]})
+            raise serializers.ValidationError({"name": ["Enter a name for the cluster."]})
         return attrs
 
 
@@ -156,14 +156,14 @@ class RemoveIn(In):
 
 
 class PracticeSettingsIn(In):
-    """What a practice cluster is told to do."""
+    """The simulation settings of a practice cluster."""
 
     fail = serializers.ChoiceField(choices=FAULTS, required=False, allow_null=True)  # type: ignore[assignment]
     ready_seconds = serializers.FloatField(required=False, min_value=0, max_value=300)
 
 
 class PracticeSettingsOut(Out):
-    """What a practice cluster was told to do."""
+    """The current simulation settings of a practice cluster."""
 
     fail = serializers.ChoiceField(choices=FAULTS, allow_null=True)  # type: ignore[assignment]
     ready_seconds = serializers.FloatField()
@@ -377,7 +377,7 @@ class AccessOut(Out):
     namespace = serializers.CharField(allow_null=True)
     limits = serializers.ListField(child=serializers.CharField())
     outdated = serializers.BooleanField(
-        help_text="The account was created by an earlier portal, with other rights; a new credential gives it today's."
+        help_text="The account was created by an earlier portal, with other rights; a new credential updates them."
     )
 
 

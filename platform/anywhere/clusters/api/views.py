@@ -164,7 +164,7 @@ class ClusterOptions(ApiView):
 
 
 class PracticeSettings(ApiView):
-    """What a practice cluster is told to do."""
+    """The simulation settings of a practice cluster."""
 
     @extend_schema(operation_id="clusters_practice_settings", responses=shapes.PracticeSettingsOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:

@@ -192,7 +192,7 @@ def _choose_access(
     lacking = rules.missing(rules.NAMESPACED, lambda v, g, r: kubernetes.can_i(v, g, r, namespace))
     if access.token and not any(rules.is_required(rule) for rule in lacking):
         found.adopted = True
-        run.detail("inspect", f"Restricted to {namespace}; the given account is used, for it may not create another.")
+        run.detail("inspect", f"Restricted to {namespace}; the given account is used, as it may not create another.")
         return
     raise failures.permissions_missing(namespace, lacking)
 
@@ -215,7 +215,7 @@ def _issue_token(run: Run, kubernetes: KubernetesGateway, found: Establishment, 
             token = account.token(kubernetes, found.plan, run.sleep)
         found.secret, found.expires_at = {"token": token.token}, parse_time(token.expires_at)
     run.secrets.add(found.secret["token"])
-    until = f"until {found.expires_at:%d %b %Y %H:%M} UTC" if found.expires_at else "without an end"
+    until = f"until {found.expires_at:%d %b %Y %H:%M} UTC" if found.expires_at else "without expiry"
     run.detail("token", f"Valid {until}.")
 
 

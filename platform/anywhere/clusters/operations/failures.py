@@ -46,8 +46,8 @@ def other_cluster(name: str) -> OperationFailed:
     return OperationFailed(
         f"The kubeconfig is for another cluster than {name}, and the services of {name} are not there.",
         code="cluster.other_cluster",
-        title="This is another cluster",
-        kept="The present credential was kept.",
+        title="This is a different cluster",
+        kept="The current credential was kept.",
         next=[{"action": "register", "title": "Connect it", "detail": "Connect it as a cluster of its own."}],
     )
 
@@ -61,7 +61,7 @@ def permissions_missing(namespace: str, lacking: Sequence[AccessRule]) -> Operat
         f"The credential may not create service accounts, roles and role bindings {where}.{needs} "
         "Use a credential that may, or ask the cluster's administrator to apply the manifest shown before connecting.",
         code="cluster.rights_missing",
-        title="The credential may not do what is needed",
+        title="The credential lacks required permissions",
         kept=NOTHING_CREATED,
         next=[RETRY_WITH_KUBECONFIG],
     )
@@ -70,14 +70,14 @@ def permissions_missing(namespace: str, lacking: Sequence[AccessRule]) -> Operat
 def token_not_renewed(account: str) -> OperationFailed:
     """Return the failure for an account that may not ask for a token of its own, so that its access would soon end."""
     return OperationFailed(
-        f"The cluster gives the account {account} no new token, and the given one ends within the hour. "
+        f"The cluster issues the account {account} no new token, and the given one expires within the hour. "
         "Connect the cluster again.",
         code="cluster.token_refused",
-        title="The cluster gives the portal no token",
+        title="The cluster issued no token",
         whose="cluster",
     )
 
 
 def no_account_token() -> TimedOut:
     """Return the error of a service account that got no token in time."""
-    return TimedOut("The cluster gave the account no token: neither by TokenRequest nor in a Secret.")
+    return TimedOut("The cluster issued no token for the account: neither by TokenRequest nor in a Secret.")

@@ -56,7 +56,7 @@ def read(kubernetes: KubernetesGateway, namespace: str = "") -> dict[str, Any]:
     version = kubernetes.version().git_version
     raw_nodes = reader.list_cluster_wide(kinds.collection("Node"), "nodes")
     raw_pods = reader.list_namespaced(kinds.collection("Pod"), "pods")
-    if namespace:  # the pods of one namespace say nothing about the room on nodes
+    if namespace:  # the pods of one namespace say nothing about the free capacity of nodes
         raw_pods = None
         reader.unseen.append("pods")
     nodes = None if raw_nodes is None else rules.nodes(raw_nodes, raw_pods)

@@ -35,7 +35,7 @@ def _establish(run: Run, cluster: Cluster) -> None:
             failure.kept = left_behind(run, cluster)
         raise
     except AppError as error:
-        if not (isinstance(error, GatewayError) and error.retryable):  # those are tried again by the engine
+        if not (isinstance(error, GatewayError) and error.retryable):  # those are retried by the engine
             abort(run, cluster)
         raise
 

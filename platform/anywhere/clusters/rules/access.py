@@ -179,14 +179,14 @@ _NAMESPACED = (
     _rule_for(
         ("Lease",),
         WRITE,
-        "Packages with several copies choose a leader by a lease, and may only pass on what we have.",
-        "Packages that choose a leader may fail.",
+        "Packages with several replicas elect a leader by a lease, and may only pass on what we have.",
+        "Packages that elect a leader may fail.",
     ),
     _rule_for(
         ("Event",),
         READ,
         "The cluster's events say why something does not start.",
-        "Causes of failures are shown without the cluster's own words.",
+        "Causes of failures are shown without the cluster's events.",
     ),
     _rule_for(
         ("ResourceQuota", "LimitRange", "Endpoints"),

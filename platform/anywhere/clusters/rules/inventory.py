@@ -41,7 +41,7 @@ def pod_request(pod: Object) -> dict[str, Any]:
 
 
 def is_counted(pod: Object) -> bool:
-    """Return whether a pod takes room: it has a node and has not ended."""
+    """Return whether a pod uses capacity: it has a node and has not ended."""
     phase = (pod.get("status") or {}).get("phase")
     return bool((pod.get("spec") or {}).get("nodeName")) and phase not in {"Succeeded", "Failed"}
 

@@ -78,7 +78,7 @@ def record(
     _refuse_user(user)
     _refuse_paths(cluster, user)
     if cluster.get("proxy-url"):
-        raise refuse("proxy_not_allowed", "proxy-url is not used. The portal connects by itself.", "proxy-url")
+        raise refuse("proxy_not_allowed", "proxy-url is not supported. The portal connects directly.", "proxy-url")
     server = parse_server(text_of(cluster, "server", "cluster"))
     policy.check(server)
     insecure = _flag(cluster, "insecure-skip-tls-verify")
@@ -169,7 +169,7 @@ def _credential(user: Mapping[str, Any], now: datetime) -> tuple[str | None, cer
     token = text_of(user, "token", "user").strip()
     certificate, key = text_of(user, "client-certificate-data", "user"), text_of(user, "client-key-data", "user")
     if token and (len(token) > MAX_TOKEN or not _TOKEN.match(token)):
-        raise refuse("bad_token", "The token holds characters that a token never has, or is too long.", "token")
+        raise refuse("bad_token", "The token contains invalid characters, or is too long.", "token")
     if token and not certificate and not key:
         return token, None
     if not certificate and not key:
@@ -254,7 +254,7 @@ def _findings(
             )
         )
     if dropped:
-        found.append(Finding("note", "kubeconfig.dropped", "Some keys are left aside", ", ".join(dropped[:20]) + "."))
+        found.append(Finding("note", "kubeconfig.dropped", "Some keys are ignored", ", ".join(dropped[:20]) + "."))
     return found
 
 

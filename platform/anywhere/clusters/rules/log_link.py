@@ -9,7 +9,7 @@ PLACEHOLDERS = ("namespace", "service", "pod", "container", "from", "to", "from_
 _PLACEHOLDER = re.compile(r"\{([A-Za-z_]*)\}")
 NO_ADDRESS = "Use an address that begins with https:// or http:// and has no spaces."
 HAS_LOGIN = "Leave out the user and password: everybody who sees the link would read them."
-PLACEHOLDER_IN_HOST = "Placeholders can stand after the host name alone."
+PLACEHOLDER_IN_HOST = "Placeholders are allowed only after the host name."
 
 
 def problem_of(template: str) -> str:

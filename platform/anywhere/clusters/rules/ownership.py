@@ -32,7 +32,7 @@ def owner_uid(account: Mapping[str, Any], *, cluster_wide: bool) -> str:
 def why_not_ours(account: Mapping[str, Any], uid: str, registrations: Collection[str], *, cluster_wide: bool) -> str:
     """Return why a service account is not one of these registrations; "" when it is.
 
-    `uid` is the `owner_uid` that was written down. Earlier versions wrote neither it nor the annotation: their accounts
+    `uid` is the `owner_uid` that was recorded. Earlier versions wrote neither it nor the annotation: their accounts
     are known by the labels.
     """
     made_for = (account["metadata"].get("annotations") or {}).get(REGISTRATION)

@@ -31,7 +31,7 @@ def load(text: str) -> Node:
     except yaml.YAMLError as error:
         mark = getattr(error, "problem_mark", None)
         place = f" at line {mark.line + 1}, column {mark.column + 1}" if mark else ""
-        raise KubeconfigRefused(f"This is not YAML{place}.", code="yaml.invalid", title="The YAML is broken") from None
+        raise KubeconfigRefused(f"This is not YAML{place}.", code="yaml.invalid", title="The YAML is invalid") from None
     except (UnicodeError, ValueError):
         raise KubeconfigRefused("The text holds characters that YAML does not allow.", code="yaml.invalid") from None
     return builder.document

@@ -34,7 +34,7 @@ def generic(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of an object of any kind by the conventions most controllers keep; healthy without a status."""
     observed = value_at(obj, "status", "observedGeneration")
     if isinstance(observed, int) and observed != number_at(obj, "metadata", "generation"):
-        return Health(PROGRESSING, "object.not_observed", "Its controller has not taken up the change yet.")
+        return Health(PROGRESSING, "object.not_observed", "Its controller has not observed the change yet.")
     if not mappings_at(obj, "status", "conditions"):
         return Health(HEALTHY)
     if is_condition_true(obj, "Stalled"):

@@ -11,10 +11,10 @@ from anywhere.lib.times import parse_time
 
 ADDRESS_GRACE_SECONDS = 180.0
 REASONS = {  # of the Gateway API, for controllers that say no more than these
-    "NotAllowedByListeners": "The Gateway takes no routes from this namespace.",
-    "NoMatchingListenerHostname": "The Gateway does not answer to this domain.",
+    "NotAllowedByListeners": "The Gateway accepts no routes from this namespace.",
+    "NoMatchingListenerHostname": "The Gateway does not serve this domain.",
     "NoMatchingParent": "The Gateway has no such listener.",
-    "BackendNotFound": "The Service that the route leads to does not exist.",
+    "BackendNotFound": "The Service that the route points to does not exist.",
 }
 
 
@@ -43,13 +43,13 @@ def http_route(obj: Raw, now: datetime | None = None) -> Health:
     if any(one.get("type") == "Accepted" for one in conditions):
         return Health(HEALTHY)
     if elapsed(now, parse_time(text_at(obj, "metadata", "creationTimestamp"))) < ADDRESS_GRACE_SECONDS:
-        return Health(PROGRESSING, "network.route_not_taken_yet", "Waiting for the Gateway to take the route.")
-    return Health(DEGRADED, "network.route_not_taken", "No Gateway has taken the route.")
+        return Health(PROGRESSING, "network.route_not_taken_yet", "Waiting for the Gateway to accept the route.")
+    return Health(DEGRADED, "network.route_not_taken", "No Gateway has accepted the route.")
 
 
 def _addressed(obj: Raw, now: datetime | None, none: str) -> Health:
     if mappings_at(obj, "status", "loadBalancer", "ingress"):
         return Health(HEALTHY)
     if elapsed(now, parse_time(text_at(obj, "metadata", "creationTimestamp"))) < ADDRESS_GRACE_SECONDS:
-        return Health(PROGRESSING, "network.no_address_yet", "Waiting for an address from outside.")
+        return Health(PROGRESSING, "network.no_address_yet", "Waiting for an external address.")
     return Health(HEALTHY, "network.no_address", none)

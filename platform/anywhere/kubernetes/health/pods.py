@@ -54,7 +54,7 @@ _QUIET_REASONS = frozenset({"ContainerCreating", "PodInitializing", ""})
 
 
 def pod(obj: Raw, now: datetime | None = None) -> Health:
-    """Return the health of a Pod by itself."""
+    """Return the health of a single Pod."""
     phase = text_at(obj, "status", "phase")
     if phase == "Succeeded":
         return Health(HEALTHY, "pod.done", "Done.")
@@ -66,7 +66,7 @@ def pod(obj: Raw, now: datetime | None = None) -> Health:
         return Health(HEALTHY)
     if phase in ("Pending", "Running"):
         return Health(PROGRESSING, "pod.starting", f"{phrase(obj).capitalize()}.")
-    return Health(UNKNOWN, "pod.unknown", "The cluster does not say how the pod is; its node may be gone.")
+    return Health(UNKNOWN, "pod.unknown", "The cluster does not report the pod's status; its node may be gone.")
 
 
 def restarted_without_probe(obj: Raw) -> list[Raw]:
@@ -132,7 +132,7 @@ def is_on_lost_node(obj: Raw) -> bool:
     """Return whether the pod's node is silent: the cluster took its readiness away, not the kubelet.
 
     Source: the node lifecycle controller sets the pod's Ready condition alone to False (MarkPodsNotReady), while the
-    kubelet's last word, ContainersReady, stays True. Readiness gates look alike and are told by their reason.
+    kubelet's last word, ContainersReady, stays True. Readiness gates look alike and are recognized by their reason.
     """
     ready = condition(obj, "Ready")
     return (
@@ -204,7 +204,7 @@ def _crashed(obj: Raw, status: Raw, ended: object, now: datetime | None, *, back
     if reason == "OOMKilled":
         limit = _memory_limit(obj, name)
         title = f"Container {name} ran out of memory" + (f" (its limit is {limit})" if limit else "")
-        detail = f"The node stopped it when it used more memory than it may. It was restarted {restarts} times."
+        detail = f"The node stopped it when it exceeded its memory limit. It was restarted {restarts} times."
         return _about(
             obj,
             status,
@@ -224,7 +224,7 @@ def _crashed(obj: Raw, status: Raw, ended: object, now: datetime | None, *, back
         return _about(obj, status, "container.cannot_start", title, text, certain=backing_off, rank=14, reason=reason)
     first = "Init container" if _is_init(obj, name) else "Container"
     if not isinstance(ended, dict):
-        title = f"{first} {name} keeps ending and is restarted"
+        title = f"{first} {name} keeps exiting and is restarted"
         return _about(obj, status, "container.exited", title, text, certain=certain, rank=22, reason="CrashLoopBackOff")
     tail = f": {shorten_start(text_at(ended, 'message'), 200)}" if text_at(ended, "message") else ""
     title, last = f"{first} {name} exited {exit_code}{tail}", shorten_start(text)
@@ -254,7 +254,7 @@ def _ended(obj: Raw) -> Cause:
         title = f"The node refused pod {name_of(obj)}"
         return _about(obj, {}, "pod.refused", title, message, whose="cluster", rank=25, reason=reason, next=(WAIT,))
     if reason == "DeadlineExceeded":
-        return _about(obj, {}, "pod.deadline", f"Pod {name_of(obj)} ran longer than it may", message, reason=reason)
+        return _about(obj, {}, "pod.deadline", f"Pod {name_of(obj)} exceeded its deadline", message, reason=reason)
     for status in _statuses(obj, "initContainerStatuses", "containerStatuses"):
         ended = value_at(status, "state", "terminated")
         if isinstance(ended, dict) and number_at(ended, "exitCode") != 0:

@@ -35,11 +35,11 @@ def autoscaler(obj: Raw, now: datetime | None = None) -> Health:
         return Health(DEGRADED, "autoscaler.cannot_scale", sentence(text_at(scale, "message")))
     if text_at(metric, "reason") in _BAD_METRIC:
         if _is_new(metric, now):
-            return Health(PROGRESSING, "autoscaler.starting", "The autoscaler waits for the first numbers of the pods.")
+            return Health(PROGRESSING, "autoscaler.starting", "The autoscaler waits for the first pod metrics.")
         return Health(DEGRADED, "autoscaler.no_metrics", sentence(text_at(metric, "message")))
     if text_at(scale, "status") == "True" or text_at(conditions.get("ScalingLimited", {}), "status") == "True":
         return Health(HEALTHY)
-    return Health(PROGRESSING, "autoscaler.starting", "The autoscaler has not looked yet.")
+    return Health(PROGRESSING, "autoscaler.starting", "The autoscaler has not reported a status yet.")
 
 
 def _is_new(entry: Raw, now: datetime | None) -> bool:

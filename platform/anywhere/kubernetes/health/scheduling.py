@@ -38,7 +38,7 @@ def size(count: float, resource: str) -> str:
 
 
 def cause(pod: Raw, message: str, since: datetime | None, now: datetime | None) -> Cause:
-    """Return the cause of a pod without a node; certain when the scheduler's reason does not pass by itself."""
+    """Return the cause of a pod without a node; certain when the scheduler's reason does not clear on its own."""
     nodes = _NODES.search(message)
     total = nodes[2] if nodes else ""
     waited = elapsed(now, since) >= GRACE_SECONDS
@@ -73,7 +73,7 @@ def _reading(pod: Raw, message: str, lacks: list[tuple[int, str]], total: str) -
         known = {"memory": "capacity.memory", "cpu": "capacity.cpu", "ephemeral-storage": "capacity.disk"}
         return known.get(what, "capacity.resource"), f"0/{total} nodes have {free} free", 16
     if "Too many pods" in message:
-        return "capacity.pods", f"0/{total} nodes take one more pod", 16
+        return "capacity.pods", f"0/{total} nodes accept one more pod", 16
     if _VOLUME.search(message):
         return "placement.volume_elsewhere", f"0/{total} nodes can reach the volume of pod {name}", 17
     if "affinity" in message or "node selector" in message or "topology spread" in message:
@@ -81,7 +81,7 @@ def _reading(pod: Raw, message: str, lacks: list[tuple[int, str]], total: str) -
     taint = _TAINT.search(message)
     if taint:
         which = f" ({taint[1]})" if taint[1] else ""
-        return "placement.taint", f"0/{total} nodes take pod {name}: they are tainted{which}", 17
+        return "placement.taint", f"0/{total} nodes accept pod {name}: they are tainted{which}", 17
     if total:
-        return "placement.no_node", f"0/{total} nodes take pod {name}", 18
-    return "placement.no_node", f"No node takes pod {name}" if name else text_at(pod, "kind"), 18
+        return "placement.no_node", f"0/{total} nodes accept pod {name}", 18
+    return "placement.no_node", f"No node accepts pod {name}" if name else text_at(pod, "kind"), 18

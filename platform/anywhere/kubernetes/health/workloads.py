@@ -58,7 +58,7 @@ def deployment(obj: Raw, now: datetime | None = None) -> Health:
     if value_at(obj, "spec", "paused") is True:
         return Health(SUSPENDED, "workload.paused", "The rollout is paused.")
     if has_unobserved_changes(obj):
-        return _coming(seen, "the cluster has not taken up the change yet", "workload.not_observed")
+        return _coming(seen, "the cluster has not observed the change yet", "workload.not_observed")
     if seen.desired == 0:
         left = number_at(obj, "status", "replicas")
         if left:
@@ -87,7 +87,7 @@ def stateful_set(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of a StatefulSet."""
     seen = counts(obj)
     if number_at(obj, "status", "observedGeneration") == 0 or has_unobserved_changes(obj):
-        return _coming(seen, "the cluster has not taken up the change yet", "workload.not_observed")
+        return _coming(seen, "the cluster has not observed the change yet", "workload.not_observed")
     if seen.desired == 0:
         left = number_at(obj, "status", "replicas")
         if left:
@@ -115,7 +115,7 @@ def daemon_set(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of a DaemonSet."""
     seen = counts(obj)
     if number_at(obj, "status", "observedGeneration") == 0 or has_unobserved_changes(obj):
-        return _coming(seen, "the cluster has not taken up the change yet", "workload.not_observed")
+        return _coming(seen, "the cluster has not observed the change yet", "workload.not_observed")
     on_delete = text_at(obj, "spec", "updateStrategy", "type") == "OnDelete"
     if not on_delete and number_at(obj, "status", "updatedNumberScheduled") < seen.desired:
         return _coming(seen, f"{number_at(obj, 'status', 'updatedNumberScheduled')} of them on the new version")
@@ -128,7 +128,7 @@ def replica_set(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of a ReplicaSet."""
     seen = counts(obj)
     if has_unobserved_changes(obj):
-        return _coming(seen, "the cluster has not taken up the change yet", "workload.not_observed")
+        return _coming(seen, "the cluster has not observed the change yet", "workload.not_observed")
     if seen.desired == 0:
         return Health(SUSPENDED, "workload.no_replicas", "It is scaled to 0.")
     if is_condition_true(obj, "ReplicaFailure"):

@@ -64,7 +64,7 @@ def main_cause(
     claims: Sequence[Raw] = (),
     now: datetime | None = None,
 ) -> Cause | None:
-    """Return the cause that matters most, those that may pass by themselves too."""
+    """Return the cause that matters most, those that may clear on their own too."""
     found = all_causes(objects, pods, events, claims, now)
     return min(found, key=lambda one: (not one.certain and one.rank > 30, one.rank, not one.certain), default=None)
 

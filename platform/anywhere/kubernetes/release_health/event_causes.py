@@ -87,7 +87,7 @@ def refused_pods(message: str, kind: str, name: str, namespace: str = "") -> Cau
         return _cause(
             "workload.no_service_account", "The pods' service account does not exist", text, "package", 6, base
         )
-    return _cause("workload.cannot_create_pods", f"{kind} {name} cannot make its pods", text, "package", 8, base)
+    return _cause("workload.cannot_create_pods", f"{kind} {name} cannot create its pods", text, "package", 8, base)
 
 
 def _forbidden(limits: str) -> str:

@@ -22,7 +22,7 @@ class TimeOfDayField(serializers.CharField):
                 raise ValueError
             time.fromisoformat(text)
         except ValueError:
-            raise serializers.ValidationError("Give a time like 22:00.") from None
+            raise serializers.ValidationError("Enter a time like 22:00.") from None
         return text
 
 
@@ -38,7 +38,7 @@ class TimeZoneField(serializers.CharField):
         try:
             ZoneInfo(text)
         except (ZoneInfoNotFoundError, ValueError, OSError):
-            raise serializers.ValidationError("Give a time zone like Europe/Berlin.") from None
+            raise serializers.ValidationError("Enter a time zone like Europe/Berlin.") from None
         return text
 
 
@@ -52,5 +52,5 @@ class HoursIn(In):
     def validate(self, attrs: Any) -> Any:
         """Return the hours when they have a length."""
         if attrs["from"] == attrs["to"]:
-            raise serializers.ValidationError({"to": ["This has to be another time than `from`."]})
+            raise serializers.ValidationError({"to": ["This must differ from `from`."]})
         return dict(attrs)

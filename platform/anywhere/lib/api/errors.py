@@ -54,7 +54,7 @@ def _of_framework(exc: exceptions.APIException) -> AppError:
     if isinstance(exc, exceptions.ValidationError):
         fields = field_messages(exc.detail)
         first = next((messages[0] for messages in fields.values() if messages), "")
-        return InvalidRequest(f"{first}" if len(fields) == 1 else f"{len(fields)} values are not right.", fields=fields)
+        return InvalidRequest(f"{first}" if len(fields) == 1 else f"{len(fields)} values are invalid.", fields=fields)
     if isinstance(exc, exceptions.NotAuthenticated | exceptions.AuthenticationFailed):
         return SignInNeeded(str(exc.detail))
     if isinstance(exc, exceptions.PermissionDenied):
@@ -67,8 +67,8 @@ def _of_framework(exc: exceptions.APIException) -> AppError:
         return TooManyRequests(f"Wait {wait} s, then retry.", retry_after=wait)
     codes = {400: "request.malformed", 405: "request.method_not_allowed", 406: "request.not_acceptable"}
     codes |= {415: "request.media_type"}
-    titles = {400: "The request cannot be read", 405: "This address does not take this method"}
-    titles |= {406: "This form of answer is not available", 415: "This kind of body is not taken here"}
+    titles = {400: "The request cannot be read", 405: "Method not allowed"}
+    titles |= {406: "The requested media type is not available", 415: "Unsupported media type"}
     status = exc.status_code
     return UserFault(
         str(exc.detail),
@@ -96,7 +96,9 @@ def as_app_error(exc: Exception) -> AppError:
     logger.error("request.fault", exc_info=exc, extra={"number": number})
     if isinstance(exc, OperationalError | InterfaceError) or _is_read_only(exc):
         return DatabaseUnavailable("Retry in a moment.", number=number)
-    return PlatformFault(f"This is a fault of the portal. Include this ID when you report it: {number}.", number=number)
+    return PlatformFault(
+        f"This is an internal error of the portal. Include this ID when you report it: {number}.", number=number
+    )
 
 
 def _is_read_only(exc: Exception) -> bool:
@@ -143,4 +145,4 @@ def not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
 
 def server_error(request: HttpRequest) -> HttpResponse:
     """Return the 500 of a fault outside of the views."""
-    return as_response(PlatformFault("This is a fault of the portal. Its log says more."))
+    return as_response(PlatformFault("This is an internal error of the portal. Its log says more."))

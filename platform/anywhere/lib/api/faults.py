@@ -13,25 +13,25 @@ class InvalidRequest(UserFault):
     """The body or the query has a wrong value; `fields` says which."""
 
     code = "request.invalid"
-    title = "Some values are not right"
+    title = "Some values are invalid"
 
 
 class UnknownField(UserFault):
     """The body has a field this address does not know."""
 
     code = "request.unknown_field"
-    title = "A field is not known here"
+    title = "Unknown field"
 
 
 class UnknownParameter(UserFault):
     """The query has a parameter this address does not know; the detail names those it takes."""
 
     code = "request.unknown_parameter"
-    title = "A parameter is not known here"
+    title = "Unknown parameter"
 
 
 class RequestTooLarge(UserFault):
-    """The body is larger than this address takes."""
+    """The body exceeds the size limit of this address."""
 
     code = "request.too_large"
     http_status = 413

@@ -43,11 +43,11 @@ class KeyReused(UserFault):
 
 
 class InFlight(UserFault):
-    """The first request with this key is still at work."""
+    """The first request with this key is still in progress."""
 
     code = "idempotency.in_flight"
     http_status = 409
-    title = "The same request is at work"
+    title = "The same request is in progress"
     retryable = True
 
 
@@ -114,7 +114,7 @@ def begin(request: Request, user: Any, keep: Keep) -> Reservation | None:
         return None
     held = Reservation(user, request.path[:300], key, _digest(request), keep)
     if not try_lock_until_commit(f"{user.pk}\n{held.route}\n{key}"):
-        raise InFlight("Wait for its answer, or ask again in a moment.")
+        raise InFlight("Wait for its response, or retry in a moment.")
     rows = _record()._default_manager.filter(user=user, route=held.route, key=key)
     found: Any = rows.first()
     if found is None:

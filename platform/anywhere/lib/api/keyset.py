@@ -13,7 +13,7 @@ from rest_framework.request import Request
 from anywhere.lib.api.pagination import CursorPages
 
 
-class _Together(Func):
+class _RowValue(Func):
     """Several values that PostgreSQL compares as one row, as an index on them does."""
 
     template = "(%(expressions)s)"
@@ -43,7 +43,7 @@ class KeysetPages(CursorPages):
         if cursor is not None:
             compare: Any = LessThan if falling else GreaterThan
             last: Any = cursor.position
-            queryset = queryset.filter(compare(_Together(*map(F, self.columns)), _Together(*map(Value, last))))
+            queryset = queryset.filter(compare(_RowValue(*map(F, self.columns)), _RowValue(*map(Value, last))))
         order = [F(name).desc() if falling else F(name).asc() for name in self.columns]
         rows = list(queryset.order_by(*order)[: size + 1])
         more = len(rows) > size

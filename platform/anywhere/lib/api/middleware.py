@@ -41,7 +41,7 @@ Next = Callable[[HttpRequest], HttpResponse]
 
 
 class RequestIdMiddleware:
-    """Gives each request an id: in its log lines, in the header X-Request-ID and in the answer to a fault.
+    """Assigns each request an id: in its log lines, in the header X-Request-ID and in the answer to a fault.
 
     One that came with the request, from a proxy for example, is taken over.
     """

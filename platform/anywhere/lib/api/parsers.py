@@ -16,7 +16,7 @@ MAX_DEPTH = 32
 
 
 class BadJson(UserFault):
-    """The body is not JSON, or JSON with two meanings."""
+    """The body is invalid or ambiguous JSON."""
 
     code = "request.bad_json"
     title = "The body cannot be read as JSON"
@@ -61,7 +61,7 @@ def check(value: Any) -> None:
             elif isinstance(item, list):
                 below += item
             elif isinstance(item, str) and ("\x00" in item or not _is_unicode(item)):
-                raise BadJson("A text has a character that cannot be kept.")
+                raise BadJson("A string has a character that cannot be stored.")
         level = below
         if not level:
             return

@@ -15,7 +15,7 @@ KEY = OpenApiParameter(
     "Idempotency-Key",
     {"type": "string", "minLength": 1, "maxLength": 200, "pattern": "^[ -~]+$"},
     OpenApiParameter.HEADER,
-    description="The same key with the same body gives the first answer again, for 24 hours.",
+    description="The same key with the same body replays the first response, for 24 hours.",
 )
 IF_MATCH = OpenApiParameter(
     "If-Match",
@@ -26,7 +26,7 @@ IF_MATCH = OpenApiParameter(
 
 
 class Schema(AutoSchema):
-    """Adds to each address the problem answer, and the key header where it is taken."""
+    """Adds to each address the problem answer, and the key header where it is accepted."""
 
     def get_override_parameters(self) -> list[Any]:
         """Return the parameters that every address of its kind takes."""

@@ -53,7 +53,7 @@ class In(serializers.Serializer[Any]):
             known = {name for name, field in self.fields.items() if not field.read_only}
             unknown = sorted(str(name) for name in data if name not in known)
             if unknown and not self.takes_more:
-                fields = {_path(self, name): ["This field is not known here."] for name in unknown}
+                fields = {_path(self, name): ["Unknown field."] for name in unknown}
                 raise UnknownField(f"Remove {', '.join(name[:60] for name in unknown[:5])}.", fields=fields)
             wrong = {name: _wrong_type(field, data.get(name)) for name, field in self.fields.items()}
             if any(wrong.values()):

@@ -174,7 +174,7 @@ async def _change_stream(request: HttpRequest, slug: str, organization: UUID, af
                     return
             until = _poller().until or until
             rows = listener.take()
-            # An id alone is no event, but it is where a reader goes on after a lost line.
+            # An id alone is no event, but it is where a reader continues after a lost line.
             yield _message(changes.summarize(until, rows)) if rows else f"id: {until}\n\n".encode()
 
 
@@ -184,7 +184,7 @@ def _message(found: Changes) -> bytes:
 
 
 class ChangesOut(Out):
-    """What changed after a moment, by ids; with `everything` read all lists again. Go on with `id`."""
+    """What changed after a moment, by ids; with `everything` read all lists again. Continue from `id`."""
 
     id = serializers.CharField()
     everything = serializers.BooleanField()
@@ -193,9 +193,7 @@ class ChangesOut(Out):
     stacks = serializers.ListField(child=serializers.UUIDField())
     clusters = serializers.ListField(child=serializers.UUIDField())
     alerts = serializers.ListField(child=serializers.UUIDField())
-    events = serializers.ListField(
-        child=serializers.UUIDField(), help_text="Services of which their cluster has told something new."
-    )
+    events = serializers.ListField(child=serializers.UUIDField(), help_text="Services with new Kubernetes events.")
     rollouts = serializers.ListField(child=serializers.UUIDField(), help_text="Of the organization's providers.")
     support = serializers.ListField(
         child=serializers.UUIDField(), help_text="Support requests of the organization, or to one of its providers."

@@ -30,9 +30,9 @@ class StepOut(Out):
     finished_at = serializers.DateTimeField(allow_null=True)
     detail = serializers.CharField(allow_blank=True)
     manifest = serializers.CharField(
-        default="", allow_blank=True, help_text="What an administrator of the cluster applies for the step to go on."
+        default="", allow_blank=True, help_text="What an administrator of the cluster applies for the step to continue."
     )
-    operation = serializers.UUIDField(allow_null=True, help_text="The operation that carries the step out.")
+    operation = serializers.UUIDField(allow_null=True, help_text="The operation that runs the step.")
 
 
 class WorkloadRowOut(Out):
@@ -98,7 +98,9 @@ class OperationOut(Out):
     id = serializers.UUIDField()
     kind = serializers.CharField()
     summary = serializers.CharField()
-    generation = serializers.IntegerField(help_text="The state of the subject that it brings about; 0 where none is.")
+    generation = serializers.IntegerField(
+        help_text="The generation of the subject that it applies; 0 if there is none."
+    )
     changes = FieldChangeOut(many=True, allow_null=True)
     state = serializers.ChoiceField(choices=State.choices)
     subject = serializers.SerializerMethodField()
@@ -110,7 +112,7 @@ class OperationOut(Out):
     deadline_at = serializers.DateTimeField(allow_null=True)
     attempt = serializers.IntegerField()
     parent = serializers.UUIDField(source="parent_id", allow_null=True)  # type: ignore[assignment]
-    superseded_by = serializers.UUIDField(allow_null=True, help_text="The newer request that took its place.")
+    superseded_by = serializers.UUIDField(allow_null=True, help_text="The newer request that superseded it.")
     applied = serializers.SerializerMethodField()
     steps = StepOut(many=True)
     workloads = WorkloadRowOut(many=True)

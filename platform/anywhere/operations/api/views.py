@@ -102,7 +102,7 @@ class OperationEvents(ApiView):
         operation_id="operations_events",
         description=EVENTS_DESCRIPTION,
         parameters=[
-            OpenApiParameter("after", int, description="The `seq` of the last event one has."),
+            OpenApiParameter("after", int, description="The `seq` of the last event received."),
             OpenApiParameter(
                 "limit", int, description="The most events of a page, 500 when left out; a stream has all."
             ),

@@ -7,7 +7,7 @@ from typing import Any
 
 
 def step(name: str, title: str) -> dict[str, Any]:
-    """Return a pending step; `operation` is the id of the operation that carries it out, if there is one."""
+    """Return a pending step; `operation` is the id of the operation that runs it, if there is one."""
     times = {"started_at": None, "finished_at": None}
     return {"name": name, "title": title, "state": "pending", **times, "detail": "", "manifest": "", "operation": None}
 

@@ -51,7 +51,7 @@ def of_clusters(clusters: Sequence[Watched]) -> Iterator[StatusFinding]:
     late = sum(one.is_late for one in clusters)
     if late:
         detail = f"The health of services may be out of date on {late} of {len(clusters)} clusters."
-        way = "Look at the log of the watcher, and whether its machine is busy."
+        way = "Check the log of the watcher, and whether its machine is busy."
         yield StatusFinding("clusters", Severity.WARNING, "The watcher is behind", detail, way)
 
 
@@ -60,14 +60,14 @@ def of_database(database: Database) -> Iterator[StatusFinding]:
     if database.connections > database.max_connections * FEW_CONNECTIONS:
         detail = f"{database.connections} of {database.max_connections} are in use. Without one, requests fail."
         way = "Raise max_connections of PostgreSQL, or put PgBouncer in front."
-        yield StatusFinding("database", Severity.WARNING, "Connections to the database run out", detail, way)
+        yield StatusFinding("database", Severity.WARNING, "Database connections are running out", detail, way)
 
 
 def of_channels(channels: Sequence[Channel]) -> Iterator[StatusFinding]:
     """Return the channels whose messages do not arrive."""
     if channels:
         title = "A channel for alerts fails" if len(channels) == 1 else f"{len(channels)} channels for alerts fail"
-        detail = "Whoever is told over it alone hears of no failure."
+        detail = "People who rely on it alone are not notified of failures."
         way = "Ask an owner of the organization to correct the channel and send a test."
         yield StatusFinding("notices", Severity.WARNING, title, detail, way)
 

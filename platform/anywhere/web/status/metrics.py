@@ -130,7 +130,7 @@ def _database() -> Iterator[Metric]:
     found = database()
     yield _gauge("anywhere_database_size_bytes", "Size of the database.", {(): found.size})
     yield _gauge("anywhere_database_connections", "Connections to the database.", {(): found.connections})
-    yield _gauge("anywhere_database_max_connections", "Connections that its server takes.",
+    yield _gauge("anywhere_database_max_connections", "Connections that its server accepts.",
                  {(): found.max_connections})  # fmt: skip
 
 

@@ -16,7 +16,7 @@ from django.utils import timezone
 from prometheus_client.parser import text_string_to_metric_families
 
 from anywhere import __version__
-from anywhere.launcher.commands import Listening, commands
+from anywhere.launcher.commands import ListenConfig, commands
 from anywhere.launcher.places import ROOT
 from anywhere.launcher.ports import free_port
 from anywhere.lib import counters, redis_client
@@ -148,7 +148,7 @@ def test_two_web_processes_give_the_same_sums(tmp_path):
     environment = os.environ | {"DATABASE_URL": address, "ANYWHERE_METRICS_TOKEN": TOKEN, "PYTHONPATH": "platform:."}
     processes = [
         subprocess.Popen(
-            commands(Listening("127.0.0.1", 1, "127.0.0.1", port, "127.0.0.1", 1, 1, 1, tmp_path))["web"],
+            commands(ListenConfig("127.0.0.1", 1, "127.0.0.1", port, "127.0.0.1", 1, 1, 1, tmp_path))["web"],
             env=environment,
         )
         for port in ports
