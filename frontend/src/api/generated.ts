@@ -2310,7 +2310,7 @@ export interface paths {
          *     With `Accept: application/json` this is a page: the last lines, or with `after` those that follow an earlier page. With
          *     `Accept: text/event-stream` it is a stream: the lines that are there, then each as it comes. Its events are `containers`
          *     (first, and whenever one of them starts, ends or fails), `lines`, `problem` while the cluster cannot be read (the stream
-         *     stays open and goes on) and `end`. A client whose connection was cut sends the last `id` as `Last-Event-ID` and gets
+         *     stays open and continues) and `end`. A client whose connection was cut sends the last `id` as `Last-Event-ID` and gets
          *     what follows, without repeats and as far as the node still has it. With `download` it is a text file.
          *
          *     Secrets of the service, and what looks like one, are masked. A line longer than 16384 bytes is cut, and says so. Up to
