@@ -34,7 +34,7 @@ def test_what_a_publisher_corrects_is_what_others_install_and_connect_to(api: An
     archive = chart({"templates/access.yaml": ACCESS}, "window", CHART.replace("name: web", "name: window"))
     given = {"name": "window-1.0.0.tgz", "mimeType": "application/gzip", "buffer": archive}
     upload = page.get_by_role("region", name="Publish a chart")
-    upload.get_by_label("Archive of a chart").set_input_files(given)
+    upload.get_by_label("Chart archive").set_input_files(given)
     upload.get_by_role("link", name="Check what people see").click()
     connect = page.get_by_role("region", name="Connect page")
     expect(connect.get_by_text(area_text("providers", "originTexts.rules"))).to_have_count(2, timeout=WAIT)
@@ -47,7 +47,7 @@ def test_what_a_publisher_corrects_is_what_others_install_and_connect_to(api: An
     form.get_by_label("Replicas", exact=True).fill("1")
     connect.get_by_role("button", name="Change the login").click()
     connect.get_by_label("User name").fill("keeper")
-    connect.get_by_label("Key of the password").fill("backup-password")
+    connect.get_by_label("Password key").fill("backup-password")
     expect(connect.get_by_text(area_text("providers", "originTexts.publisher"))).to_be_visible(timeout=WAIT)
     assert seat.violations("light") == seat.violations("dark") == []
     page.get_by_role("button", name="Publish").click()

@@ -51,7 +51,7 @@ def test_a_provider_publishes_and_sees_the_installs_of_others(
     archive = chart(name="boutique", metadata=BOUTIQUE.replace("1.0.0", "2.0.0"))
     upload = page.get_by_role("region", name="Publish a chart")
     given = {"name": "boutique-2.0.0.tgz", "mimeType": "application/gzip", "buffer": archive}
-    upload.get_by_label("Archive of a chart").set_input_files(given)
+    upload.get_by_label("Chart archive").set_input_files(given)
     upload.get_by_role("button", name="List it").wait_for()
     assert api.call("GET", "catalog/packages/boutique/")["version"] == "1.0.0"
     upload.get_by_role("button", name="List it").click()

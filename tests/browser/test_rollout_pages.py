@@ -31,10 +31,10 @@ def test_a_rollout_is_started_and_updates_are_chosen(api: Any, sit: Callable[...
 
     seat = sit(width=360)
     page = seat.open(f"/o/{org}/services/{service}")
-    page.get_by_text(area_text("services", "serviceTexts.toldOfUpdates")).wait_for()
-    page.get_by_role("button", name="Change how updates are installed").click()
-    page.get_by_label("Install updates by themselves").check()
-    page.get_by_label("Only in some hours of the week").check()
+    page.get_by_text(area_text("services", "serviceTexts.notifiedOfUpdates")).wait_for()
+    page.get_by_role("button", name="Change the update policy").click()
+    page.get_by_label("Install updates automatically").check()
+    page.get_by_label("Only in a maintenance window").check()
     assert seat.overflow() <= 0
     page.get_by_role("button", name="Save").click()
     window = {"days": ["sat", "sun"], "from": "02:00", "to": "05:00", "time_zone": ANY}

@@ -42,7 +42,7 @@ def test_one_click_installs_three_services_and_one_removes_them(sit: Callable[..
     steps = page.locator(".steps > li")
     titles = [PREFLIGHT_STEP[1], "Database", "Cache", "Shop"]
     assert all(text.strip().startswith(title) for text, title in zip(steps.all_text_contents(), titles, strict=True))
-    assert page.get_by_role("link", name="Its own steps and log").count() == 3
+    assert page.get_by_role("link", name="View steps and log").count() == 3
     page.get_by_role("link", name="Open the stack").click()
     page.get_by_text(shared("allHealthy", 3)).wait_for()
     page.get_by_role("link", name="corner-db").click()

@@ -1,7 +1,7 @@
 import { HttpResponse, http } from 'msw'
 import { expect, test } from 'vitest'
 import { answer, problem, server } from '../test/server'
-import { api, apiUrl, asProblem, forgetAnswers, nextPath, Problem, unexpectedResponse } from './client'
+import { api, apiUrl, asProblem, clearResponseCache, nextPath, Problem, unexpectedResponse } from './client'
 
 test('empty query values are left out', () => {
   expect(apiUrl('/services/', { q: 'a b', cluster: '', limit: 5, verdict: undefined })).toBe(
@@ -24,7 +24,7 @@ test('what has not changed is not sent again', async () => {
   expect([await api.get('things/'), await api.get('things/')]).toEqual([{ version: 1 }, { version: 1 }])
   version = 2
   expect(await api.get('things/')).toEqual({ version: 2 })
-  forgetAnswers()
+  clearResponseCache()
   await api.get('things/')
   expect(tags).toEqual([null, 'W/"1"', 'W/"1"', null])
 })

@@ -89,7 +89,7 @@ export async function toProblem(response: Response): Promise<Problem> {
     status: response.status,
     code: isServerFault ? 'portal.unavailable' : 'portal.unexpected_answer',
     title: isServerFault ? unexpectedResponse : 'The request was refused',
-    detail: `The server answered with status ${response.status}.${reassurance}`,
+    detail: `The server responded with status ${response.status}.${reassurance}`,
   })
 }
 
@@ -134,7 +134,7 @@ function keep(url: string, tag: string | null, answer: unknown): void {
 export const lastTag = (path: string): string | undefined => kept.get(apiUrl(path))?.tag
 
 /** Forgets every answer: who comes next is somebody else. */
-export function forgetAnswers(): void {
+export function clearResponseCache(): void {
   kept.clear()
 }
 
@@ -167,7 +167,7 @@ async function callOnce<T>(method: string, path: string, options: CallOptions = 
     })
   }
   if (before && response.status === 304) return before.answer as T
-  if (response.status === 401) forgetAnswers()
+  if (response.status === 401) clearResponseCache()
   if (!response.ok) throw await toProblem(response)
   if (response.status === 204) return undefined as T
   const answer = (await response.json()) as T

@@ -37,7 +37,7 @@ export type AuditEntry = Omit<Schemas['Audit'], 'detail'> & { detail: unknown }
 
 export type Step = Loose<Schemas['Step'], 'operation' | 'manifest'>
 export type OperationWorkload = Schemas['WorkloadRow']
-export type WayOut = Schemas['Way']
+export type Remedy = Schemas['Way']
 export type OperationProblem = Schemas['OperationError']
 export type FieldChange = Schemas['FieldChange']
 export type Edit = Schemas['Edit']

@@ -13,15 +13,15 @@ import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } fr
 import { Icon } from '../components/icon'
 import { connectionQuery } from '../features/services/api/get-connection'
 import { proceduresQuery } from '../features/services/api/procedures'
-import { useGiveBack } from '../lib/give-back'
 import { isActive } from '../lib/operations'
+import { useRestoreFocus } from '../lib/restore-focus'
 import { pagesQuery } from '../lib/service-pages'
 import { useMayChange } from '../lib/session'
 import { serviceQuery } from '../lib/subjects'
 import { useColorScheme } from './color-scheme'
-import { type Command, meant } from './palette/command'
-import { useFound } from './palette/found'
+import { type Command, matchingCommands } from './palette/command'
 import { generalCommands } from './palette/general-commands'
+import { useSearchResults } from './palette/search-results'
 import { serviceCommands } from './palette/service-commands'
 
 /** What can be done with the service of the page; empty on other pages. */
@@ -42,12 +42,16 @@ export default function CommandPalette({ org, onClose }: { org: string; onClose:
   const navigate = useNavigate()
   const mayChange = useMayChange()
   const colors = useColorScheme()
-  useGiveBack(true)
+  useRestoreFocus(true)
   const [text, setText] = useState('')
   // What was chosen with the arrows stays chosen when more is found; until then the closest is.
   const [selected, setSelected] = useState<string | null>(null)
   const list = useRef<HTMLDivElement>(null)
-  const shown = meant([...useOpenService(org), ...generalCommands(org, mayChange, colors)], useFound(org, text), text)
+  const shown = matchingCommands(
+    [...useOpenService(org), ...generalCommands(org, mayChange, colors)],
+    useSearchResults(org, text),
+    text,
+  )
   const index = Math.max(
     0,
     shown.findIndex((command) => command.id === selected),

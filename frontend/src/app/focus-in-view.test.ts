@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { hiddenBy } from './focus-in-view'
+import { obscuredOffset } from './focus-in-view'
 
 test.each([
   ['between the bars', { top: 100, bottom: 140 }, 0],
@@ -7,5 +7,5 @@ test.each([
   ['under the bar below', { top: 480, bottom: 520 }, 28],
   ['higher than what is free', { top: 100, bottom: 900 }, 36],
 ])('%s', (_, element, by) => {
-  expect(hiddenBy(element, 56, 500)).toBe(by)
+  expect(obscuredOffset(element, 56, 500)).toBe(by)
 })

@@ -14,7 +14,7 @@ interface Edges {
  * How far the page has to scroll so that no bar covers `element`; the upper edge counts when it is higher than what is
  * free.
  */
-export function hiddenBy(element: Edges, above: number, below: number): number {
+export function obscuredOffset(element: Edges, above: number, below: number): number {
   if (element.top < above + gap) return element.top - above - gap
   if (element.bottom > below - gap) return Math.min(element.bottom - below + gap, element.top - above - gap)
   return 0
@@ -42,7 +42,7 @@ export function useFocusInView(): void {
           if (top <= 0) above = Math.max(above, bottom)
           else if (bottom > window.innerHeight / 2) below = Math.min(below, top)
         }
-        const by = hiddenBy(target.getBoundingClientRect(), above, below)
+        const by = obscuredOffset(target.getBoundingClientRect(), above, below)
         if (by !== 0) window.scrollBy({ top: by })
       })
     }

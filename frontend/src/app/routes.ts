@@ -19,7 +19,7 @@ import { supportRoutes } from '../features/support/routes'
 import { providerUsageRoutes, usageRoutes } from '../features/usage/routes'
 import { volumeRoutes } from '../features/volumes/routes'
 import { appRoute, orgRoute, providerRoute, rootRoute } from '../lib/parent-routes'
-import { usualOrg } from '../lib/session'
+import { defaultOrg } from '../lib/session'
 import { NoOrganization } from './fallbacks'
 
 /** `/` goes to the organization the user worked in last. */
@@ -27,7 +27,7 @@ const startRoute = createRoute({
   getParentRoute: () => appRoute,
   path: '/',
   beforeLoad: ({ context }) => {
-    const org = usualOrg(context.user)
+    const org = defaultOrg(context.user)
     if (org) throw redirect({ to: '/o/$org', params: { org } })
   },
   component: NoOrganization,

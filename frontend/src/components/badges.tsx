@@ -7,7 +7,7 @@ export const badges: Record<PackageCard['badges'][number], { label: string; vari
   verified: {
     label: 'Verified publisher',
     variant: '',
-    title: 'An administrator of the portal knows who publishes it.',
+    title: 'A portal administrator has verified the publisher.',
   },
   signed: { label: 'Signed', variant: '', title: 'Its newest version was verified with its repository’s key.' },
   deprecated: { label: 'Deprecated', variant: 'warn', title: 'Its publisher advises against new installs.' },

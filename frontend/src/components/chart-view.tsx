@@ -38,7 +38,7 @@ function Fetching({ org, missing, onDone }: { org: string; missing: Problem; onD
       <div className="pad" role="status">
         <PageHeading title={`${name} ${version}`} />
         <Verdict verdict="progressing">Fetching its chart from the repository and checking it</Verdict>
-        <p className="small dim">This happens once for each version, and takes some seconds.</p>
+        <p className="small dim">This happens once for each version, and takes a few seconds.</p>
       </div>
     </section>
   )

@@ -42,7 +42,7 @@ export function CopyButton({
     const value = typeof text === 'string' ? text : await text()
     setState((await copyText(value)) ? 'copied' : 'failed')
   }
-  const word = state === 'copied' ? 'Copied' : state === 'failed' ? 'Copy it by hand' : label
+  const word = state === 'copied' ? 'Copied' : state === 'failed' ? 'Copy manually' : label
   return (
     <button
       type="button"

@@ -8,7 +8,7 @@ import '@mantine/core/styles/Overlay.css'
 import '@mantine/core/styles/Paper.css'
 import { useMediaQuery } from '@mantine/hooks'
 import { type ReactElement, type ReactNode, useId, useLayoutEffect, useRef, useState } from 'react'
-import { useGiveBack } from '../lib/give-back'
+import { useRestoreFocus } from '../lib/restore-focus'
 import { Button } from './button'
 import { ChangeProblem } from './changed-meanwhile'
 import { ProblemPanel } from './problem-panel'
@@ -58,7 +58,7 @@ export function Dialog({
   children: ReactNode
 }): ReactElement {
   const small = useMediaQuery('(max-width: 45em)')
-  useGiveBack(opened)
+  useRestoreFocus(opened)
   return (
     <Modal
       opened={opened}

@@ -25,7 +25,7 @@ export function filterText(label: string, options: Pick<FilterOption, 'value' | 
 export function FilterMenu({
   label,
   options,
-  none = 'Nothing to choose from',
+  none = 'No options',
   chosen,
   onChange,
 }: {

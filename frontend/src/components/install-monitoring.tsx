@@ -12,7 +12,7 @@ import { QueryView, Skeleton } from './states'
 function Cost(): ReactElement {
   const query = useQuery(packageQuery('monitoring'))
   return (
-    <QueryView query={query} what="what it takes" skeleton={<Skeleton height="5rem" />}>
+    <QueryView query={query} what="the resource requests" skeleton={<Skeleton height="5rem" />}>
       {({ plans }) => {
         const plan = plans.find((one) => one.recommended) ?? plans[0]
         const { cpu, memory, disk } = amounts(plan?.requests ?? null)

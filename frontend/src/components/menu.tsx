@@ -4,7 +4,7 @@ import '@mantine/core/styles/UnstyledButton.layer.css'
 import '@mantine/core/styles/Popover.css'
 import '@mantine/core/styles/Menu.css'
 import type { ReactElement, ReactNode } from 'react'
-import { rememberMenu } from '../lib/give-back'
+import { rememberMenu } from '../lib/restore-focus'
 import { Icon, type IconName } from './icon'
 
 export interface MenuItem {

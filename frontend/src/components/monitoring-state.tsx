@@ -3,14 +3,14 @@ import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Monitoring, PrometheusEndpoint } from '../api/types'
-import { listed } from '../lib/format'
+import { formatList } from '../lib/format'
 import { useOwnerNames } from '../lib/members'
 import { monitoringQuery, useChooseEndpoint } from '../lib/monitoring'
 import { useMayChange } from '../lib/session'
 import { Button, ButtonLink } from './button'
 import { InstallMonitoring } from './install-monitoring'
-import { NamePrometheus } from './name-prometheus'
 import { ProblemPanel } from './problem-panel'
+import { PrometheusEndpointDialog } from './prometheus-endpoint-dialog'
 import { QueryView, Skeleton } from './states'
 
 interface Of {
@@ -27,7 +27,7 @@ function WhoMay({ org }: { org: string }): ReactElement {
   return (
     <p className="small dim">
       Owners and members of this organization can install it.{' '}
-      {owners.length > 0 && `Ask ${listed(owners.slice(0, 3), 'or')}.`}
+      {owners.length > 0 && `Ask ${formatList(owners.slice(0, 3), 'or')}.`}
     </p>
   )
 }
@@ -40,7 +40,7 @@ function Ways({ cluster, org, found }: { cluster: string; org: string; found: Pr
     <>
       <div className="row">
         <InstallMonitoring cluster={cluster} disabled={choose.isPending} />
-        <NamePrometheus cluster={cluster} />
+        <PrometheusEndpointDialog cluster={cluster} />
       </div>
       {found.length > 0 && (
         <div>
@@ -117,7 +117,7 @@ function Shown({ monitoring, ...of }: Of & { monitoring: Monitoring }): ReactEle
           <ButtonLink to="/o/$org/clusters/$id" params={{ org, id: cluster }} search={{ do: 'credential' }}>
             Replace credential
           </ButtonLink>
-          {!monitoring.endpoint && <NamePrometheus cluster={cluster} />}
+          {!monitoring.endpoint && <PrometheusEndpointDialog cluster={cluster} />}
         </div>
       )}
     </>

@@ -2,7 +2,7 @@
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { asProblem } from '../api/client'
 import { type MuteTarget, useAlertActions } from '../lib/alerts'
-import { longestMute, refusedEnd, toLocalField, tomorrowMorning } from '../lib/mutes'
+import { maxMuteLength, muteEndError, toLocalField, tomorrowMorning } from '../lib/mutes'
 import { Dialog, FormFooter } from './dialog'
 import { Field } from './field'
 import { ProblemPanel } from './problem-panel'
@@ -26,7 +26,7 @@ export function MuteDialog({
     event.preventDefault()
     const data = new FormData(event.currentTarget)
     const until = new Date(String(data.get('until'))).getTime()
-    const refused = refusedEnd(until, Date.now())
+    const refused = muteEndError(until, Date.now())
     setWrong(refused)
     if (refused) return
     const reason = String(data.get('reason') ?? '').trim()
@@ -35,16 +35,16 @@ export function MuteDialog({
   return (
     <Dialog title={`Mute alerts of ${name}`} opened onClose={onClose} size="32rem">
       <form className="stack" onSubmit={submit} noValidate>
-        <p className="dim">No messages are sent until then. Alerts still appear on the page Alerts.</p>
+        <p className="dim">No messages are sent until then. Alerts still appear on the Alerts page.</p>
         <Field
           label="Until"
           name="until"
           type="datetime-local"
           defaultValue={toLocalField(tomorrowMorning(Date.now()))}
-          help={`In your time zone, at most ${longestMute} days from now.`}
+          help={`In your time zone, at most ${maxMuteLength} days from now.`}
           errors={wrong ? [wrong] : problem?.fields.until}
         />
-        <Field label="Reason" name="reason" maxLength={200} help="Optional. Others see it." />
+        <Field label="Reason" name="reason" maxLength={200} help="Optional. Visible to others." />
         {problem && Object.keys(problem.fields).length === 0 ? <ProblemPanel problem={problem} alert /> : null}
         <FormFooter busy={mute.isPending} onCancel={onClose}>
           Mute

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { Removal } from '../api/types'
 import { count, sizeText } from '../lib/format'
-import { fates, removalQuery } from '../lib/removal'
+import { removalOutcomes, removalQuery } from '../lib/removal'
 import { ProblemPanel } from './problem-panel'
 import { Skeleton } from './states'
 
@@ -51,7 +51,7 @@ export function RemovalList({
           <span>{note}</span>
         </p>
       ))}
-      {fates(query.data, deleteData).map((fate) => (
+      {removalOutcomes(query.data, deleteData).map((fate) => (
         <details key={fate.title} open={fate.title === 'Kept' || fate.items.length <= 8}>
           <summary>
             <b>{fate.title}</b> <span className="dim">{count(fate.items.length, 'object')}</span>

@@ -32,7 +32,7 @@ export function TextWithTimes({ text }: { text: string }): ReactElement {
 }
 
 /** "6 min ago". */
-export function Ago({ at }: { at: string }): ReactElement {
+export function TimeAgo({ at }: { at: string }): ReactElement {
   return (
     <time className="num" dateTime={at} title={fullTime(at)}>
       {ago(at, Math.max(useNow(), Date.now() - 1000))}

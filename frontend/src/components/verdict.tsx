@@ -43,7 +43,7 @@ const operationStyles: Record<OperationState, { verdict: VerdictName; word: stri
   succeeded: { verdict: 'healthy', word: 'Done' },
   failed: { verdict: 'failed', word: 'Failed' },
   cancelled: { verdict: 'suspended', word: sharedTexts.cancelled },
-  superseded: { verdict: 'suspended', word: 'Replaced by a newer request' },
+  superseded: { verdict: 'suspended', word: 'Superseded by a newer request' },
 }
 
 /** The state of an operation as shape and word. */

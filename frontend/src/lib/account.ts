@@ -4,7 +4,7 @@ import { useEffect } from 'react'
 import type { Me } from '../api/types'
 import { saveForm } from './save-form'
 import { sessionQuery, useMe } from './session'
-import { ownTimeZone } from './time-zones'
+import { localTimeZone } from './time-zones'
 
 type Settings = Partial<Pick<Me, 'name' | 'time_zone'>>
 
@@ -21,6 +21,6 @@ export function useFillTimeZone(): void {
   const isMissing = useMe().time_zone === ''
   const { mutate } = useChangeAccount()
   useEffect(() => {
-    if (isMissing) mutate({ opened: { time_zone: '' }, body: { time_zone: ownTimeZone() } })
+    if (isMissing) mutate({ opened: { time_zone: '' }, body: { time_zone: localTimeZone() } })
   }, [isMissing, mutate])
 }

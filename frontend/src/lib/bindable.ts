@@ -15,9 +15,9 @@ export const bindableQuery = (org: string, cluster: string | null, namespace: st
   })
 
 /** True for a service of another namespace: its credentials are copied for the one that uses it. */
-export const isElsewhere = (each: Bindable): boolean =>
+export const isInOtherNamespace = (each: Bindable): boolean =>
   each.namespace !== undefined && each.secret.endsWith(`.${each.namespace}`)
 
 /** What a person chooses: "orders-store, in shop-files"; a namespace that is called as its service is left out. */
 export const bindableLabel = (each: Bindable): string =>
-  isElsewhere(each) && each.namespace !== each.service ? `${each.service}, in ${each.namespace}` : each.service
+  isInOtherNamespace(each) && each.namespace !== each.service ? `${each.service}, in ${each.namespace}` : each.service

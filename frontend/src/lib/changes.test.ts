@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { allChanged, type Changes, isOld, readChanges } from './changes'
+import { allChanged, type Changes, isStaleQuery, readChanges } from './changes'
 
 const changes = (part: Partial<Changes>): Changes => ({ ...allChanged, everything: false, ...part })
 
@@ -36,7 +36,7 @@ test.each<[string, unknown[], Partial<Changes>, boolean]>([
   ['the list of operations after a step', ['org', 'tern', 'operations', {}], { steps: ['o1'] }, false],
   ['everything', ['cluster', 'c1'], { everything: true }, true],
 ])('%s: %j', (_, key, part, expected) => {
-  expect(isOld(key, 'tern', changes(part))).toBe(expected)
+  expect(isStaleQuery(key, 'tern', changes(part))).toBe(expected)
 })
 
 test('an event is read, and one that cannot be read may have changed everything', () => {

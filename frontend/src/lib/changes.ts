@@ -124,7 +124,7 @@ const ofProvider: Record<string, Kind[]> = {
 }
 
 /** Whether the answer kept under a key shows something that changed. */
-export function isOld([kind, id, part, ...rest]: QueryKey, org: string, changes: Changes): boolean {
+export function isStaleQuery([kind, id, part, ...rest]: QueryKey, org: string, changes: Changes): boolean {
   const anyOf = (kinds: Kind[] = []) => kinds.some((each) => changes.everything || changes[each].length > 0)
   if (kind === 'org') return id === org && anyOf(lists[String(part)])
   if (kind === 'provider' && anyOf(ofProvider[String(part)])) return true

@@ -2,7 +2,7 @@
 import { type Query, type QueryClient, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useMemo } from 'react'
 import { apiUrl } from '../api/client'
-import { allChanged, type Changes, isOld, readChanges } from './changes'
+import { allChanged, type Changes, isStaleQuery, readChanges } from './changes'
 import { isBeingRemoved } from './removals'
 import { type LineState, useEventStream } from './sse'
 
@@ -70,7 +70,7 @@ export function createReader(queryClient: QueryClient, org: string): Reader {
   }
   return {
     take: (changes) => {
-      const old = cache.findAll({ predicate: ({ queryKey }) => isOld(queryKey, org, changes) })
+      const old = cache.findAll({ predicate: ({ queryKey }) => isStaleQuery(queryKey, org, changes) })
       for (const { queryHash } of old) waiting.set(queryHash, waiting.get(queryHash) ?? Date.now())
       later()
     },

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import {
   age,
   ago,
-  agreeing,
   amounts,
   bytes,
   cores,
@@ -11,6 +10,7 @@ import {
   inLocalTime,
   instant,
   moment,
+  pluralize,
   requestsText,
   sizeText,
 } from './format'
@@ -53,8 +53,8 @@ test('times of the portal in UTC are shown in the zone of the person', () => {
     `${String(date.getHours()).padStart(2, '0')}:${String(date.getMinutes()).padStart(2, '0')}`
   const year = new Date(now).getFullYear()
   const silent = at(`${year}-11-20T23:58:00Z`)
-  expect(inLocalTime('It does not answer since 23:58 UTC on 20 November. Check it.', now)).toBe(
-    `It does not answer since ${silent.getDate()} Nov ${clock(silent)}. Check it.`,
+  expect(inLocalTime('It is unreachable since 23:58 UTC on 20 November. Check it.', now)).toBe(
+    `It is unreachable since ${silent.getDate()} Nov ${clock(silent)}. Check it.`,
   )
   const expires = at('2027-02-03T04:05:00Z')
   expect(inLocalTime('valid until 03 Feb 2027 04:05 UTC', now)).toBe(
@@ -105,5 +105,5 @@ test.each([
 ])('a volume of %s is formatted as %s', (size, words) => expect(sizeText(size)).toBe(words))
 
 test('only one is singular', () => {
-  expect([0, 1, 2].map((n) => agreeing(n, 'is', 'are'))).toEqual(['are', 'is', 'are'])
+  expect([0, 1, 2].map((n) => pluralize(n, 'is', 'are'))).toEqual(['are', 'is', 'are'])
 })

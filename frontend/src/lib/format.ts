@@ -158,21 +158,21 @@ export function requestsText({ cpu, memory, storage }: { cpu: number; memory: nu
 
 /** "1 pod", "3 pods". */
 export function count(n: number, one: string, many = `${one}s`): string {
-  return `${n} ${agreeing(n, one, many)}`
+  return `${n} ${pluralize(n, one, many)}`
 }
 
 /** The words that agree with a number: "is" for 1, "are" for any other. */
-export function agreeing(n: number, one: string, many: string): string {
+export function pluralize(n: number, one: string, many: string): string {
   return n === 1 ? one : many
 }
 
 /** "a", "a and b", "a, b and c"; or with another last word. */
-export function listed(names: string[], last: 'and' | 'or' = 'and'): string {
+export function formatList(names: string[], last: 'and' | 'or' = 'and'): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} ${last} ${names.at(-1)}`
 }
 
 /** A text that begins a sentence. */
-export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** "5 GiB" of the cluster's "5Gi" or "5368709120"; what is written otherwise is left as it is. */
 export const sizeText = (size: string): string =>

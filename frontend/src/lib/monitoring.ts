@@ -3,7 +3,7 @@ import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/r
 import { api } from '../api/client'
 import type { Cluster, Monitoring, Operation, PrometheusEndpoint } from '../api/types'
 import { saveForm } from './save-form'
-import { refreshAround } from './subjects'
+import { invalidateSubject } from './subjects'
 
 export const monitoringQuery = (cluster: string) =>
   queryOptions({
@@ -34,7 +34,7 @@ export function useInstallMonitoring(cluster: string) {
   return useMutation({
     mutationFn: () => api.post<Operation>(`clusters/${cluster}/monitoring/`, {}),
     onSuccess: (operation) => {
-      refreshAround(queryClient, operation)
+      invalidateSubject(queryClient, operation)
       return refresh()
     },
   })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Mute } from '../api/types'
-import { mutedThings, muteOf, refusedEnd, toLocalField, tomorrowMorning } from './mutes'
+import { muteEndError, muteOf, muteScopeText, toLocalField, tomorrowMorning } from './mutes'
 import { sharedTexts } from './texts'
 
 const mute: Mute = {
@@ -22,7 +22,7 @@ test.each<[Partial<Mute>, string]>([
   [{ cluster: 'c1' }, 'Everything on prod'],
   [{ package: 'kafka', cluster: 'c1', severity: ['warning', 'info'] }, 'Every kafka on prod, warning and info only'],
 ])('a mute of %j is about "%s"', (part, words) => {
-  expect(mutedThings({ ...mute, ...part }, (id) => ({ s1: 'cache', c1: 'prod' })[id])).toBe(words)
+  expect(muteScopeText({ ...mute, ...part }, (id) => ({ s1: 'cache', c1: 'prod' })[id])).toBe(words)
 })
 
 test('the mute of a service is the longest that keeps all its alerts quiet', () => {
@@ -38,7 +38,7 @@ test('the mute of a service is the longest that keeps all its alerts quiet', () 
 
 test('a mute ends in the future, within 90 days', () => {
   expect(toLocalField(tomorrowMorning(now))).toBe('2026-11-22T08:00')
-  expect(refusedEnd(tomorrowMorning(now), now)).toBe('')
-  expect(refusedEnd(now - 1, now)).toBe(sharedTexts.muteEndsInPast)
-  expect(refusedEnd(now + 91 * 86_400_000, now)).toBe(sharedTexts.muteTooLong(90))
+  expect(muteEndError(tomorrowMorning(now), now)).toBe('')
+  expect(muteEndError(now - 1, now)).toBe(sharedTexts.muteEndsInPast)
+  expect(muteEndError(now + 91 * 86_400_000, now)).toBe(sharedTexts.muteTooLong(90))
 })

@@ -1,7 +1,7 @@
 /** Until when a mute lasts, and what it is about. */
 
 import type { Mute, Service } from '../api/types'
-import { capital, listed, twoDigits } from './format'
+import { capitalize, formatList, twoDigits } from './format'
 import { sharedTexts } from './texts'
 
 const hour = 3_600_000
@@ -12,7 +12,7 @@ export const muteLengths = [
   { label: 'For 1 day', ms: 24 * hour },
 ]
 /** A mute ends after so many days at most. */
-export const longestMute = 90
+export const maxMuteLength = 90
 
 /** An instant as a field for date and time has it, in the zone of the browser. */
 export function toLocalField(ms: number): string {
@@ -28,14 +28,14 @@ export function tomorrowMorning(now: number): number {
 }
 
 /** Why a mute cannot end then; empty when it can. */
-export function refusedEnd(ms: number, now: number): string {
+export function muteEndError(ms: number, now: number): string {
   if (Number.isNaN(ms)) return sharedTexts.muteWithoutEnd
   if (ms <= now) return sharedTexts.muteEndsInPast
-  return ms > now + longestMute * 24 * hour ? sharedTexts.muteTooLong(longestMute) : ''
+  return ms > now + maxMuteLength * 24 * hour ? sharedTexts.muteTooLong(maxMuteLength) : ''
 }
 
 /** What a mute is about, with the names of its service and cluster. */
-export function mutedThings(mute: Mute, nameOf: (id: string) => string | undefined): string {
+export function muteScopeText(mute: Mute, nameOf: (id: string) => string | undefined): string {
   const where = [
     mute.service && (nameOf(mute.service) ?? 'a service'),
     mute.package && `every ${mute.package}`,
@@ -43,8 +43,8 @@ export function mutedThings(mute: Mute, nameOf: (id: string) => string | undefin
   ].filter(Boolean)
   const phrase = where.length > 0 ? where.join(' ') : 'everything'
   const startsWithName = mute.service && nameOf(mute.service) // names keep their case
-  const what = startsWithName ? phrase : capital(phrase)
-  return mute.severity.length > 0 ? `${what}, ${listed(mute.severity)} only` : what
+  const what = startsWithName ? phrase : capitalize(phrase)
+  return mute.severity.length > 0 ? `${what}, ${formatList(mute.severity)} only` : what
 }
 
 /** The mute that keeps all alerts of a service quiet for the longest time; one for some severities only is none. */

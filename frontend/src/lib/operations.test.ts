@@ -1,13 +1,13 @@
 import type { Operation, Step } from '../api/types'
 import {
   currentStep,
-  doingSentence,
+  faultSentence,
   isActive,
   isFinal,
-  kindWord,
+  kindLabel,
+  operationLabel,
   operationTitle,
-  operationWord,
-  whoseSentence,
+  progressSentence,
 } from './operations'
 import { faultTexts, operationVerbs, sharedTexts } from './texts'
 
@@ -57,12 +57,12 @@ test.each([
 })
 
 test('an operation is named as its button, a procedure as its package names it', () => {
-  expect(operationWord({ kind: 'rollback', summary: 'To revision 2' })).toBe(operationVerbs.rollback.noun)
-  expect(operationWord({ kind: 'procedure', summary: 'Change the primary' })).toBe('Change the primary')
+  expect(operationLabel({ kind: 'rollback', summary: 'To revision 2' })).toBe(operationVerbs.rollback.noun)
+  expect(operationLabel({ kind: 'procedure', summary: 'Change the primary' })).toBe('Change the primary')
 })
 
 test('a kind is named as its button', () => {
-  expect([kindWord('rollback'), kindWord('grow_volume')]).toEqual(['Roll back', 'Grow volume'])
+  expect([kindLabel('rollback'), kindLabel('grow_volume')]).toEqual(['Roll back', 'Grow volume'])
 })
 
 test.each([
@@ -77,7 +77,7 @@ test.each([
   ['cancelling', [], 'Cancelling'],
   ['failed', [step('check', 'failed')], 'Failed'],
 ] as const)('what is done when it is %s', (state, steps, expected) => {
-  expect(doingSentence({ state, steps: [...steps] })).toBe(expected)
+  expect(progressSentence({ state, steps: [...steps] })).toBe(expected)
 })
 
 test('the step to look at is the one under way, then the failed, then the last done', () => {
@@ -96,6 +96,6 @@ test('active and final are opposites, and nothing is not active', () => {
 })
 
 test('whose fault it is says what to do', () => {
-  expect(whoseSentence('cluster')).toBe(faultTexts.cluster)
-  expect(whoseSentence('nobody')).toBe('')
+  expect(faultSentence('cluster')).toBe(faultTexts.cluster)
+  expect(faultSentence('nobody')).toBe('')
 })

@@ -4,7 +4,7 @@ import type { Operation, OperationState, Step } from '../api/types'
 import { faultTexts, operationVerbs, sharedTexts, type Verb } from './texts'
 
 /** What an operation is called by. */
-export type Named = Pick<Operation, 'kind'> & Partial<Pick<Operation, 'summary'>>
+export type NamedOperation = Pick<Operation, 'kind'> & Partial<Pick<Operation, 'summary'>>
 const verbs: Record<string, Verb> = operationVerbs
 
 function verb(kind: string): Verb {
@@ -14,12 +14,12 @@ function verb(kind: string): Verb {
 }
 
 /** "Install", "Roll back": the kind as the button that starts it says it. */
-export function kindWord(kind: string): string {
+export function kindLabel(kind: string): string {
   return verb(kind).noun
 }
 
 /** "Scale", or the name of the procedure: what an operation is called on a line of its own. */
-export function operationWord(operation: Named): string {
+export function operationLabel(operation: NamedOperation): string {
   return verbOf(operation).noun
 }
 
@@ -29,7 +29,7 @@ function procedure(title: string): Verb {
   return { doing: `Running ${named} of`, done: `has run ${named}`, undone: `did not finish ${named}`, noun: title }
 }
 
-function verbOf(operation: Named): Verb {
+function verbOf(operation: NamedOperation): Verb {
   return operation.kind === 'procedure' && operation.summary ? procedure(operation.summary) : verb(operation.kind)
 }
 
@@ -38,7 +38,7 @@ function verbOf(operation: Named): Verb {
  * work "orders-db is changed, but does not work".
  */
 export function operationTitle(
-  operation: Named & Pick<Operation, 'state' | 'subject'> & Partial<Pick<Operation, 'applied'>>,
+  operation: NamedOperation & Pick<Operation, 'state' | 'subject'> & Partial<Pick<Operation, 'applied'>>,
 ): string {
   const texts = verbOf(operation)
   const name = operation.subject.name || 'the request'
@@ -84,18 +84,18 @@ const ended: Partial<Record<OperationState, string>> = {
   succeeded: 'Done',
   failed: 'Failed',
   cancelled: 'Cancelled',
-  superseded: 'Replaced by a newer request',
+  superseded: 'Superseded by a newer request',
 }
 
 /** "Step 4 of 6: start and wait", or the state in words. */
-export function doingSentence(operation: Pick<Operation, 'state' | 'steps'>): string {
+export function progressSentence(operation: Pick<Operation, 'state' | 'steps'>): string {
   if (operation.state === 'queued') return 'Queued'
   if (operation.state === 'verifying') return sharedTexts.verifying
   if (operation.state === 'cancelling') return 'Cancelling'
   if (operation.state === 'running') {
     const current = currentStep(operation.steps)
     if (!current) return 'Starting'
-    if (current.step.manifest) return 'Waiting for rights in the cluster'
+    if (current.step.manifest) return 'Waiting for cluster permissions'
     const { title } = current.step
     return sharedTexts.step(
       current.position,
@@ -107,6 +107,6 @@ export function doingSentence(operation: Pick<Operation, 'state' | 'steps'>): st
 }
 
 /** Who can fix it, as one sentence. */
-export function whoseSentence(whose: string): string {
+export function faultSentence(whose: string): string {
   return faultTexts[whose as keyof typeof faultTexts] ?? ''
 }

@@ -47,7 +47,7 @@ export async function waitForResult<T>(requested: Operation<T>, signal: AbortSig
   throw new Problem({
     status: 0,
     code: error?.code ?? 'operation.not_answered',
-    title: error?.title ?? 'The check was not finished',
+    title: error?.title ?? 'The check did not finish',
     detail: error?.detail ?? 'Retry.',
     operation: operation.id,
   })

@@ -12,13 +12,13 @@ export const removalQuery = (noun: 'services' | 'stacks', id: string) =>
     gcTime: 0,
   })
 
-export interface Fate {
+export interface RemovalOutcome {
   title: string
   items: Removal['deleted']
 }
 
 /** The objects by what becomes of them; what holds data goes with it only when that is chosen. */
-export function fates(removal: Removal, deleteData: boolean): Fate[] {
+export function removalOutcomes(removal: Removal, deleteData: boolean): RemovalOutcome[] {
   const gone = deleteData ? [...removal.data, ...removal.deleted] : removal.deleted
   const kept = deleteData ? removal.kept : [...removal.data, ...removal.kept]
   return [

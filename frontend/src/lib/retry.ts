@@ -4,18 +4,18 @@ import { api, asProblem } from '../api/client'
 import type { Operation } from '../api/types'
 import { hookTimeoutBody } from './hook-timeout'
 import { useMe } from './session'
-import { refreshAround } from './subjects'
+import { invalidateSubject } from './subjects'
 
 /** Ways out that a retry of a service can be allowed to go. */
 const RETRY_WAYS = ['adopt', 'recreate_jobs', 'skip_hooks'] as const
-export type RetryWay = (typeof RETRY_WAYS)[number]
+export type RetryAction = (typeof RETRY_WAYS)[number]
 
-export function isRetryWay(action: string): action is RetryWay {
+export function isRetryAction(action: string): action is RetryAction {
   return (RETRY_WAYS as readonly string[]).includes(action)
 }
 
 export interface RetryChoice {
-  way?: RetryWay
+  way?: RetryAction
   /** The generation to go by in place of the operation's own. */
   newer?: number
   /** Seconds that each hook may run from now on, as typed. */
@@ -48,6 +48,6 @@ export function useRetry({ subject: { type, id }, generation }: Pick<Operation, 
         return send(newest)
       })
     },
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

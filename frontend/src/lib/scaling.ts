@@ -26,10 +26,10 @@ export function limitSentence(part: Scaling, wanted: number = part.replicas): st
   const up = all.some((n) => n > wanted)
   if (down && up) return ''
   if (!down && part.in === 'refused' && sizes(part).some((n) => n < wanted)) {
-    return part.reason || 'The package cannot be made smaller.'
+    return part.reason || 'The package cannot be scaled down.'
   }
   if (!up && part.out === 'refused' && sizes(part).some((n) => n > wanted)) {
-    return part.reason || 'The package cannot be made larger.'
+    return part.reason || 'The package cannot be scaled up.'
   }
   const last = sizes(part).at(-1) ?? part.replicas
   return up ? '' : sharedTexts.largestSize(last)

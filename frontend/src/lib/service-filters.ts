@@ -4,9 +4,9 @@
  */
 
 const several = ['verdict', 'cluster', 'package', 'namespace', 'stack', 'label'] as const
-export type SeveralFilter = (typeof several)[number]
+export type MultiValueFilter = (typeof several)[number]
 export const sorts = {
-  severity: 'Worst first',
+  severity: 'Most severe first',
   name: 'Name',
   cluster: 'Cluster',
   package: 'Package',
@@ -14,7 +14,7 @@ export const sorts = {
 } as const
 export type Sort = keyof typeof sorts | `-${keyof typeof sorts}`
 
-export type ServiceFilters = { [key in SeveralFilter]?: string } & {
+export type ServiceFilters = { [key in MultiValueFilter]?: string } & {
   /** Words that must all be found. */
   q?: string
   state?: 'uninstalled'

@@ -9,7 +9,7 @@ export const servicesCount = ({ counts }: Counted): number =>
   Object.values(counts).reduce((sum, n) => sum + (n ?? 0), 0)
 
 /** Most troubled first, then most services, then by name. */
-export function troubledFirst<T extends Counted & { name: string }>(rows: T[]): T[] {
+export function unhealthyFirst<T extends Counted & { name: string }>(rows: T[]): T[] {
   const troubled = ({ counts }: Counted) => unwell.reduce((sum, verdict) => sum + (counts[verdict] ?? 0), 0)
   return [...rows].sort(
     (a, b) => troubled(b) - troubled(a) || servicesCount(b) - servicesCount(a) || a.name.localeCompare(b.name),

@@ -15,7 +15,7 @@ export const isNotInstalled = (
 ): boolean => service.state === 'present' && service.installed === false && !isActive(service.operation)
 
 /** The word in place of the verdict's for a service that the cluster does not have. */
-export function absenceWord(service: Parameters<typeof isNotInstalled>[0]): string | undefined {
+export function absenceText(service: Parameters<typeof isNotInstalled>[0]): string | undefined {
   if (service.state === 'uninstalled') return 'Uninstalled'
   return isNotInstalled(service) ? sharedTexts.notInstalled : undefined
 }

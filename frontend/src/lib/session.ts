@@ -24,7 +24,7 @@ export function useMe(): Me {
 }
 
 /** Where the user works when the URL names no organization: the organization used last, else the first. */
-export function usualOrg(me: Me): string | undefined {
+export function defaultOrg(me: Me): string | undefined {
   return me.organizations.find((each) => each.slug === me.organization)?.slug ?? me.organizations[0]?.slug
 }
 
@@ -33,7 +33,7 @@ export function useOrg(): string {
   const { org, provider } = useParams({ strict: false }) as { org?: string; provider?: string }
   const me = useMe()
   const providers = useQuery({ ...providersQuery, enabled: provider !== undefined }).data
-  return org ?? providers?.find((each) => each.slug === provider)?.organization ?? usualOrg(me) ?? ''
+  return org ?? providers?.find((each) => each.slug === provider)?.organization ?? defaultOrg(me) ?? ''
 }
 
 /** The user's role in the organization of the page; null when not a member. */

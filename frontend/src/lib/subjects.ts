@@ -36,7 +36,7 @@ export const clusterQuery = (id: string) =>
   })
 
 /** After an operation began or ended: what it touches is read again. */
-export function refreshAround(queryClient: QueryClient, operation: Pick<Operation, 'subject'>): void {
+export function invalidateSubject(queryClient: QueryClient, operation: Pick<Operation, 'subject'>): void {
   const { type, id } = operation.subject
   for (const part of ['services', 'stacks', 'volumes', 'clusters', 'overview', 'operations', 'audit']) {
     void queryClient.invalidateQueries({ predicate: ({ queryKey }) => queryKey[0] === 'org' && queryKey[2] === part })

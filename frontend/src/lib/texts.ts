@@ -3,17 +3,17 @@ import { count } from './format'
 
 export const sharedTexts = {
   muteWithoutEnd: 'Choose a date and a time.',
-  muteEndsInPast: 'Choose a time that is still to come.',
+  muteEndsInPast: 'Choose a time in the future.',
   muteTooLong: (days: number) => `A mute ends after ${days} days at most.`,
   largestSize: (replicas: number) => `The package allows at most ${replicas}.`,
-  uninstalled: 'Uninstalled: nothing of it runs.',
-  nothingRunsYet: 'Nothing of it runs yet.',
+  uninstalled: 'Uninstalled: nothing is running.',
+  nothingRunsYet: 'Nothing is running yet.',
   someHealthy: (healthy: number, all: number, reason = '') =>
     `${healthy} of ${count(all, 'service')} healthy. ${reason}`.trim(),
   allHealthy: (all: number) => `All ${count(all, 'service')} healthy.`,
   appliedButBroken: (done: string) => `${done}, but does not work`,
-  appliedUnchecked: (done: string) => `${done}, but the check that it works was cancelled`,
-  superseded: (noun: string, name: string) => `${noun} of ${name} was replaced by a newer request`,
+  appliedUnchecked: (done: string) => `${done}, but its verification was cancelled`,
+  superseded: (noun: string, name: string) => `${noun} of ${name} was superseded by a newer request`,
   allRunning: 'Everything is running',
   noServices: 'No services yet',
   verifying: 'Verifying the result',
@@ -33,7 +33,7 @@ export const faultTexts = {
   yours: 'A value caused this. Change it, then retry.',
   cluster: 'The cluster caused this: capacity, permissions or storage. Contact its administrator.',
   package: 'The package caused this. If the message above does not help, contact its provider.',
-  ours: 'This is a fault in Anywhere. Your service was not changed.',
+  ours: 'This is an internal error in Anywhere. Your service was not changed.',
 }
 
 export interface Verb {
@@ -66,7 +66,7 @@ export const operationVerbs = {
   },
   retry: { doing: 'Retrying', done: 'is applied again', undone: 'was not applied again', noun: 'Retry' },
   restart: { doing: 'Restarting', done: 'is restarted', undone: 'did not finish its restart', noun: 'Restart' },
-  finish: { doing: 'Publishing the address of', done: 'works now', undone: 'does not work yet', noun: 'Late start' },
+  finish: { doing: 'Publishing the address of', done: 'works now', undone: 'does not work yet', noun: 'Delayed start' },
   procedure: {
     doing: 'Running a procedure of',
     done: 'has run its procedure',

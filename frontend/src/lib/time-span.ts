@@ -40,7 +40,7 @@ export function spanQuery({ range = '1h', from, to }: TimeSpan): Record<string, 
 const shortest = 60
 
 /** The view of a part of a plot that somebody has marked; null when it is too short to show anything. */
-export function partOf(view: TimeSpan, from: number, to: number): TimeSpan | null {
+export function selectedSpan(view: TimeSpan, from: number, to: number): TimeSpan | null {
   if (to - from < shortest) return null
   const text = (seconds: number) => new Date(Math.round(seconds) * 1000).toISOString().replace('.000', '')
   return { ...view, from: text(from), to: text(to) }

@@ -1,6 +1,6 @@
 /** Time zones, with that of the browser. */
 
-export const ownTimeZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone || 'UTC'
+export const localTimeZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone || 'UTC'
 
 /** The names of all time zones the browser knows, and those given. */
 export function timeZones(...also: string[]): string[] {

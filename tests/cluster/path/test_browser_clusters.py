@@ -111,7 +111,7 @@ def test_a_credential_is_replaced_after_the_account_was_deleted(
         cluster = page.url
         kubectl("-n", "anywhere-system", "delete", "serviceaccount", account)
         page.get_by_role("button", name="Check now").click()
-        silent = area_text("clusters", "clusterTexts.silent", "home")
+        silent = area_text("clusters", "clusterTexts.unreachable", "home")
         expect(page.locator("section.note.v-unknown b")).to_contain_text(silent, timeout=2 * MINUTE)
 
         choose(page, "Replace credential")

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Command, closeness, meant } from './command'
+import { type Command, matchingCommands, matchRank } from './command'
 
 const command = (label: string, names: string[] = [], hint = ''): Command => ({
   id: label,
@@ -17,23 +17,24 @@ test.each([
   ['look', 3],
   ['dark kafka', null],
 ])('"%s" is as close to the dark theme as %s', (text, expected) => {
-  expect(closeness(command('Dark theme', ['dark'], 'How it looks'), text)).toBe(expected)
+  expect(matchRank(command('Dark theme', ['dark'], 'How it looks'), text)).toBe(expected)
 })
 
 test('an exact command goes before everything that was found', () => {
   const found = [command('Install Darkroom'), command('darkness')]
-  expect(meant([command('Home'), command('Dark theme', ['dark'])], found, 'dark').map((each) => each.label)).toEqual([
-    'Dark theme',
-    'darkness',
-    'Install Darkroom',
-  ])
+  expect(
+    matchingCommands([command('Home'), command('Dark theme', ['dark'])], found, 'dark').map((each) => each.label),
+  ).toEqual(['Dark theme', 'darkness', 'Install Darkroom'])
 })
 
 test('what the portal found by other words comes last, and nothing comes twice', () => {
   const kafka = command('Kafka', [], 'Streams')
-  expect(meant([kafka], [kafka, command('Valkey')], 'streams').map((each) => each.label)).toEqual(['Kafka', 'Valkey'])
+  expect(matchingCommands([kafka], [kafka, command('Valkey')], 'streams').map((each) => each.label)).toEqual([
+    'Kafka',
+    'Valkey',
+  ])
 })
 
 test('without a text everything is offered in its order', () => {
-  expect(meant([command('b'), command('a')], [], ' ').map((each) => each.label)).toEqual(['b', 'a'])
+  expect(matchingCommands([command('b'), command('a')], [], ' ').map((each) => each.label)).toEqual(['b', 'a'])
 })

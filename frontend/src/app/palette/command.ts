@@ -23,7 +23,7 @@ const wordsOf = (text: string): string[] =>
  * How well a text means a command, 0 is best: it is the command's name, the name begins with it, every word begins a
  * word of the name, every word is somewhere in what is shown. Null when it does not mean it.
  */
-export function closeness(
+export function matchRank(
   { label, hint, names = [] }: Pick<Command, 'label' | 'hint' | 'names'>,
   text: string,
 ): number | null {
@@ -40,14 +40,14 @@ export function closeness(
 /**
  * The commands a text means, closest first. `found` were found by the portal, which may have matched what is not shown.
  */
-export function meant(commands: Command[], found: Command[], text: string): Command[] {
+export function matchingCommands(commands: Command[], found: Command[], text: string): Command[] {
   if (text.trim() === '') return commands
   const ranked = [
     ...commands.flatMap((command) => {
-      const rank = closeness(command, text)
+      const rank = matchRank(command, text)
       return rank === null ? [] : [{ command, rank }]
     }),
-    ...found.map((command) => ({ command, rank: closeness(command, text) ?? 4 })),
+    ...found.map((command) => ({ command, rank: matchRank(command, text) ?? 4 })),
   ]
   const ids = new Set<string>()
   return ranked

@@ -18,7 +18,7 @@ export function generalCommands(
   const themeCommand = (label: string, name: 'light' | 'dark' | 'auto', names: string[]): Command => ({
     id: `theme-${name}`,
     label,
-    hint: name === scheme ? 'Theme, in use' : 'Theme',
+    hint: name === scheme ? 'Current theme' : 'Theme',
     icon: 'theme',
     names: [name, ...names],
     run: () => choose(name),
@@ -53,6 +53,6 @@ export function generalCommands(
     ...(scheme === 'dark'
       ? [themeCommand('Light theme', 'light', ['light mode']), themeCommand('Dark theme', 'dark', ['dark mode'])]
       : [themeCommand('Dark theme', 'dark', ['dark mode']), themeCommand('Light theme', 'light', ['light mode'])]),
-    themeCommand('Theme of this device', 'auto', ['system theme']),
+    themeCommand('System theme', 'auto', ['system theme']),
   ]
 }

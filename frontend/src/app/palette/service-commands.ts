@@ -161,7 +161,7 @@ export function serviceCommands(
             'external',
             ['share', 'share the address', 'domain'],
             { to: '/o/$org/services/$id', params, search: { do: 'share' } },
-            'Under a domain of your own',
+            'On a custom domain',
           ),
         ]
       : []),

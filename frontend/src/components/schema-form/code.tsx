@@ -1,6 +1,6 @@
 /** Long texts: a program, or settings as YAML. */
 import { type ReactElement, useState } from 'react'
-import { useReport } from '../../lib/form/unreadable'
+import { useReportParseError } from '../../lib/form/parse-errors'
 import { isTree } from '../../lib/form/values'
 import { parseYaml, toYaml } from '../../lib/form/yaml'
 import { useSchemaForm } from './context'
@@ -30,7 +30,7 @@ export function SettingsControl(props: ControlProps): ReactElement {
   const parsed = draft === null ? null : parseYaml(draft)
   const error = parsed && !parsed.ok ? parsed.errors[0] : undefined
   const message = error ? `Line ${error.line}: ${error.message}` : null
-  useReport(report, path, message && `${title}, ${message.charAt(0).toLowerCase()}${message.slice(1)}`)
+  useReportParseError(report, path, message && `${title}, ${message.charAt(0).toLowerCase()}${message.slice(1)}`)
   const set = (text: string) => {
     setDraft(text)
     const next = parseYaml(text)

@@ -2,8 +2,8 @@
 import { createContext, type ReactNode, useContext } from 'react'
 import type { Bindable, ClusterOptions, Json } from '../../api/types'
 import type { FormField } from '../../lib/form/fields'
+import type { ReportParseError } from '../../lib/form/parse-errors'
 import type { SecretValues } from '../../lib/form/secrets'
-import type { ReportUnreadable } from '../../lib/form/unreadable'
 import type { FieldErrors } from '../../lib/form/validate'
 
 export interface SchemaFormState {
@@ -28,7 +28,7 @@ export interface SchemaFormState {
   /** What stands below each field for the form's maintainer. */
   tools?: (field: FormField) => ReactNode
   /** Reports that the text of a field cannot be read. */
-  report: ReportUnreadable
+  report: ReportParseError
 }
 
 export const SchemaFormContext = createContext<SchemaFormState | null>(null)

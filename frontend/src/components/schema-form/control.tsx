@@ -2,7 +2,7 @@
 
 import type { ReactElement } from 'react'
 import type { Bindable, Json } from '../../api/types'
-import { bindableLabel, isElsewhere } from '../../lib/bindable'
+import { bindableLabel, isInOtherNamespace } from '../../lib/bindable'
 import { hasFields } from '../../lib/form/entries'
 import { typeOf } from '../../lib/form/fields'
 import { formTexts } from '../../lib/form/texts'
@@ -34,7 +34,7 @@ function StorageClassControl(props: ControlProps): ReactElement {
         { value: '', label: standard ? `Default (${standard.name})` : 'No default storage class', disabled: !standard },
         ...options.storage_classes.map((each) => ({
           value: each.name,
-          label: `${each.name} · ${each.expandable ? 'can grow' : 'cannot grow'}`,
+          label: `${each.name} · ${each.expandable ? 'expandable' : 'not expandable'}`,
         })),
       ]}
     />
@@ -104,7 +104,7 @@ function BindingControl(props: ControlProps): ReactElement {
           ...(now && !chosen ? [{ value: now, label: `${now} (a Secret)` }] : []),
         ]}
       />
-      {chosen && isElsewhere(chosen) && (
+      {chosen && isInOtherNamespace(chosen) && (
         <span className="help" role="status">
           {formTexts.credentialsCopied(chosen.service, chosen.namespace ?? '')}
         </span>

@@ -6,13 +6,13 @@ import Form from '@rjsf/core/lib/components/Form.js'
 import type { FieldProps, ObjectFieldTemplateProps, RJSFSchema, UiSchema } from '@rjsf/utils'
 import { type ReactElement, useMemo, useState } from 'react'
 import type { Bindable, ClusterOptions, Json, Values } from '../../api/types'
-import { allValues, otherValues, searched } from '../../lib/form/all-values'
+import { allValues, filterFields, otherValues } from '../../lib/form/all-values'
 import { type FormGroup, fieldsOf, groupSummary, groupsOf, isShown, type Schema } from '../../lib/form/fields'
 import { flatData, flatSchema, keyOf, pathOf } from '../../lib/form/flat'
 import { noEvalValidator } from '../../lib/form/no-eval'
+import type { ReportParseError } from '../../lib/form/parse-errors'
 import type { SecretValues } from '../../lib/form/secrets'
 import { formTexts } from '../../lib/form/texts'
-import type { ReportUnreadable } from '../../lib/form/unreadable'
 import { errorsAt, type FieldErrors } from '../../lib/form/validate'
 import { getPath, mergeValues, sameJson, setPath, unsetPath } from '../../lib/form/values'
 import { Icon } from '../icon'
@@ -43,7 +43,7 @@ export interface SchemaFormProps {
   onChange: (values: Values) => void
   onSecrets: (secrets: SecretValues) => void
   /** Told while the text of a field cannot be read: then nothing may be sent. */
-  onUnreadable: ReportUnreadable
+  onUnreadable: ReportParseError
 }
 
 /** The user's difference with `value` at the path; the base's own value is no difference. */
@@ -117,18 +117,18 @@ function AllValues({ search, children }: { search: Search; children: ReactElemen
       <summary>
         <Icon name="right" className="chev" />
         {allValues}
-        <span className="end">{search.count} more, with a search</span>
+        <span className="end">{search.count} more, searchable</span>
       </summary>
       <div className="stack" style={{ '--gap': 'var(--aw-4)' }}>
         <SearchField
           label="Search all values"
-          placeholder="A name, or what it is about"
+          placeholder="Name or description"
           value={search.text}
           onChange={search.onText}
         />
         {children.length > 0 && <div className="fields">{children}</div>}
         {search.text !== '' && children.length === 0 && (
-          <p className="dim small">No value of this chart has these words.</p>
+          <p className="dim small">No value of this chart matches the search.</p>
         )}
       </div>
     </details>
@@ -199,7 +199,7 @@ export function SchemaForm(props: SchemaFormProps): ReactElement {
     () => otherValues(schema, secretPaths).filter((field) => !hiddenPaths?.includes(field.path)),
     [schema, secretPaths, hiddenPaths],
   )
-  const found = searched(others, search, (path) => getPath(values, path) !== undefined || Boolean(secrets[path]))
+  const found = filterFields(others, search, (path) => getPath(values, path) !== undefined || Boolean(secrets[path]))
   const foundPaths = JSON.stringify(found.map((field) => field.path))
   const all = useMemo(() => {
     const paths = new Set<string>(JSON.parse(foundPaths))

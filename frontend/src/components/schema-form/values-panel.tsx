@@ -2,10 +2,10 @@
 import { type ReactElement, useEffect, useEffectEvent, useMemo, useState } from 'react'
 import type { Json, Values } from '../../api/types'
 import { diffLines } from '../../lib/form/diff-lines'
-import { dotsAt, hideSecrets, showSecrets } from '../../lib/form/masks'
-import { replaceSecrets, type SecretValues, takeSecrets, withSecrets } from '../../lib/form/secrets'
+import { hideSecrets, redactPaths, showSecrets } from '../../lib/form/masks'
+import { type ReportParseError, useReportParseError } from '../../lib/form/parse-errors'
+import { extractSecrets, replaceSecrets, type SecretValues, withSecrets } from '../../lib/form/secrets'
 import { formTexts } from '../../lib/form/texts'
-import { type ReportUnreadable, useReport } from '../../lib/form/unreadable'
 import type { FieldErrors } from '../../lib/form/validate'
 import { leafPaths, mergeValues, prune, sameJson } from '../../lib/form/values'
 import { parseYaml, toYaml } from '../../lib/form/yaml'
@@ -28,12 +28,12 @@ export interface ValuesPanelProps {
   parts?: string[]
   onChange: (values: Values, secrets: SecretValues) => void
   /** Told while the text cannot be read: then nothing may be sent. */
-  onUnreadable: ReportUnreadable
+  onUnreadable: ReportParseError
 }
 
 /** Everything merged, secrets as dots. */
 export function maskedYaml(merged: Values, secretPaths: string[]): string {
-  return toYaml(dotsAt(merged, secretPaths))
+  return toYaml(redactPaths(merged, secretPaths))
 }
 
 export function ValuesPanel({
@@ -54,7 +54,7 @@ export function ValuesPanel({
   const entrySecrets = useMemo(() => secretPaths.filter((path) => path.includes('*')), [secretPaths])
   const parsed = useMemo(() => (draft === null ? null : parseYaml(draft, secretPaths)), [draft, secretPaths])
   const lines = useMemo(
-    () => diffLines(base, dotsAt(withSecrets(values, secrets), entrySecrets), secretPaths),
+    () => diffLines(base, redactPaths(withSecrets(values, secrets), entrySecrets), secretPaths),
     [base, values, secrets, secretPaths, entrySecrets],
   )
   const changed = leafPaths(withSecrets(values, secrets)).length
@@ -64,7 +64,11 @@ export function ValuesPanel({
   )
   const problems = parsed && !parsed.ok ? parsed.errors : []
   const [first] = problems
-  useReport(onUnreadable, 'text', first ? `The values are not valid YAML. Line ${first.line}: ${first.message}` : null)
+  useReportParseError(
+    onUnreadable,
+    'text',
+    first ? `The values are not valid YAML. Line ${first.line}: ${first.message}` : null,
+  )
 
   const write = (latest: Values) => {
     const masked = hideSecrets(latest, entrySecrets)
@@ -72,7 +76,7 @@ export function ValuesPanel({
     setDraft(toYaml(masked.values))
   }
   const read = (written: Values) => {
-    const taken = takeSecrets(showSecrets(written, entrySecrets, hidden), secretPaths)
+    const taken = extractSecrets(showSecrets(written, entrySecrets, hidden), secretPaths)
     return { values: prune(base, taken.values), secrets: taken.secrets }
   }
 

@@ -2,7 +2,7 @@
 import { type ChangeEvent, type ReactElement, useState } from 'react'
 import type { Json } from '../../api/types'
 import type { FormField } from '../../lib/form/fields'
-import { shownIn, toQuantity, unitToAsk } from '../../lib/form/quantity'
+import { amountInUnit, inputUnit, toQuantity } from '../../lib/form/quantity'
 import { plainScalar } from '../../lib/form/scalar'
 import { useSchemaForm } from './context'
 import { aria, type ControlProps, shownText } from './control-props'
@@ -116,8 +116,8 @@ export function QuantityControl(props: ControlProps): ReactElement {
   const { onChange, baseOf } = useSchemaForm()
   const { form, path } = props.field
   const [draft, setDraft] = useState<string | null>(null)
-  const unit = unitToAsk(baseOf(path), form.unit)
-  const shown = shownIn(props.value, unit)
+  const unit = inputUnit(baseOf(path), form.unit)
+  const shown = amountInUnit(props.value, unit)
   const set = (event: ChangeEvent<HTMLInputElement>) => {
     const typed = event.target.value
     setDraft(typed)
@@ -149,7 +149,7 @@ export function SliderControl(props: ControlProps): ReactElement {
   const now =
     typeof props.value === 'number'
       ? props.value
-      : Number(shownIn(props.value, form.unit) ?? limit(schema, 'minimum') ?? 0)
+      : Number(amountInUnit(props.value, form.unit) ?? limit(schema, 'minimum') ?? 0)
   const isText = schema.type === 'string'
   return (
     <span className="slider">

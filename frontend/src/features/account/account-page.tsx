@@ -2,8 +2,8 @@
 import type { ReactElement } from 'react'
 import { PageHead } from '../../components/page'
 import { useMe, useOrg, useRole } from '../../lib/session'
+import { ProfileCard } from './components/profile-card'
 import { TokensCard } from './components/tokens-card'
-import { YouCard } from './components/you-card'
 
 export function AccountPage(): ReactElement {
   const org = useOrg()
@@ -13,7 +13,7 @@ export function AccountPage(): ReactElement {
   return (
     <>
       <PageHead title="Account and tokens" lead={role ? `You are ${role} of ${name}.` : undefined} />
-      <YouCard />
+      <ProfileCard />
       <TokensCard />
     </>
   )

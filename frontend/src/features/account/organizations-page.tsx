@@ -9,7 +9,7 @@ import { Field } from '../../components/field'
 import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { QueryView, Skeleton } from '../../components/states'
-import { Ago } from '../../components/time'
+import { TimeAgo } from '../../components/time'
 import { useMe } from '../../lib/session'
 import { ownInvitationsQuery, useAnswerInvitation } from './api/invitations'
 import { useCreateOrganization } from './api/organizations'
@@ -34,7 +34,7 @@ function NewOrganization({ onClose }: { onClose: () => void }): ReactElement {
           maxLength={80}
           data-autofocus
           errors={errors}
-          help="Only its people can see its clusters and services. You will be its owner."
+          help="Only its members can see its clusters and services. You will be its owner."
         />
         {problem && !errors ? <ProblemPanel problem={problem} alert /> : null}
         <FormFooter busy={create.isPending} onCancel={onClose}>
@@ -82,7 +82,7 @@ function InvitationsCard(): ReactElement {
                 <th>Your role</th>
                 <th>Invited</th>
                 <th>
-                  <span className="vh">Answer</span>
+                  <span className="vh">Response</span>
                 </th>
               </tr>
             </thead>
@@ -95,7 +95,7 @@ function InvitationsCard(): ReactElement {
                   <td data-l="Your role">{invitation.role}</td>
                   <td data-l="Invited">
                     <span>
-                      <Ago at={invitation.invited_at} />
+                      <TimeAgo at={invitation.invited_at} />
                       {invitation.invited_by && <span className="small dim"> by {invitation.invited_by}</span>}
                     </span>
                   </td>
@@ -136,7 +136,7 @@ export function OrganizationsPage(): ReactElement {
     <>
       <PageHead
         title="Organizations"
-        lead="Clusters and services belong to an organization. Only its people can see them."
+        lead="Clusters and services belong to an organization. Only its members can see them."
         acts={
           <Button variant="main" onClick={() => setCreating(true)}>
             New organization
@@ -146,7 +146,7 @@ export function OrganizationsPage(): ReactElement {
       <InvitationsCard />
       <section className="card" aria-labelledby="organizations-head">
         <header>
-          <h2 id="organizations-head">Yours</h2>
+          <h2 id="organizations-head">Your organizations</h2>
         </header>
         {organizations.length === 0 ? (
           <div className="pad dim">You are not in an organization yet. Create one, or ask an owner to invite you.</div>

@@ -35,7 +35,7 @@ test('is searched and filtered by the portal, with all of it in the address', as
   await user.click(screen.getByRole('button', { name: 'Person' }))
   await user.click(await screen.findByRole('menuitemcheckbox', { name: 'Mira Koch' }))
   await user.keyboard('{Escape}')
-  await user.click(screen.getByRole('button', { name: 'About' }))
+  await user.click(screen.getByRole('button', { name: 'Subject' }))
   await user.click(await screen.findByRole('menuitemcheckbox', { name: 'Services' }))
   await waitFor(() => expect(search()).toEqual({ q: 'orders', actor: 'mira@tern.example', subject: 'service' }))
   await waitFor(() =>

@@ -101,7 +101,7 @@ function Filters({
     <div className="row list-filters">
       <SearchField
         label="Search the activity"
-        placeholder="A service, a person, an action"
+        placeholder="Service, person or action"
         value={filters.q ?? ''}
         onChange={(q) => go({ ...filters, q: q || undefined })}
       />
@@ -112,7 +112,7 @@ function Filters({
         onChange={(values) => go({ ...filters, actor: joinValues(values) })}
       />
       <FilterMenu
-        label="About"
+        label="Subject"
         options={subjects}
         chosen={valuesOf(filters.subject)}
         onChange={(values) => go({ ...filters, subject: joinValues(values) })}

@@ -118,7 +118,7 @@ test('an alert is acknowledged, and that is taken back', async () => {
   portal([{ ...failed, acknowledged_at: '2026-11-21T14:05:00Z', acknowledged_by: 'mira@tern.example' }])
   await user.click(acknowledge)
   expect(await screen.findByText(alertTexts.acknowledged('mira@tern.example'))).toBeInTheDocument()
-  await user.click(screen.getByRole('button', { name: 'Undo acknowledge: cache has failed' }))
+  await user.click(screen.getByRole('button', { name: 'Unacknowledge: cache has failed' }))
   await waitFor(() => expect(calls.map((call) => call.body)).toEqual([{ acknowledged: true }, { acknowledged: false }]))
 })
 

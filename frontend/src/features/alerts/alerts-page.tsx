@@ -33,7 +33,7 @@ function useWorkingChannels(org: string): { names: string[] | null; isLoading: b
 function NoChannel({ org }: { org: string }): ReactElement {
   return (
     <section className="note v-degraded">
-      <p className="grow">Nobody is told of these alerts.</p>
+      <p className="grow">No notifications are sent for these alerts.</p>
       <ButtonLink small to="/o/$org/alerts/channels" params={{ org }}>
         Add a channel
       </ButtonLink>
@@ -56,7 +56,7 @@ function AllWell({ org, channels }: { org: string; channels: string[] | null }):
         }
       >
         {nobody
-          ? 'Nobody would be told of a failure yet.'
+          ? 'Failures do not send notifications yet.'
           : channels
             ? alertTexts.sentTo(channels)
             : 'Failures of services and clusters appear here.'}
@@ -98,7 +98,7 @@ export function AlertsPage(): ReactElement {
     )
   return (
     <>
-      <PageHead title="Alerts" lead="What needs somebody, and what did before." />
+      <PageHead title="Alerts" lead="Open and resolved alerts." />
       <AlertTabs org={org} />
       {(filtered || openAlerts.length + past.length > 0) && (
         <AlertFiltersRow filters={filters} clusters={clusters} nameOf={(id) => names.get(id)} go={go} />

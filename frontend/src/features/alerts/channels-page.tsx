@@ -55,7 +55,7 @@ export function ChannelsPage(): ReactElement {
     <>
       <PageHead
         title="Channels"
-        lead="Where messages about alerts go."
+        lead="Where alert notifications are sent."
         crumbs={[{ label: 'Alerts', link: { to: '/o/$org/alerts', params: { org } } }]}
         acts={isOwner && (query.data?.length ?? 0) > 0 && addButton}
       />
@@ -69,7 +69,7 @@ export function ChannelsPage(): ReactElement {
           empty={
             <section className="card">
               <Empty title={alertTexts.noChannels} action={addButton}>
-                A channel sends alerts to email, Slack, Teams, PagerDuty, a webhook of your own and others.
+                A channel sends alerts to email, Slack, Teams, PagerDuty, a custom webhook and others.
               </Empty>
             </section>
           }

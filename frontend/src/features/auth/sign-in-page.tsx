@@ -108,7 +108,7 @@ export function SignInPage(): ReactElement {
           </Button>
           <p className="small faint">
             The first administrator's password was shown when the portal started for the first time. Other accounts are
-            made by an administrator.
+            created by an administrator.
           </p>
         </form>
       </div>

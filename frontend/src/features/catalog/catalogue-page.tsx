@@ -14,7 +14,7 @@ import { packagesQuery } from './api/packages'
 import { Card } from './components/card'
 import { FilterChips, Filters } from './components/filters'
 import type { CatalogueSearch } from './rules/search'
-import { shelvesOf } from './rules/shelves'
+import { sectionsOf } from './rules/sections'
 
 /** Fewer than this fit on one shelf. */
 const manyPackages = 8
@@ -114,7 +114,7 @@ export function CataloguePage(): ReactElement {
         title={search.name ? `Publishers of ${search.name}` : 'Catalogue'}
         lead={
           search.name
-            ? 'Packages of one name, those of your organizations and curated ones first.'
+            ? 'Packages with the same name. Your organizations’ and curated packages come first.'
             : 'Managed services, ready for your clusters. ' +
               'Each card says what it is for; the package page says where it fits.'
         }
@@ -162,7 +162,7 @@ export function CataloguePage(): ReactElement {
           <div className="split left">
             <Filters org={org} search={search} list={list} />
             <div className="stack" style={{ '--gap': 'var(--aw-5)' }} aria-busy={packages.isFetching}>
-              <nav className="chips line" aria-label="Order and filter">
+              <nav className="chips line" aria-label="Sort and filter">
                 {orders.map(({ sort, label }) => (
                   <Link
                     key={label}
@@ -183,7 +183,7 @@ export function CataloguePage(): ReactElement {
               {list.results.length === 0 && <Nothing org={org} search={search} meant={list.did_you_mean} />}
               {list.results.length > 0 && list.did_you_mean && (
                 <p className="dim">
-                  Shown for <em>{list.did_you_mean}</em>, the nearest to <em>{search.q}</em>.
+                  Shown for <em>{list.did_you_mean}</em>, the closest match to <em>{search.q}</em>.
                 </p>
               )}
               {isNarrowed || packages.hasNextPage || list.results.length <= manyPackages ? (
@@ -193,7 +193,7 @@ export function CataloguePage(): ReactElement {
                   ))}
                 </div>
               ) : (
-                shelvesOf(list).map((shelf) => (
+                sectionsOf(list).map((shelf) => (
                   <section key={shelf.name}>
                     <div className="sec-head">
                       <h2>{shelf.title}</h2>

@@ -11,31 +11,31 @@ import { MonitoringOffer } from '../../components/monitoring-offer'
 import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { QueryView, SkeletonCard } from '../../components/states'
-import { Ago, TextWithTimes, useNow } from '../../components/time'
+import { TextWithTimes, TimeAgo, useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { useLacksMonitoring } from '../../lib/monitoring'
 import { isActive, operationTitle } from '../../lib/operations'
 import { useMayChange, useSession } from '../../lib/session'
 import { clusterQuery } from '../../lib/subjects'
 import { useRefreshCluster } from './api/refresh-cluster'
+import { CapacityCard } from './components/capacity-card'
 import { CredentialDialog, RemoveDialog, RenameDialog } from './components/cluster-dialogs'
 import { LogStoreDialog } from './components/log-store-dialog'
 import { MonitoringCard } from './components/monitoring-card'
 import { NodesCard } from './components/nodes-card'
 import { PracticeCard } from './components/practice-card'
 import { ReleasesCard } from './components/releases-card'
-import { RoomCard } from './components/room-card'
 import { ServicesCard } from './components/services-card'
-import { abilities } from './rules/abilities'
-import { credentialLine, isJustConnected, reach } from './rules/reach'
-import { factsLine } from './rules/room'
+import { capabilities } from './rules/capabilities'
+import { factsLine } from './rules/capacity'
+import { credentialLine, isJustConnected, reachabilityView } from './rules/reachability'
 import { clusterTexts } from './rules/texts'
 
 function Head({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
   const now = useNow()
   const navigate = useNavigate()
   const mayChange = useMayChange()
-  const state = reach(cluster, now)
+  const state = reachabilityView(cluster, now)
   const open = (what: 'credential' | 'rename' | 'remove' | 'log-store') =>
     void navigate({ to: '/o/$org/clusters/$id', params: { org, id: cluster.id }, search: { do: what } })
   const refused = mayChange ? undefined : 'Owners and members can do this'
@@ -100,11 +100,10 @@ function OutdatedAccess({ cluster, org }: { cluster: Cluster; org: string }): Re
     <section className="note">
       <div className="grow">
         <p>
-          <b>The account in this cluster has the rights of an earlier version</b>
+          <b>The account in this cluster has the permissions of an earlier version</b>
         </p>
         <p className="dim">
-          Consoles, web pages of services or monitoring may not work. Replacing the credential gives it the rights of
-          today.
+          Consoles, web pages of services or monitoring may not work. Replacing the credential updates its permissions.
         </p>
       </div>
       {mayChange && (
@@ -139,7 +138,7 @@ function Notes({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
           <VerdictIcon verdict="unknown" label="Unknown" />
           <div className="grow">
             <p>
-              <b>{clusterTexts.silent(cluster.name)}</b>
+              <b>{clusterTexts.unreachable(cluster.name)}</b>
             </p>
             <p className="dim">
               <TextWithTimes text={cluster.reachability.reason || 'No response from its address.'} /> Services on it
@@ -229,7 +228,7 @@ function Reaching({ cluster, org }: { cluster: Cluster; org: string }): ReactEle
             </>
           )}
           <dt>Checked</dt>
-          <dd>{cluster.reachability.checked_at ? <Ago at={cluster.reachability.checked_at} /> : 'not yet'}</dd>
+          <dd>{cluster.reachability.checked_at ? <TimeAgo at={cluster.reachability.checked_at} /> : 'not yet'}</dd>
         </dl>
         <div className="row">
           <Button
@@ -267,7 +266,7 @@ function Ready({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
       {offersMonitoring && <MonitoringOffer cluster={cluster.id} org={org} />}
       <div className="split">
         <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
-          <RoomCard cluster={cluster} />
+          <CapacityCard cluster={cluster} />
           <ServicesCard org={org} cluster={cluster} />
           {cluster.inventory && cluster.inventory.nodes.length > 0 && (
             <NodesCard inventory={cluster.inventory} stale={stale} />
@@ -283,7 +282,7 @@ function Ready({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
               </header>
               <div className="pad">
                 <ul className="ticks">
-                  {abilities(cluster.inventory).map((ability) => (
+                  {capabilities(cluster.inventory).map((ability) => (
                     <li key={ability.text}>
                       {ability.able ? <VerdictIcon verdict="healthy" label="Yes" /> : <Icon name="minus" label="No" />}
                       <span>

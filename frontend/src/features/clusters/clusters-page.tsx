@@ -13,11 +13,11 @@ import { Verdict } from '../../components/verdict'
 import { useMayChange, useOrg, useSession } from '../../lib/session'
 import { clustersQuery } from '../../lib/subjects'
 import { RegisterDialog } from './components/register-dialog'
-import { reach, reachSummary } from './rules/reach'
-import { cell, factsLine } from './rules/room'
+import { capacityCell, factsLine } from './rules/capacity'
+import { reachabilitySummary, reachabilityView } from './rules/reachability'
 import { clusterTexts } from './rules/texts'
 
-function RoomCell({
+function CapacityCell({
   cluster,
   kind,
   title,
@@ -26,7 +26,7 @@ function RoomCell({
   kind: 'cpu' | 'memory' | 'gpu'
   title: string
 }): ReactElement {
-  const shown = cluster.inventory ? cell(kind, cluster.inventory.totals) : null
+  const shown = cluster.inventory ? capacityCell(kind, cluster.inventory.totals) : null
   if (!shown || !cluster.inventory)
     return (
       <td data-l={title} className="faint">
@@ -55,7 +55,7 @@ function RoomCell({
 
 function Row({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
   const now = useNow()
-  const state = reach(cluster, now)
+  const state = reachabilityView(cluster, now)
   return (
     <tr>
       <td>
@@ -81,9 +81,9 @@ function Row({ cluster, org }: { cluster: Cluster; org: string }): ReactElement 
           {state.since || (state.verdict === 'failed' ? <TextWithTimes text={cluster.reachability.reason} /> : '')}
         </div>
       </td>
-      <RoomCell cluster={cluster} kind="cpu" title="CPU requested" />
-      <RoomCell cluster={cluster} kind="memory" title="Memory, GiB" />
-      <RoomCell cluster={cluster} kind="gpu" title="GPU" />
+      <CapacityCell cluster={cluster} kind="cpu" title="CPU requested" />
+      <CapacityCell cluster={cluster} kind="memory" title="Memory, GiB" />
+      <CapacityCell cluster={cluster} kind="gpu" title="GPU" />
       <td data-l="Services" className="right num">
         {cluster.services_count}
       </td>
@@ -104,7 +104,7 @@ function Silent({ clusters, org }: { clusters: Cluster[]; org: string }): ReactE
       <div className="grow">
         <p>
           <b>
-            {first.name} does not answer, {reach(first, now).since}
+            {first.name} is unreachable, {reachabilityView(first, now).since}
           </b>
           {silent.length > 1 && ` and ${silent.length - 1} more`}
         </p>
@@ -136,7 +136,7 @@ export function ClustersPage({ registering = false }: { registering?: boolean })
     <>
       <PageHead
         title="Clusters"
-        lead={clusters.length > 0 ? reachSummary(clusters) : 'Where services run.'}
+        lead={clusters.length > 0 ? reachabilitySummary(clusters) : 'Where services run.'}
         acts={
           mayChange ? (
             clusters.length > 0 && connect
@@ -154,7 +154,7 @@ export function ClustersPage({ registering = false }: { registering?: boolean })
         empty={
           <section className="card">
             <Empty title={clusterTexts.empty} action={mayChange ? connect : undefined}>
-              Services run on clusters of yours. Connect one by a command where kubectl works
+              Services run on your clusters. Connect one by running a command where kubectl works
               {features.practice ? ', or create a practice cluster to try everything without one' : ''}.
             </Empty>
           </section>

@@ -37,7 +37,7 @@ test('what needs attention is the title, each line has its fix; then the counts 
   expect(await screen.findByRole('heading', { name: homeTexts.toDo(1) })).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Choose a fix' })).toHaveAttribute('href', '/o/tern/operations/o1')
   const lines = within(screen.getByRole('region', { name: 'By cluster' })).getAllByRole('listitem')
-  expect(lines.map((line) => line.textContent)).toEqual(['prod-eu 12 services', 'prod-usdoes not answer0 services'])
+  expect(lines.map((line) => line.textContent)).toEqual(['prod-eu 12 services', 'prod-usis unreachable0 services'])
   expect(within(lines[0] as HTMLElement).getByRole('link', { name: /Failed/ })).toHaveAttribute(
     'href',
     '/o/tern/services?cluster=prod-eu&verdict=failed',

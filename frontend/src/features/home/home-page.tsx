@@ -11,7 +11,7 @@ import { QueryView, Skeleton, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
 import { Verdict, verdictLabels, verdictOrder } from '../../components/verdict'
 import { count } from '../../lib/format'
-import { troubledFirst } from '../../lib/service-totals'
+import { unhealthyFirst } from '../../lib/service-totals'
 import { totalsQuery } from '../../lib/services'
 import { useMayChange, useOrg } from '../../lib/session'
 import { overviewQuery } from './api/overview'
@@ -63,7 +63,7 @@ export function HomePage(): ReactElement {
 function Ready({ org, overview, totals }: { org: string; overview: Overview; totals: ServiceTotals }): ReactElement {
   const mayChange = useMayChange()
   const title = homeTitle(overview)
-  const clusters = troubledFirst(totals.clusters).map(
+  const clusters = unhealthyFirst(totals.clusters).map(
     (each): TotalsLine => ({
       ...each,
       title: each.name,
@@ -72,7 +72,7 @@ function Ready({ org, overview, totals }: { org: string; overview: Overview; tot
       note: clusterNote(each),
     }),
   )
-  const packages = troubledFirst(totals.packages).map(
+  const packages = unhealthyFirst(totals.packages).map(
     (each): TotalsLine => ({
       ...each,
       search: { package: each.name },
@@ -154,7 +154,7 @@ function Ready({ org, overview, totals }: { org: string; overview: Overview; tot
         </header>
         <div className="pad">
           {overview.recent.length === 0 && (
-            <p className="dim">Installs, changes and checks are listed here with who asked for them.</p>
+            <p className="dim">Installs, changes and checks are listed here with who requested them.</p>
           )}
           <ol className="time" aria-label={count(Math.min(recent, overview.recent.length), 'operation')}>
             {overview.recent.slice(0, recent).map((operation) => (

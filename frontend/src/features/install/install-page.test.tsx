@@ -331,7 +331,7 @@ test('a refused value is shown at its field and in the bar, and keeps the cluste
   expect(await screen.findByRole('combobox', { name: 'Storage class' })).toBeInTheDocument()
   const before = within(screen.getByRole('heading', { name: 'Checks' }).closest('section') as HTMLElement)
   expect(before.getByText(detail)).toBeInTheDocument()
-  expect(before.queryByText(/Takes/)).not.toBeInTheDocument()
+  expect(before.queryByText(/Requests/)).not.toBeInTheDocument()
   expect(await installButton()).toBeDisabled()
   expect(await violations()).toEqual([])
 })

@@ -17,7 +17,7 @@ import { serviceValuesQuery } from '../../lib/service-values'
 import { useMayChange, useOrg } from '../../lib/session'
 import { CheckCard } from './components/check-card'
 import { ClusterBlock } from './components/cluster-block'
-import { HooksFold } from './components/hooks-fold'
+import { HooksSection } from './components/hooks-section'
 import { MembersBlock } from './components/members-block'
 import { NameBlock } from './components/name-block'
 import { PlanBlock } from './components/plan-block'
@@ -197,7 +197,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
                     onUnreadable={state.onUnreadable}
                   />
                 </Suspense>
-                <HooksFold timeout={state.hookTimeout} onTimeout={state.setHookTimeout} />
+                <HooksSection timeout={state.hookTimeout} onTimeout={state.setHookTimeout} />
               </div>
             )}
           </div>
@@ -232,7 +232,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
           <span className="dim">
             {plan ? `· ${plan.title}` : ''}
             {checked ? ` on ${checked.cluster.name}` : ''}
-            {takes && requestsText(takes) && <span className="extra"> · takes {requestsText(takes)}</span>}
+            {takes && requestsText(takes) && <span className="extra"> · requests {requestsText(takes)}</span>}
           </span>
           {state.blocked && (
             <div className="small dim why-not break" id="why-not">

@@ -1,7 +1,7 @@
 /** The draft in this browser's storage, kept while the tab lives. */
 import { useCallback, useState } from 'react'
 import { withoutSecrets } from '../../lib/form/masks'
-import { beginDraft, type InstallDraft } from './rules/draft'
+import { type InstallDraft, initialDraft } from './rules/draft'
 
 const keyOf = (id: string) => `anywhere.install.${id}`
 
@@ -22,7 +22,7 @@ export function useDraft(
   former: Partial<InstallDraft>,
   wished: Partial<InstallDraft>,
 ): [InstallDraft, (change: Partial<InstallDraft>, secretPaths: string[]) => void] {
-  const [draft, setDraft] = useState<InstallDraft>(() => beginDraft(stored(id), former, wished))
+  const [draft, setDraft] = useState<InstallDraft>(() => initialDraft(stored(id), former, wished))
   const change = useCallback(
     (part: Partial<InstallDraft>, secretPaths: string[]) =>
       setDraft((before) => {
@@ -43,7 +43,7 @@ export function useDraft(
 }
 
 /** Forgets the draft once it became a service. */
-export function forgetDraft(id: string): void {
+export function clearDraft(id: string): void {
   try {
     sessionStorage.removeItem(keyOf(id))
   } catch {

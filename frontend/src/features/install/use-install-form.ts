@@ -18,8 +18,8 @@ import type {
 import { bindableQuery } from '../../lib/bindable'
 import { clusterOptionsQuery } from '../../lib/cluster-options'
 import { takesBindings } from '../../lib/form/fields'
+import { type ReportParseError, useParseErrors } from '../../lib/form/parse-errors'
 import { type SecretValues, withSecrets } from '../../lib/form/secrets'
-import { type ReportUnreadable, useUnreadable } from '../../lib/form/unreadable'
 import { type FieldErrors, validateValues } from '../../lib/form/validate'
 import { mergeValues, prune } from '../../lib/form/values'
 import { hookTimeoutBody, hookTimeoutError } from '../../lib/hook-timeout'
@@ -29,10 +29,10 @@ import { useInstall } from './api/install'
 import { nameCheckQuery } from './api/name-check'
 import { canInstallOn, chooseCluster, choosePlan, clusterRefusal, pickedCluster } from './rules/choice'
 import { type InstallDraft, serverErrors } from './rules/draft'
+import { withPlaceholders } from './rules/placeholders'
 import { refusalAtField } from './rules/refusal'
-import { withStandIns } from './rules/stand-ins'
 import { installTexts } from './rules/texts'
-import { forgetDraft } from './use-draft'
+import { clearDraft } from './use-draft'
 
 type Checked = PreflightResult['clusters'][number]
 
@@ -71,7 +71,7 @@ export interface InstallFormState {
   problem: unknown
   installing: boolean
   /** For the parts of the form to say that a text cannot be read. */
-  onUnreadable: ReportUnreadable
+  onUnreadable: ReportParseError
   /** Why the button cannot be pressed; null when it can. */
   blocked: string | null
   setName: (name: string) => void
@@ -109,7 +109,7 @@ export function useInstallForm({
   const install = useInstall(org)
   const [secrets, setSecrets] = useState<SecretValues>({})
   const key = useRef(newIdempotencyKey())
-  const [unreadable, onUnreadable] = useUnreadable()
+  const [unreadable, onUnreadable] = useParseErrors()
   const changed = (part: Partial<InstallDraft>) => {
     key.current = newIdempotencyKey()
     if (install.error) install.reset()
@@ -145,7 +145,10 @@ export function useInstallForm({
   const namespace = draft.namespace ?? names.data?.namespace.suggested ?? ''
   const isKeptElsewhere = names.data?.kept?.namespace === namespace && namespace !== name
 
-  const checkedValues = useMemo(() => withStandIns(form.schema, base, values, secrets), [form, base, values, secrets])
+  const checkedValues = useMemo(
+    () => withPlaceholders(form.schema, base, values, secrets),
+    [form, base, values, secrets],
+  )
   const question = {
     package: referenceOf(item),
     version,
@@ -225,7 +228,7 @@ export function useInstallForm({
       },
       {
         onSuccess: (operation) => {
-          forgetDraft(draftId)
+          clearDraft(draftId)
           void navigate({ to: '/o/$org/operations/$id', params: { org, id: operation.id } })
         },
         onError: () =>

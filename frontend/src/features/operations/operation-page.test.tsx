@@ -310,7 +310,7 @@ test('a change that is applied and does not work says so, and goes back by one c
 test('one that was replaced leads to the newer request', async () => {
   const error = {
     ...failed.error,
-    title: 'Replaced by a newer request',
+    title: 'Superseded by a newer request',
     detail: 'bob@tern.example asked for “Scale to 3” after it.',
     next: [],
   }
@@ -457,7 +457,7 @@ test('the members of a stack are steps with their own progress and the way to th
   expect(screen.getByRole('link', { name: 'data' })).toHaveAttribute('href', '/o/tern/stacks/k1')
   expect(await screen.findByText(sharedTexts.step(2, 2, 'wait until it is healthy'))).toBeInTheDocument()
   expect(screen.getByRole('img', { name: 'data-kafka: 1 of 3 ready' })).toBeInTheDocument()
-  expect(screen.getByRole('link', { name: 'Its own steps and log' })).toHaveAttribute('href', '/o/tern/operations/o2')
+  expect(screen.getByRole('link', { name: 'View steps and log' })).toHaveAttribute('href', '/o/tern/operations/o2')
   expect(await screen.findByText(sharedTexts.someHealthy(0, 1, 'data-kafka: Starting.'))).toBeInTheDocument()
   expect(await violations()).toEqual([])
 })

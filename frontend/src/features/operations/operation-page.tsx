@@ -226,7 +226,7 @@ function Replaced({ operation, org }: { operation: Operation; org: string }): Re
     <section className="note v-suspended">
       <div className="grow">
         <p>
-          <b>{operation.error?.title ?? 'Replaced by a newer request'}</b>
+          <b>{operation.error?.title ?? 'Superseded by a newer request'}</b>
         </p>
         {operation.error?.detail && <p className="break">{operation.error.detail}</p>}
       </div>
@@ -278,7 +278,7 @@ function Ready({
                   params={{ org, id: operation.subject.id }}
                   search={{ at: operation.started_at ?? operation.created_at }}
                 >
-                  Timeline of that time
+                  View in timeline
                 </Link>
               </>
             )}
@@ -287,7 +287,7 @@ function Ready({
                 {' '}
                 Part of{' '}
                 <Link to="/o/$org/operations/$id" params={{ org, id: operation.parent }}>
-                  a larger operation
+                  a parent operation
                 </Link>
                 .
               </>

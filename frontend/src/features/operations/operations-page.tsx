@@ -8,10 +8,10 @@ import { Button, ButtonLink } from '../../components/button'
 import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { Empty, Loading, SkeletonCard } from '../../components/states'
-import { Ago, Duration } from '../../components/time'
+import { Duration, TimeAgo } from '../../components/time'
 import { OperationBadge } from '../../components/verdict'
 import { useLastError } from '../../lib/last-error'
-import { doingSentence, isFinal, operationWord } from '../../lib/operations'
+import { isFinal, operationLabel, progressSentence } from '../../lib/operations'
 import { summaryDetail } from '../../lib/summary'
 import { operationsQuery } from './api/list-operations'
 import { operationTexts } from './rules/texts'
@@ -32,7 +32,7 @@ function Row({ operation, org }: { operation: Operation; org: string }): ReactEl
         <div className="who">
           <span className="t">
             <Link to="/o/$org/operations/$id" params={{ org, id: operation.id }}>
-              {operationWord(operation)} {operation.subject.name}
+              {operationLabel(operation)} {operation.subject.name}
             </Link>
             <small>
               {[
@@ -47,13 +47,13 @@ function Row({ operation, org }: { operation: Operation; org: string }): ReactEl
       </td>
       <td>
         <OperationBadge state={operation.state} />
-        <div className="small dim">{over ? (operation.error?.title ?? '') : doingSentence(operation)}</div>
+        <div className="small dim">{over ? (operation.error?.title ?? '') : progressSentence(operation)}</div>
       </td>
-      <td data-l="Took" className="num">
+      <td data-l="Duration" className="num">
         {operation.started_at ? <Duration from={operation.started_at} to={operation.finished_at} /> : '–'}
       </td>
       <td data-l="Started" className="right">
-        <Ago at={operation.created_at} />
+        <TimeAgo at={operation.created_at} />
       </td>
     </tr>
   )
@@ -126,7 +126,7 @@ export function OperationsPage(): ReactElement {
               <tr>
                 <th>Operation</th>
                 <th>State</th>
-                <th>Took</th>
+                <th>Duration</th>
                 <th className="right">Started</th>
               </tr>
             </thead>

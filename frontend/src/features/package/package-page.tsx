@@ -77,7 +77,7 @@ function Plans({ item }: { item: Package }): ReactElement {
           {item.plans.map((plan) => (
             <tr key={plan.name}>
               <td>
-                <b>{plan.title}</b> {plan.recommended && <span className="tag brand">usual choice</span>}
+                <b>{plan.title}</b> {plan.recommended && <span className="tag brand">recommended</span>}
               </td>
               <td data-m="For">{plan.summary}</td>
               <td data-l="CPU" className="right">
@@ -247,7 +247,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           <Plans item={item} />
           <Versions item={item} />
         </div>
-        <aside className="stack sticky" aria-label="Where it fits and what it needs">
+        <aside className="stack sticky" aria-label="Where it fits and what it requires">
           <FitCard org={org} item={item} />
           {item.kind === 'package' && (
             <section className="card">
@@ -305,7 +305,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
         <details className="card">
           <summary className="pad">
             <Icon name="right" className="chev" />
-            <h2>Read me</h2>
+            <h2>README</h2>
             <span className="faint small">all values, and how to use the chart with Helm</span>
           </summary>
           {/* biome-ignore lint/security/noDangerouslySetInnerHtml: the portal has cleaned it */}

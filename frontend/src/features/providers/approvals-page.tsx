@@ -25,7 +25,7 @@ export function ApprovalsPage(): ReactElement {
   const approve = ({ provider, name, title }: Listing) =>
     decide.mutate(
       { provider: provider.slug, name, verb: 'approve' },
-      { onSuccess: () => toast(`Everybody finds ${title} in the catalogue.`) },
+      { onSuccess: () => toast(`Everybody can see ${title} in the catalogue.`) },
     )
   const decline = ({ provider, name, title }: Listing) =>
     decide.mutate(
@@ -41,7 +41,7 @@ export function ApprovalsPage(): ReactElement {
     <>
       <PageHead
         title="Approvals"
-        lead="Packages whose providers want them listed for everybody. An approval holds for later versions, too."
+        lead="Packages whose providers want them listed for everybody. An approval also applies to later versions."
       />
       {decide.error && !declined ? <ProblemPanel problem={decide.error} alert /> : null}
       <QueryView
@@ -132,7 +132,7 @@ export function ApprovalsPage(): ReactElement {
             label="Message to the publisher"
             value={message}
             maxLength={500}
-            help="What to change before they ask again."
+            help="What to change before the next request."
             onChange={(event) => setMessage(event.target.value)}
           />
         </ConfirmDialog>

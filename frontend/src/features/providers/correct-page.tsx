@@ -14,9 +14,9 @@ import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { QueryView, SkeletonCard } from '../../components/states'
 import { toast } from '../../components/toasts'
-import { useUnreadable } from '../../lib/form/unreadable'
+import { useParseErrors } from '../../lib/form/parse-errors'
 import { useRole } from '../../lib/session'
-import { correctedQuery, type Place } from './api/corrections'
+import { type CorrectionTarget, correctedQuery } from './api/corrections'
 import { uploadQuery } from './api/uploads'
 import { CardCorrections } from './components/card-corrections'
 import { ConnectCorrections } from './components/connect-corrections'
@@ -26,11 +26,13 @@ import { providerTexts } from './rules/texts'
 import { useCorrections } from './use-corrections'
 
 const states: Record<Corrected['state'], string> = {
-  draft: 'A draft: only your organization sees it. It does not render on every Kubernetes, so it cannot be published.',
+  draft:
+    'A draft: only your organization sees it. ' +
+    'It does not render on every Kubernetes version, so it cannot be published.',
   checked: 'A draft: only your organization sees it until you publish it.',
-  listed: 'Published. Corrections hold for this version and later ones, as soon as you save them.',
-  deprecated: 'Deprecated. Corrections hold for this version and later ones.',
-  withdrawn: 'Withdrawn. Corrections hold for this version and later ones.',
+  listed: 'Published. Corrections apply to this version and later ones, as soon as you save them.',
+  deprecated: 'Deprecated. Corrections apply to this version and later ones.',
+  withdrawn: 'Withdrawn. Corrections apply to this version and later ones.',
 }
 
 export function CorrectPage(): ReactElement {
@@ -73,10 +75,10 @@ function UploadFindings({ provider, id }: { provider: string; id: string }): Rea
   )
 }
 
-function Ready({ place, start }: { place: Place; start: Corrected }): ReactElement {
+function Ready({ place, start }: { place: CorrectionTarget; start: Corrected }): ReactElement {
   const { upload } = useSearch({ from: '/app/p/$provider/packages/$package/versions/$version' })
   const state = useCorrections(place, start)
-  const [unreadable, onUnreadable] = useUnreadable()
+  const [unreadable, onUnreadable] = useParseErrors()
   const [publishing, setPublishing] = useState(false)
   const { corrections, seen, change, guard } = state
   const isOwner = useRole() === 'owner'
@@ -120,11 +122,11 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
       {problem ? <ProblemPanel problem={problem} alert /> : null}
       {state.list.error ? <ProblemPanel problem={state.list.error} alert /> : null}
       {left.length > 0 && (
-        <section className="note" aria-label="Corrections that do not fit">
+        <section className="note" aria-label="Corrections that do not apply">
           <div>
             <p>
-              <b>Some corrections of {start.since || 'earlier versions'} do not fit this version.</b> People see what
-              the chart says there.
+              <b>Some corrections of {start.since || 'earlier versions'} do not apply to this version.</b> The chart’s
+              own content is shown there.
             </p>
             <ul>
               {left.map((one) => (
@@ -181,7 +183,7 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
         onConfirm={() => void publish()}
       >
         <p>
-          Everybody who finds the package can install it, and services that have it are offered the upgrade. It cannot
+          Everybody who can see the package can install it, and services that have it are offered the upgrade. It cannot
           become a draft again; you can withdraw it later.
         </p>
       </ConfirmDialog>
@@ -193,7 +195,7 @@ function Ready({ place, start }: { place: Place; start: Corrected }): ReactEleme
         danger
         onConfirm={() => guard.proceed?.()}
       >
-        <p>The corrections that you have not saved are lost.</p>
+        <p>Unsaved corrections will be lost.</p>
       </ConfirmDialog>
     </>
   )

@@ -4,7 +4,7 @@ import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, type Call, problem, session } from '../../test/server'
-import { moved, shownFields, withAsked, withTexts } from './rules/corrections'
+import { shownFields, withFieldMoved, withFieldShown, withTexts } from './rules/corrections'
 import { originTexts, providerTexts } from './rules/texts'
 
 const field = (title: string, order: number, group = 'Basics') => ({
@@ -25,13 +25,13 @@ const shown = shownFields(schema, [])
 const paths = (corrections: Corrections) => corrections.fields?.map((each) => each.path)
 
 test('a field moves among its group, and at its end into the next one', () => {
-  expect(paths(moved({}, shown, 'user', 1))).toEqual(['tag', 'user', 'size'])
-  expect(moved({}, shown, 'tag', 1).fields).toEqual([
+  expect(paths(withFieldMoved({}, shown, 'user', 1))).toEqual(['tag', 'user', 'size'])
+  expect(withFieldMoved({}, shown, 'tag', 1).fields).toEqual([
     { path: 'user' },
     { path: 'tag', group: 'Storage' },
     { path: 'size' },
   ])
-  expect(moved({}, shown, 'user', -1)).toEqual({})
+  expect(withFieldMoved({}, shown, 'user', -1)).toEqual({})
 })
 
 test('words are said without moving a field, and an empty text gives back that of the chart', () => {
@@ -45,9 +45,9 @@ test('words are said without moving a field, and an empty text gives back that o
 })
 
 test('a field is taken off the form and comes back with its words', () => {
-  const off = withAsked(withTexts({}, shown, 'tag', { label: 'Edition' }), shown, 'tag', false)
+  const off = withFieldShown(withTexts({}, shown, 'tag', { label: 'Edition' }), shown, 'tag', false)
   expect(off.fields?.at(-1)).toEqual({ path: 'tag', label: 'Edition', ask: false })
-  expect(withAsked(off, shown, 'tag', true).fields?.at(-1)).toEqual({ path: 'tag', label: 'Edition' })
+  expect(withFieldShown(off, shown, 'tag', true).fields?.at(-1)).toEqual({ path: 'tag', label: 'Edition' })
 })
 
 // What the page loads by itself takes longer than a test waits when nothing has loaded it before.

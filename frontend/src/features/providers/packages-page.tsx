@@ -11,7 +11,7 @@ import { OwnersOnly } from '../../components/owners-only'
 import { PageHead } from '../../components/page'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
-import { Ago } from '../../components/time'
+import { TimeAgo } from '../../components/time'
 import { Verdict, verdictLabels } from '../../components/verdict'
 import { count } from '../../lib/format'
 import { packageAddress } from '../../lib/packages'
@@ -47,7 +47,7 @@ function Versions({ entry }: { entry: ProviderPackage }): ReactElement {
 
 /** How the number compares with the 30 days before. */
 function trend({ count: now, before }: ProviderPackage['failed_operations'][number]): string {
-  return before === undefined ? '' : ` (${now === before ? 'as many' : before} in the 30 days before)`
+  return before === undefined ? '' : ` (${now === before ? 'same as' : before} in the 30 days before)`
 }
 
 function Failures({ entry, org }: { entry: ProviderPackage; org: string | undefined }): ReactElement {
@@ -60,7 +60,7 @@ function Failures({ entry, org }: { entry: ProviderPackage; org: string | undefi
           <div>
             <b>{failure.title}</b>{' '}
             <span className="faint small">
-              · {count(failure.count, 'operation')} in 30 days{trend(failure)}, last <Ago at={failure.last_at} />
+              · {count(failure.count, 'operation')} in 30 days{trend(failure)}, last <TimeAgo at={failure.last_at} />
             </span>
             <p>
               <code className="faint">{failure.cause_code}</code>
@@ -84,7 +84,7 @@ function Failures({ entry, org }: { entry: ProviderPackage; org: string | undefi
 function Listed({ provider, entry }: { provider: string; entry: ProviderPackage }): ReactElement {
   const ask = useListing()
   const { name, title } = entry.package
-  if (entry.listing === 'public') return <span className="end faint small">found by everybody</span>
+  if (entry.listing === 'public') return <span className="end faint small">visible to everybody</span>
   if (entry.listing === 'requested') return <span className="end faint small">{providerTexts.awaitsApproval}</span>
   return (
     <span className="end row">
@@ -94,7 +94,7 @@ function Listed({ provider, entry }: { provider: string; entry: ProviderPackage 
         </span>
       ) : (
         <span className="faint small break">
-          {entry.message ? providerTexts.notListed(entry.message) : 'found by your organization'}
+          {entry.message ? providerTexts.notListed(entry.message) : 'visible to your organization'}
         </span>
       )}
       <OwnersOnly>
@@ -188,7 +188,7 @@ export function PackagesPage(): ReactElement {
         title="Packages"
         lead={
           total === undefined
-            ? 'What you publish and how it does.'
+            ? 'Your published packages and their health.'
             : `${count(query.data?.length ?? 0, 'package')}, ${count(total, 'install')}.`
         }
         acts={

@@ -21,7 +21,7 @@ export function RolloutsPage(): ReactElement {
     <>
       <PageHead
         title="Rollouts"
-        lead="Offer a version to a growing share of the services. It stops by itself when upgrades fail."
+        lead="Offer a version to a growing share of the services. It stops automatically when upgrades fail."
         acts={
           <OwnersOnly>
             <Button variant="main" onClick={() => setStarting(true)}>

@@ -50,7 +50,7 @@ test('shows how far a rollout is, why upgrades failed, and stops it after a ques
   const dialog = await screen.findByRole('dialog')
   expect(calls).toHaveLength(0)
   answer('get', 'providers/acme/rollouts/', listOf([{ ...rollout, state: 'stopped', stop_reason: 'person' }]))
-  await user.click(within(dialog).getByRole('button', { name: 'Stop it' }))
+  await user.click(within(dialog).getByRole('button', { name: 'Stop rollout' }))
   await waitFor(() => expect(within(card).getByText('Stopped')).toBeInTheDocument())
   expect(calls).toHaveLength(1)
   expect(within(card).queryByRole('button')).toBeNull()

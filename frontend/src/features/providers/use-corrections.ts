@@ -5,12 +5,12 @@ import { useBlocker } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { Corrected, Corrections } from '../../api/types'
 import { sameJson } from '../../lib/form/values'
-import { type Place, previewQuery, useCorrect } from './api/corrections'
-import { trimmed } from './rules/corrections'
+import { type CorrectionTarget, previewQuery, useCorrect } from './api/corrections'
+import { withoutEmptyParts } from './rules/corrections'
 
-const asJson = (corrections: Corrections) => JSON.parse(JSON.stringify(trimmed(corrections)))
+const asJson = (corrections: Corrections) => JSON.parse(JSON.stringify(withoutEmptyParts(corrections)))
 
-export function useCorrections(place: Place, start: Corrected) {
+export function useCorrections(place: CorrectionTarget, start: Corrected) {
   const [opened, setOpened] = useState(start)
   const [saved, setSaved] = useState<Corrections>(start.corrections)
   const [steps, setSteps] = useState<Corrections[]>([start.corrections])
@@ -18,7 +18,7 @@ export function useCorrections(place: Place, start: Corrected) {
   const isChanged = !sameJson(asJson(corrections), asJson(saved))
   const [debounced] = useDebouncedValue(corrections, 300)
   const isStart = sameJson(asJson(debounced), asJson(start.corrections))
-  const preview = useQuery({ ...previewQuery(place, trimmed(debounced)), enabled: !isStart })
+  const preview = useQuery({ ...previewQuery(place, withoutEmptyParts(debounced)), enabled: !isStart })
   const { save, list } = useCorrect(place)
   const guard = useBlocker({
     shouldBlockFn: () => isChanged && !save.isPending,
@@ -41,7 +41,7 @@ export function useCorrections(place: Place, start: Corrected) {
       setSteps((before) => before.slice(0, -1))
     },
     save: async () => {
-      if (isChanged) setOpened(await save.mutateAsync({ opened, body: trimmed(corrections) }))
+      if (isChanged) setOpened(await save.mutateAsync({ opened, body: withoutEmptyParts(corrections) }))
       setSaved(corrections)
     },
     isSaving: save.isPending,

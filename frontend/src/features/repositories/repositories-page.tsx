@@ -29,7 +29,7 @@ export function RepositoriesPage(): ReactElement {
     <>
       <PageHead
         title="Repositories"
-        lead="Helm repositories and OCI registries whose charts stand in your catalogue."
+        lead="Helm repositories and OCI registries whose charts appear in your catalogue."
         crumbs={[{ label: 'Catalogue', link: { to: '/o/$org/catalogue', params: { org } } }]}
         acts={
           isOwner ? (
@@ -47,7 +47,7 @@ export function RepositoriesPage(): ReactElement {
         empty={
           <section className="card">
             <Empty title={repositoryTexts.empty} action={isOwner && addButton}>
-              A repository brings its charts into your catalogue. Each is fetched and checked when it is opened.
+              A repository adds its charts to your catalogue. Each is fetched and checked when it is opened.
             </Empty>
           </section>
         }

@@ -7,7 +7,7 @@ import { answerService } from '../../test/service'
 
 const rule: AlertRules['rules'][number] = {
   name: 'CacheDown',
-  summary: 'A server does not answer.',
+  summary: 'A server is unreachable.',
   severity: 'critical',
   seconds: 120,
   state: 'firing',
@@ -28,8 +28,8 @@ test('the overview says which alert rules hold', async () => {
   answer('get', 'services/s1/alert-rules/', rules)
   renderAt('/o/tern/services/s1')
   expect(await screen.findByRole('img', { name: 'Alert open' })).toBeInTheDocument()
-  expect(await card()).toHaveTextContent('A server does not answer.The alert rule CacheDown holds for pod cache-0.')
-  expect(screen.getByRole('img', { name: 'Does not hold' })).toBeInTheDocument()
+  expect(await card()).toHaveTextContent('A server is unreachable.The alert rule CacheDown holds for pod cache-0.')
+  expect(screen.getByRole('img', { name: 'Inactive' })).toBeInTheDocument()
   expect(await violations()).toEqual([])
 })
 

@@ -13,7 +13,7 @@ import { connectionQuery } from './api/get-connection'
 import { Credentials } from './components/credentials'
 import { DnsRecords } from './components/dns-records'
 import { EndpointAddress } from './components/endpoint-address'
-import { OwnMachine } from './components/own-machine'
+import { LocalAccess } from './components/local-access'
 import { endpointLines, readsPasswordFile, snippets, worksInside } from './rules/connect'
 import { serviceTexts } from './rules/texts'
 
@@ -70,7 +70,7 @@ function Snippets({ connection }: { connection: Connection }): ReactElement | nu
         <CodeBlock text={current.text} label={`${current.title} example`} />
         {readsPasswordFile(current) && (
           <p className="dim">
-            It reads the password from the file <code>./password</code>: save the password of the credentials there
+            It reads the password from the file <code>./password</code>: save the password from the credentials there
             first.
           </p>
         )}
@@ -86,7 +86,7 @@ function Ready({ connection, service }: { connection: Connection; service: Servi
   return (
     <div className="split">
       <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
-        {inside && mayChange && <OwnMachine service={service} />}
+        {inside && mayChange && <LocalAccess service={service} />}
         <Addresses connection={connection} service={service} />
         {connection.credential_keys.length > 0 &&
           (mayChange ? (
@@ -111,8 +111,8 @@ function Ready({ connection, service }: { connection: Connection; service: Servi
               <p className="dim">
                 This chart does not say how to connect.{' '}
                 {connection.credential_keys.length > 0
-                  ? 'Address and login were found by rules in what it installed: check them before you use them.'
-                  : 'Rules found its address, but no login. If it needs one, set it in its values.'}
+                  ? 'The address and login were detected from its installed objects: check them before you use them.'
+                  : 'Its address was detected, but no login. If it needs one, set it in its values.'}
               </p>
             </div>
           </section>
@@ -124,7 +124,7 @@ function Ready({ connection, service }: { connection: Connection; service: Servi
             </header>
             <div className="pad stack" style={{ '--gap': 'var(--aw-3)' }}>
               <p className="dim">
-                The address works inside {service.cluster.name}. With a kubeconfig of it, kubectl forwards a port too.
+                The address works inside {service.cluster.name}. With its kubeconfig, kubectl can also forward a port.
               </p>
               {connection.port_forward && <CodeBlock text={connection.port_forward} label="the port-forward command" />}
             </div>
@@ -136,7 +136,7 @@ function Ready({ connection, service }: { connection: Connection; service: Servi
               <p>
                 <b>This is a practice cluster</b>
               </p>
-              <p className="dim">Nothing listens at these addresses; they show what a real cluster would answer.</p>
+              <p className="dim">Nothing listens at these addresses; they show what a real cluster would return.</p>
             </div>
           </section>
         )}

@@ -6,11 +6,11 @@ import type { Revision } from '../../api/types'
 import { Button } from '../../components/button'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { TableHead } from '../../components/table-head'
-import { Ago } from '../../components/time'
+import { TimeAgo } from '../../components/time'
 import { Verdict } from '../../components/verdict'
+import { useBaseGeneration } from '../../lib/base-generation'
 import { useFollow } from '../../lib/follow'
-import { kindWord } from '../../lib/operations'
-import { useSeen } from '../../lib/seen'
+import { kindLabel } from '../../lib/operations'
 import { useMayChange } from '../../lib/session'
 import { serviceQuery } from '../../lib/subjects'
 import { historyQuery } from './api/get-history'
@@ -19,7 +19,7 @@ import { PlanDialog } from './components/plan-dialog'
 
 const statuses = {
   current: { verdict: 'healthy', word: 'Current' },
-  superseded: { verdict: 'suspended', word: 'Replaced' },
+  superseded: { verdict: 'suspended', word: 'Superseded' },
   failed: { verdict: 'failed', word: 'Failed' },
 } as const
 
@@ -41,7 +41,7 @@ function Row({
         <div className="who">
           <span className="t">
             <b className="num">Revision {revision.revision}</b>
-            <small>{revision.summary || kindWord(revision.kind)}</small>
+            <small>{revision.summary || kindLabel(revision.kind)}</small>
           </span>
         </div>
       </td>
@@ -55,17 +55,17 @@ function Row({
       </td>
       <td data-l="When">
         <span className="break">
-          <Ago at={revision.at} />
+          <TimeAgo at={revision.at} />
           <span className="small dim block-line">{revision.by ?? 'Anywhere'}</span>
         </span>
       </td>
       <td data-l="Operation">
         {revision.operation_id ? (
           <Link to="/o/$org/operations/$id" params={{ org, id: revision.operation_id }}>
-            {kindWord(revision.kind)}
+            {kindLabel(revision.kind)}
           </Link>
         ) : (
-          kindWord(revision.kind)
+          kindLabel(revision.kind)
         )}
       </td>
       <td className="right">
@@ -90,7 +90,7 @@ export function HistoryPage(): ReactElement {
   const rollback = useRollbackService(id)
   const [chosen, setChosen] = useState<number | null>(null)
   const { data: service } = useQuery(serviceQuery(id))
-  const [seen, setSeen] = useSeen(chosen !== null, service?.desired.generation ?? 0)
+  const [seen, setSeen] = useBaseGeneration(chosen !== null, service?.desired.generation ?? 0)
   return (
     <>
       {!mayChange && <p className="small dim">Owners and members of this organization can roll back.</p>}

@@ -8,7 +8,7 @@ import { Icon } from '../../components/icon'
 import { Skeleton } from '../../components/states'
 import { Moment, useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
-import { absenceWord } from '../../lib/services'
+import { absenceText } from '../../lib/services'
 import { serviceQuery } from '../../lib/subjects'
 import { SupportCard } from '../support'
 import { connectionQuery } from './api/get-connection'
@@ -21,17 +21,17 @@ import { TopologyCard } from './components/topology-card'
 import { UpdatesCard } from './components/updates-card'
 import { UsageCard, VolumeNote } from './components/usage-card'
 import { endpointLines } from './rules/connect'
-import { desiredText, hasCrashed, seen } from './rules/facts'
+import { desiredText, hasCrashed, healthView } from './rules/facts'
 import { costSentence } from './rules/nodes'
-import { doingNow, recentLine } from './rules/recent'
+import { currentActivity, recentLine } from './rules/recent'
 import { serviceTexts } from './rules/texts'
 
 function Facts({ service, org }: { service: Service; org: string }): ReactElement {
   const now = useNow()
   const desired = desiredText(service)
   const costs = costSentence(service.costs)
-  const doing = doingNow(service.operation)
-  const view = seen(service, now)
+  const doing = currentActivity(service.operation)
+  const view = healthView(service, now)
   return (
     <section className="facts" aria-label="Requested, in progress and current state">
       <div>
@@ -48,7 +48,7 @@ function Facts({ service, org }: { service: Service; org: string }): ReactElemen
       <div className={`seen v-${view.verdict}`}>
         <h2>Current state</h2>
         <p className="big" role="status">
-          <Verdict verdict={view.verdict}>{absenceWord(service)}</Verdict>{' '}
+          <Verdict verdict={view.verdict}>{absenceText(service)}</Verdict>{' '}
           <span className="small dim plain-weight">{view.since}</span>
         </p>
         <p className="small break">{view.text}</p>

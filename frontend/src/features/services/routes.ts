@@ -3,7 +3,7 @@ import { createRoute, lazyRouteComponent, redirect } from '@tanstack/react-route
 import { orgRoute } from '../../lib/parent-routes'
 import { readServiceFilters } from '../../lib/service-filters'
 import { readTimeSpan } from '../../lib/time-span'
-import { readPlace } from './console/rules/place'
+import { readConsoleTarget } from './console/rules/target'
 import { readLogView } from './logs/rules/view'
 import { readTimelineView } from './timeline/rules/view'
 
@@ -46,7 +46,7 @@ const logsRoute = createRoute({
 const consoleRoute = createRoute({
   getParentRoute: () => serviceRoute,
   path: '/console',
-  validateSearch: readPlace,
+  validateSearch: readConsoleTarget,
   component: lazyRouteComponent(() => import('./console/console-page'), 'ConsolePage'),
 })
 const metricsRoute = createRoute({

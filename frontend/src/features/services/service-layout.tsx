@@ -17,7 +17,7 @@ import { Verdict } from '../../components/verdict'
 import { isActive, operationTitle } from '../../lib/operations'
 import { referenceOf } from '../../lib/packages'
 import { pagesQuery } from '../../lib/service-pages'
-import { absenceWord, isNotInstalled } from '../../lib/services'
+import { absenceText, isNotInstalled } from '../../lib/services'
 import { useMayChange } from '../../lib/session'
 import { serviceQuery } from '../../lib/subjects'
 import { proceduresQuery } from './api/procedures'
@@ -30,7 +30,7 @@ import { RetryDialog } from './components/retry-dialog'
 import { ShareButton } from './components/share-button'
 import { UninstallDialog } from './components/uninstall-dialog'
 import { VersionNotice } from './components/version-notice'
-import { seen } from './rules/facts'
+import { healthView } from './rules/facts'
 import { serviceTexts } from './rules/texts'
 
 const tabs = [
@@ -163,15 +163,15 @@ function Acts({ service, org }: { service: Service; org: string }): ReactElement
 /** "installed", unless its install has not ended well: then it was only asked for. */
 function since(service: Service): string {
   const install = service.operation?.kind === 'install' || service.operation?.kind === 'install_stack'
-  return install && service.operation?.state !== 'succeeded' ? serviceTexts.askedFor : serviceTexts.installed
+  return install && service.operation?.state !== 'succeeded' ? serviceTexts.requested : serviceTexts.installed
 }
 
 /** The health of the service, which every tab shows. */
 function Health({ service }: { service: Service }): ReactElement {
-  const view = seen(service, useNow())
+  const view = healthView(service, useNow())
   return (
     <span title={view.text || undefined}>
-      <Verdict verdict={view.verdict}>{absenceWord(service)}</Verdict>
+      <Verdict verdict={view.verdict}>{absenceText(service)}</Verdict>
     </span>
   )
 }

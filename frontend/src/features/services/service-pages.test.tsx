@@ -177,13 +177,13 @@ describe('the overview', () => {
       operation: {
         ...started('o7', 'install'),
         state: 'failed',
-        error: { title: 'The quota is used up' },
+        error: { title: 'Quota exceeded' },
       } as Operation,
     })
     renderAt('/o/tern/services/s1')
     expect(await screen.findByText(`orders ${operationVerbs.install.undone}`)).toBeInTheDocument()
-    const origin = screen.getByText((text) => text.includes(serviceTexts.askedFor), { selector: 'p' })
-    expect(origin).toHaveTextContent(`${serviceTexts.askedFor} 1 Nov by mira@tern.example`)
+    const origin = screen.getByText((text) => text.includes(serviceTexts.requested), { selector: 'p' })
+    expect(origin).toHaveTextContent(`${serviceTexts.requested} 1 Nov by mira@tern.example`)
     expect(screen.queryByText((text) => text.includes(`· ${serviceTexts.installed}`))).not.toBeInTheDocument()
   })
   test('keeps its error while it is tried anew', async () => {
@@ -236,10 +236,10 @@ describe('the overview', () => {
   })
   test('leads from a failed operation to what can be done', async () => {
     given({
-      operation: { ...started('o7', 'change'), state: 'failed', error: { title: 'The quota is used up' } } as Operation,
+      operation: { ...started('o7', 'change'), state: 'failed', error: { title: 'Quota exceeded' } } as Operation,
     })
     renderAt('/o/tern/services/s1')
-    expect(await screen.findByText('The quota is used up')).toBeInTheDocument()
+    expect(await screen.findByText('Quota exceeded')).toBeInTheDocument()
     expect(screen.getByRole('link', { name: 'View details' })).toHaveAttribute('href', '/o/tern/operations/o7')
   })
   test('scales after showing the plan', async () => {
@@ -325,7 +325,7 @@ describe('what the package says of nodes, costs and procedures', () => {
     renderAt('/o/tern/services/s1')
     expect(await screen.findByText(`leader · ${serviceTexts.behind('12 records')}`)).toBeInTheDocument()
     expect(screen.getByRole('region', { name: 'Requested, in progress and current state' })).toHaveTextContent(
-      serviceTexts.asksFor(['3 × 1 CPU', '3 × 20 GiB disk']),
+      serviceTexts.requests(['3 × 1 CPU', '3 × 20 GiB disk']),
     )
     expect(await violations()).toEqual([])
   })
@@ -402,14 +402,14 @@ test('the tab one is on stays in view when the window is made narrow', async () 
   vi.restoreAllMocks()
 })
 
-test('support that was asked for is shown, with each look', async () => {
+test('support that was asked for is shown, with each view', async () => {
   given()
   const at = '2026-11-21T14:00:00Z'
   const views = [{ at, by: 'mira@acme.example', what: 'status' }]
   const request = { id: 'r1', provider_name: 'Acme', created_at: at, expires_at: '2126-11-21T14:00:00Z', messages: [] }
   answer('get', 'services/s1/support/', listOf([{ ...request, is_open: true, shows_logs: false, views }]))
   renderAt('/o/tern/services/s1')
-  expect(await screen.findByText(/^1 look\b/)).toBeVisible()
+  expect(await screen.findByText(/^1 view\b/)).toBeVisible()
   expect(screen.queryByRole('button', { name: 'Ask for support' })).not.toBeInTheDocument()
 })
 
@@ -454,7 +454,7 @@ describe('connect', () => {
     const { user } = renderAt('/o/tern/services/s1/connect')
     expect(await screen.findByText('anywhere connect orders --exec kcat')).toBeInTheDocument()
     const titles = screen.getAllByRole('heading', { level: 2 }).map((title) => title.textContent)
-    expect(titles.indexOf(serviceTexts.ownMachine)).toBe(titles.indexOf('Addresses') - 1)
+    expect(titles.indexOf(serviceTexts.localAccess)).toBe(titles.indexOf('Addresses') - 1)
     await user.click(screen.getByRole('button', { name: 'Copy the command that forwards a port' }))
     await waitFor(async () => expect(await navigator.clipboard.readText()).toBe('anywhere connect orders --forward'))
   })
@@ -511,19 +511,19 @@ describe('connect', () => {
     answer(
       'post',
       'services/s1/connect/reveal/',
-      problem('cluster.unreachable', 'prod-eu does not answer', 'The credentials live there.'),
+      problem('cluster.unreachable', 'prod-eu is unreachable', 'The credentials live there.'),
       503,
     )
     const { user } = renderAt('/o/tern/services/s1/connect')
     await user.click(await screen.findByRole('button', { name: 'Show' }))
-    expect(await screen.findByRole('alert')).toHaveTextContent('prod-eu does not answer')
+    expect(await screen.findByRole('alert')).toHaveTextContent('prod-eu is unreachable')
   })
   test('a viewer is told who can see them', async () => {
     asViewer()
     given()
     renderAt('/o/tern/services/s1/connect')
     expect(await screen.findByText(serviceTexts.whoSeesCredentials)).toBeInTheDocument()
-    expect(screen.queryByText(serviceTexts.ownMachine)).not.toBeInTheDocument()
+    expect(screen.queryByText(serviceTexts.localAccess)).not.toBeInTheDocument()
   })
 })
 
@@ -964,7 +964,7 @@ describe('the web pages of a service', () => {
       await screen.findByText(`${serviceTexts.gatewayHosts(['*.test'])} ${serviceTexts.gatewayCertificate}`),
     ).toBeVisible()
     expect(screen.queryByLabelText('Certificate')).toBeNull()
-    await user.selectOptions(screen.getByLabelText('Through'), 'An Ingress')
+    await user.selectOptions(screen.getByLabelText('Expose via'), 'An Ingress')
     await screen.findByRole('option', { name: 'Issued by letsencrypt' })
     await user.selectOptions(screen.getByLabelText('Certificate'), 'Issued by letsencrypt')
     await user.click(screen.getByRole('button', { name: 'Continue' }))

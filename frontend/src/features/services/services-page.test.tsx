@@ -154,7 +154,7 @@ describe('several services', () => {
       409,
     )
     const { user } = renderAt('/o/tern/services')
-    await user.click(await screen.findByRole('checkbox', { name: 'Select all that are shown' }))
+    await user.click(await screen.findByRole('checkbox', { name: 'Select all shown' }))
     expect(screen.getByText(serviceTexts.selected(2))).toBeInTheDocument()
     await user.click(screen.getByRole('button', { name: 'Uninstall' }))
     const dialog = await screen.findByRole('dialog', { name: 'Uninstall 2 services?' })
@@ -197,10 +197,10 @@ describe('several services', () => {
       202,
     )
     const { user } = renderAt('/o/tern/services')
-    await user.click(await screen.findByRole('checkbox', { name: 'Select all that are shown' }))
+    await user.click(await screen.findByRole('checkbox', { name: 'Select all shown' }))
     await user.click(screen.getByRole('button', { name: 'Retry' }))
     const dialog = await screen.findByRole('dialog', { name: 'Retry 1 service?' })
-    expect(within(dialog).getByText(serviceTexts.leftOut(serviceTexts.busy))).toBeInTheDocument()
+    expect(within(dialog).getByText(serviceTexts.skipped(serviceTexts.busy))).toBeInTheDocument()
     await user.click(within(dialog).getByRole('button', { name: 'Retry 1 service' }))
     await waitFor(() => expect(retried).toHaveLength(1))
     expect(retried[0]?.headers.get('If-Match')).toBe('"4"')

@@ -7,12 +7,12 @@ import { CodeBlock } from '../../components/code-block'
 import { Icon } from '../../components/icon'
 import { QueryView, SkeletonCard } from '../../components/states'
 import type { Schema } from '../../lib/form/fields'
-import { withDots } from '../../lib/form/masks'
+import { redactMasks } from '../../lib/form/masks'
 import { toYaml } from '../../lib/form/yaml'
 import { serviceValuesQuery } from '../../lib/service-values'
 import { useMayChange } from '../../lib/session'
 import { serviceQuery } from '../../lib/subjects'
-import { ownValues } from './rules/own-values'
+import { customValues } from './rules/custom-values'
 
 /** The form is large: it comes when somebody wants to change something. */
 const ChangeForm = lazy(() => import('./components/change-form').then((module) => ({ default: module.ChangeForm })))
@@ -35,7 +35,7 @@ export function ValuesPage(): ReactElement | null {
               <ChangeForm service={service} now={values} org={org} onCancel={close} />
             </Suspense>
           )
-        const own = toYaml(withDots(ownValues(values.values, values.schema as Schema)))
+        const own = toYaml(redactMasks(customValues(values.values, values.schema as Schema)))
         return (
           <>
             <section className="card" aria-labelledby="own">
@@ -77,7 +77,7 @@ export function ValuesPage(): ReactElement | null {
               <summary className="pad">
                 <Icon name="right" className="chev" />
                 <h2>Everything</h2>
-                <span className="faint small">defaults, plan and yours together; secrets are dots</span>
+                <span className="faint small">defaults, plan and yours together; secrets are masked</span>
               </summary>
               <div className="pad" style={{ paddingTop: 0 }}>
                 <CodeBlock text={values.merged_yaml} label="all values" />

@@ -11,13 +11,13 @@ import { QueryView, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
 import { Moment, TextWithTimes } from '../../components/time'
 import { Verdict } from '../../components/verdict'
-import { doingSentence, isActive, operationTitle } from '../../lib/operations'
+import { isActive, operationTitle, progressSentence } from '../../lib/operations'
 import { referenceOf } from '../../lib/packages'
 import { useMayChange } from '../../lib/session'
 import { stackQuery } from '../../lib/subjects'
 import { ChangeDialog } from './components/change-dialog'
 import { UninstallStackDialog } from './components/uninstall-dialog'
-import { absence, boundTo, desiredText, seen } from './rules/stack'
+import { absenceLabel, boundTo, desiredText, healthView } from './rules/stack'
 import { stackTexts } from './rules/texts'
 
 function Notes({ stack, org }: { stack: Stack; org: string }): ReactElement | null {
@@ -29,7 +29,7 @@ function Notes({ stack, org }: { stack: Stack; org: string }): ReactElement | nu
           <p>
             <b>{stackTexts.uninstalled}</b>
           </p>
-          <p className="dim">Data that was kept is found again when the same stack is installed under this name.</p>
+          <p className="dim">Kept data is reused when the same stack is installed under this name.</p>
         </div>
       </section>
     )
@@ -63,7 +63,7 @@ function Notes({ stack, org }: { stack: Stack; org: string }): ReactElement | nu
 }
 
 function Facts({ stack }: { stack: Stack }): ReactElement {
-  const view = seen(stack)
+  const view = healthView(stack)
   return (
     <section className="facts" aria-label="Requested, in progress and current state">
       <div>
@@ -76,7 +76,7 @@ function Facts({ stack }: { stack: Stack }): ReactElement {
       <div>
         <h2>In progress</h2>
         <p className="big">
-          {isActive(stack.operation) && stack.operation ? doingSentence(stack.operation) : 'Nothing'}
+          {isActive(stack.operation) && stack.operation ? progressSentence(stack.operation) : 'Nothing'}
         </p>
       </div>
       <div className={`seen v-${view.verdict}`}>
@@ -117,7 +117,7 @@ function Row({ stack, member, org }: { stack: Stack; member: StackMember; org: s
         {member.state === 'present' ? (
           <Verdict verdict={member.verdict} />
         ) : (
-          <span className="dim">{absence(member)}</span>
+          <span className="dim">{absenceLabel(member)}</span>
         )}
         {member.state === 'present' && member.reason && member.verdict !== 'healthy' && (
           <div className="small dim break">
@@ -218,7 +218,7 @@ function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
       <section className="card" aria-labelledby="members-head">
         <header>
           <h2 id="members-head">Services</h2>
-          <span className="faint small">each can also be changed by itself</span>
+          <span className="faint small">each can also be changed individually</span>
         </header>
         {stack.members.length === 0 ? (
           <p className="pad dim">It has no services.</p>

@@ -7,7 +7,7 @@ import { VerdictIcon } from '../../components/icon'
 import { Meter } from '../../components/meter'
 import { PageHead } from '../../components/page'
 import { QueryView, SkeletonCard } from '../../components/states'
-import { Ago, Since, TextWithTimes } from '../../components/time'
+import { Since, TextWithTimes, TimeAgo } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { bytes, count } from '../../lib/format'
 import { useLastError } from '../../lib/last-error'
@@ -63,7 +63,7 @@ function Processes({ processes }: Pick<PortalStatus, 'processes'>): ReactElement
             <th>Process</th>
             <th>State</th>
             <th>Version</th>
-            <th>Last sign of life</th>
+            <th>Last heartbeat</th>
           </tr>
         </thead>
         <tbody>
@@ -74,8 +74,8 @@ function Processes({ processes }: Pick<PortalStatus, 'processes'>): ReactElement
                 <Verdict verdict={is_alive ? 'healthy' : 'failed'}>{is_alive ? 'Running' : 'Missing'}</Verdict>
               </td>
               <td data-l="Version">{version || 'older'}</td>
-              <td data-l="Last sign of life">
-                <Ago at={seen_at} />
+              <td data-l="Last heartbeat">
+                <TimeAgo at={seen_at} />
               </td>
             </tr>
           ))}
@@ -93,7 +93,7 @@ function Operations({ queue }: Pick<PortalStatus, 'queue'>): ReactElement {
           {queue.running} running, {queue.waiting} waiting
           {queue.oldest_since && (
             <>
-              , the first <Since at={queue.oldest_since} />
+              , the oldest <Since at={queue.oldest_since} />
             </>
           )}
         </p>
@@ -118,11 +118,11 @@ type Watched = PortalStatus['clusters'][number]
 
 function watchState(cluster: Watched): ReactElement {
   if (cluster.is_late) return <Verdict verdict="degraded">Check overdue</Verdict>
-  if (cluster.reachable === null) return <Verdict verdict="progressing">Not seen yet</Verdict>
+  if (cluster.reachable === null) return <Verdict verdict="progressing">Not checked yet</Verdict>
   return cluster.reachable ? (
     <Verdict verdict="healthy">Connected</Verdict>
   ) : (
-    <Verdict verdict="unknown">Does not answer</Verdict>
+    <Verdict verdict="unknown">Unreachable</Verdict>
   )
 }
 
@@ -138,7 +138,7 @@ function Clusters({ clusters, clusters_count }: Pick<PortalStatus, 'clusters' | 
               <th>Cluster</th>
               <th>Organization</th>
               <th>State</th>
-              <th>Looked at</th>
+              <th>Last checked</th>
             </tr>
           </thead>
           <tbody>
@@ -154,7 +154,7 @@ function Clusters({ clusters, clusters_count }: Pick<PortalStatus, 'clusters' | 
                 </td>
                 <td data-l="Organization">{cluster.organization || '–'}</td>
                 <td data-l="State">{watchState(cluster)}</td>
-                <td data-l="Looked at">{cluster.checked_at ? <Ago at={cluster.checked_at} /> : 'not yet'}</td>
+                <td data-l="Last checked">{cluster.checked_at ? <TimeAgo at={cluster.checked_at} /> : 'not yet'}</td>
               </tr>
             ))}
           </tbody>
@@ -181,13 +181,13 @@ function Storage({ database, disk }: Pick<PortalStatus, 'database' | 'disk'>): R
           warnAt={0.8}
         />
         <Meter
-          label="Disk of the data folder"
+          label="Data folder disk"
           text={`${bytes(disk.free)} of ${bytes(disk.size)} free`}
           part={disk.size - disk.free}
           of={disk.size}
           warnAt={0.9}
         />
-        <p>The database has {bytes(database.size)}. Its largest tables:</p>
+        <p>The database size is {bytes(database.size)}. Its largest tables:</p>
         <dl className="kv">
           {database.tables.map(({ name, size, rows }) => (
             <div key={name} style={{ display: 'contents' }}>
@@ -205,7 +205,7 @@ function Storage({ database, disk }: Pick<PortalStatus, 'database' | 'disk'>): R
 
 function Messages({ notices }: Pick<PortalStatus, 'notices'>): ReactElement {
   return (
-    <Card id="messages" title="Messages about alerts">
+    <Card id="messages" title="Alert notifications">
       <div className="pad stack">
         <p>
           {count(notices.waiting, 'message')} waiting
@@ -233,7 +233,7 @@ export function StatusPage(): ReactElement {
     <>
       <PageHead
         title={statusTexts.title}
-        lead={status.data ? `Anywhere ${status.data.version}` : 'Whether the portal itself runs.'}
+        lead={status.data ? `Anywhere ${status.data.version}` : 'The health of the portal itself.'}
       />
       <QueryView
         query={status}
@@ -251,7 +251,7 @@ export function StatusPage(): ReactElement {
               <p className="note v-unknown" role="status">
                 <VerdictIcon verdict="unknown" />
                 <span>
-                  The portal did not answer just now. This is its state from <Ago at={data.at} />.
+                  The portal did not respond. This is its state from <TimeAgo at={data.at} />.
                 </span>
               </p>
             ) : (

@@ -10,7 +10,7 @@ import { CodeBlock } from '../../components/code-block'
 import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
-import { Ago, Moment, TextWithTimes } from '../../components/time'
+import { Moment, TextWithTimes, TimeAgo } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { providerSupportQuery, shownLogsQuery, shownServiceQuery, useMessage } from './api/support'
 import { Conversation } from './components/conversation'
@@ -72,10 +72,10 @@ function Request({ provider, request }: { provider: string; request: SupportRequ
           {request.package_title} {request.version}
         </h2>
         <span className="faint small">
-          {request.organization_name}, asked <Ago at={request.created_at} />
+          {request.organization_name}, asked <TimeAgo at={request.created_at} />
           {request.is_open ? (
             <>
-              , shown until <Moment at={request.expires_at} />
+              , access until <Moment at={request.expires_at} />
             </>
           ) : (
             ', ended'
@@ -87,14 +87,14 @@ function Request({ provider, request }: { provider: string; request: SupportRequ
         {request.is_open && (
           <div className="row">
             <Button small busy={status.isFetching} onClick={() => void status.refetch()}>
-              {status.data ? 'Look again' : 'Look at the service'}
+              {status.data ? 'Refresh' : 'View the service'}
             </Button>
             {request.shows_logs && (
               <Button small busy={logs.isFetching} onClick={() => void logs.refetch()}>
-                Read the logs
+                View the logs
               </Button>
             )}
-            <span className="small dim">{request.organization_name} sees each look.</span>
+            <span className="small dim">{request.organization_name} sees each access.</span>
           </div>
         )}
         {refused ? <ProblemPanel problem={asProblem(refused)} alert /> : null}
@@ -120,7 +120,7 @@ export function SupportPage(): ReactElement {
       <PageHead
         title="Support requests"
         crumbs={[{ label: 'Packages', link: { to: '/p/$provider/packages', params: { provider } } }]}
-        lead="Services that their organizations show to you for a limited time."
+        lead="Services that their organizations have given you temporary access to."
       />
       <QueryView
         query={query}
@@ -129,8 +129,8 @@ export function SupportPage(): ReactElement {
         isEmpty={(rows) => rows.length === 0}
         empty={
           <section className="card">
-            <Empty title="Nobody asks for support">
-              People ask from the page of their service. Alerts tell your organization of it.
+            <Empty title="No support requests">
+              People request support from their service’s page. Your organization gets an alert.
             </Empty>
           </section>
         }

@@ -29,7 +29,7 @@ export function ProviderUsagePage(): ReactElement {
       <PageHead
         title="Usage and prices"
         crumbs={[{ label: 'Packages', link: { to: '/p/$provider/packages', params: { provider } } }]}
-        lead="What organizations used of your packages, without practice clusters. Months begin and end in UTC."
+        lead="Usage of your packages by organization, excluding practice clusters. Months start and end in UTC."
         acts={
           query.data && (
             <MonthChoice
@@ -50,7 +50,7 @@ export function ProviderUsagePage(): ReactElement {
         isEmpty={(found) => found.lines.length === 0}
         empty={
           <section className="card">
-            <Empty title={`Nobody used your packages in ${monthName(query.data?.month ?? '2026-01')}`}>
+            <Empty title={`No usage of your packages in ${monthName(query.data?.month ?? '2026-01')}`}>
               An install on a real cluster appears here after a minute.
             </Empty>
           </section>

@@ -50,7 +50,7 @@ test('a provider sees organizations and sets a price', async () => {
   const { user } = renderAt('/p/acme/usage')
   expect(await screen.findByText(usageTexts.keptData)).toBeVisible()
   await user.click(await screen.findByRole('button', { name: 'Set a price' }))
-  await user.type(await screen.findByLabelText('An hour of the plan'), '0,25')
+  await user.type(await screen.findByLabelText('Per plan hour'), '0,25')
   await user.click(screen.getByRole('button', { name: 'Set the price' }))
   await waitFor(() => expect(sent).toHaveLength(1))
   expect(sent[0]?.body).toMatchObject({ per_hour: '0.25', currency: 'EUR' })

@@ -45,7 +45,7 @@ export function UsagePage(): ReactElement {
     <>
       <PageHead
         title="Usage"
-        lead="What your services reserve on their clusters, by the minute. Months begin and end in UTC."
+        lead="What your services reserve on their clusters, by the minute. Months start and end in UTC."
         acts={
           query.data && (
             <MonthChoice

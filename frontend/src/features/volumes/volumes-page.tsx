@@ -10,7 +10,7 @@ import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { Empty, Loading, SkeletonCard } from '../../components/states'
 import { TableHead } from '../../components/table-head'
-import { Ago, Moment } from '../../components/time'
+import { Moment, TimeAgo } from '../../components/time'
 import { useFollow } from '../../lib/follow'
 import { sizeText } from '../../lib/format'
 import { useLastError } from '../../lib/last-error'
@@ -63,11 +63,11 @@ function Row({
       <td data-l="Size" className="num">
         {sizeText(volume.size) || 'unknown'}
       </td>
-      <td data-l="Made">{volume.made_at ? <Moment at={volume.made_at} /> : 'unknown'}</td>
+      <td data-l="Created">{volume.made_at ? <Moment at={volume.made_at} /> : 'unknown'}</td>
       <td data-l="Kept since">
-        <Ago at={volume.kept_since} />
+        <TimeAgo at={volume.kept_since} />
       </td>
-      <td data-l="Where">
+      <td data-l="Location">
         {volume.cluster.name} <small className="dim break">{volume.namespace}</small>
       </td>
       <td className="right">
@@ -93,7 +93,7 @@ export function VolumesPage(): ReactElement {
       <PageHead
         title="Kept volumes"
         crumbs={[{ label: 'Services', link: { to: '/o/$org/services', params: { org } } }]}
-        lead="Data of services that were uninstalled. Installing the same package under the old name finds it again."
+        lead="Data of services that were uninstalled. Installing the same package under the old name reuses it."
       />
       {error !== null && !query.data && <ProblemPanel problem={error} onRetry={() => void query.refetch()} />}
       {query.isPending && error === null && (
@@ -111,7 +111,7 @@ export function VolumesPage(): ReactElement {
       {volumes.length > 0 && (
         <section className="card">
           <table className="flat">
-            <TableHead columns={['Volume', 'Service', 'Size', 'Made', 'Kept since', 'Where']} />
+            <TableHead columns={['Volume', 'Service', 'Size', 'Created', 'Kept since', 'Location']} />
             <tbody>
               {volumes.map((volume) => (
                 <Row

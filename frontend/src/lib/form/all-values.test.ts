@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { otherValues, searched } from './all-values'
+import { filterFields, otherValues } from './all-values'
 
 const schema = {
   'x-all-values': true,
@@ -21,7 +21,7 @@ describe('all values of a chart', () => {
   })
   it('are found by all words of a search, by name first, and stay while they are changed', () => {
     const found = otherValues(schema)
-    const paths = (search: string) => searched(found, search, (path) => path === 'token').map((field) => field.path)
+    const paths = (search: string) => filterFields(found, search, (path) => path === 'token').map((field) => field.path)
     expect(paths('first seconds')).toEqual(['probe.delay'])
     expect(paths('delay nothing')).toEqual([])
     expect(paths('')).toEqual(['token'])

@@ -37,7 +37,7 @@ export function otherValues(root: Schema, secrets: string[] = []): FormField[] {
 }
 
 /** Those that have every word of the search; without one, those that a person has changed. */
-export function searched(fields: FormField[], search: string, isChanged: (path: string) => boolean): FormField[] {
+export function filterFields(fields: FormField[], search: string, isChanged: (path: string) => boolean): FormField[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean)
   if (words.length === 0) return fields.filter((field) => isChanged(field.path))
   const matches = (text: string) => words.every((word) => text.toLowerCase().includes(word))

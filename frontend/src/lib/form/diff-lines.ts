@@ -1,6 +1,6 @@
 /** What differs from a base, as lines of YAML with "+", "-" and unchanged parents between. */
 import type { Json, Values } from '../../api/types'
-import { isSecretPlace } from './secrets'
+import { isSecretPath } from './secrets'
 import { isTree, sameJson } from './values'
 import { yamlOf } from './yaml'
 
@@ -26,7 +26,7 @@ export function diffLines(base: Values, user: Values, secrets: string[] = [], in
       continue
     }
     if (value !== null && sameJson(before, value)) continue
-    const secret = isSecretPlace(path, secrets)
+    const secret = isSecretPath(path, secrets)
     if (before !== undefined) result.push(...lines('-', indent, key, secret && before !== '' ? hidden : before))
     if (value !== null) result.push(...lines('+', indent, key, secret ? hidden : value))
   }

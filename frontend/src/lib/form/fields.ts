@@ -1,6 +1,6 @@
 /** From a curated schema to the fields of a form: only what has `x-form` is shown. */
 import type { Json, Values } from '../../api/types'
-import { shownIn, unitToAsk } from './quantity'
+import { amountInUnit, inputUnit } from './quantity'
 import { getPath, isTree, sameJson } from './values'
 
 export type Widget =
@@ -202,8 +202,8 @@ export function valueText(value: Json | undefined, field: FormField): string {
   if (value === undefined || value === null || value === '') return ''
   if (typeof value === 'boolean') return value ? field.title : ''
   if (Array.isArray(value) || isTree(value)) return ''
-  const unit = unitToAsk(value, field.form.unit)
-  const amount = unit ? shownIn(value, unit) : null
+  const unit = inputUnit(value, field.form.unit)
+  const amount = unit ? amountInUnit(value, unit) : null
   if (unit && amount !== null) return `${amount} ${amount === 1 ? unit.replace(/^cores$/, 'core') : unit}`
   return String(value).replace(/^([\d.]+)(Ki|Mi|Gi|Ti)$/, '$1 $2B')
 }

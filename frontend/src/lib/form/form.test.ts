@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import type { Values } from '../../api/types'
 import { diffLines } from './diff-lines'
 import { fieldsOf, groupSummary, groupsOf, isShown, titleFromKey } from './fields'
-import { dotsAt, hideSecrets, showSecrets, withoutSecrets } from './masks'
+import { hideSecrets, redactPaths, showSecrets, withoutSecrets } from './masks'
 import { patternSentence } from './pattern'
-import { shownIn, toQuantity, unitToAsk } from './quantity'
-import { replaceSecrets, takeSecrets, withSecrets } from './secrets'
+import { amountInUnit, inputUnit, toQuantity } from './quantity'
+import { extractSecrets, replaceSecrets, withSecrets } from './secrets'
 import { formTexts } from './texts'
 import { errorsAt, validateValues } from './validate'
 import { difference, getPath, leafPaths, mergeValues, prune, setPath, unsetPath } from './values'
@@ -143,7 +143,7 @@ describe('quantities', () => {
     [4, undefined, 4],
     ['many', 'GiB', null],
   ])('%s in %s is %s', (value, unit, shown) => {
-    expect(shownIn(value, unit as string | undefined)).toBe(shown)
+    expect(amountInUnit(value, unit as string | undefined)).toBe(shown)
   })
   test.each([
     [5, 'GiB', '5Gi'],
@@ -161,7 +161,7 @@ test.each([
   ['', 'GiB', 'GiB'],
   ['100m', 'cores', 'cores'],
 ])('%s is asked for in %s as %s', (base, unit, asked) => {
-  expect(unitToAsk(base, unit)).toBe(asked)
+  expect(inputUnit(base, unit)).toBe(asked)
 })
 
 describe('validation', () => {
@@ -247,7 +247,7 @@ describe('difference as text', () => {
 
 describe('secrets', () => {
   test('they are taken out of the tree and put back on submit', () => {
-    const taken = takeSecrets({ auth: { database: 'shop', password: 'geheim' } }, ['auth.password'])
+    const taken = extractSecrets({ auth: { database: 'shop', password: 'geheim' } }, ['auth.password'])
     expect(taken).toEqual({ values: { auth: { database: 'shop' } }, secrets: { 'auth.password': 'geheim' } })
     expect(withSecrets(taken.values, taken.secrets)).toEqual({ auth: { database: 'shop', password: 'geheim' } })
   })
@@ -259,7 +259,7 @@ describe('secrets', () => {
       ],
       auth: { password: 'x' },
     }
-    expect(dotsAt(values, ['users.*.key', 'auth.password', 'no.such'])).toEqual({
+    expect(redactPaths(values, ['users.*.key', 'auth.password', 'no.such'])).toEqual({
       users: [
         { name: 'a', key: '••••••' },
         { name: 'b', key: '' },
@@ -268,9 +268,9 @@ describe('secrets', () => {
     })
   })
   test('dots that stand for a kept secret are not sent', () => {
-    expect(takeSecrets({ auth: { password: '••••' } }, ['auth.password'])).toEqual({ values: {}, secrets: {} })
+    expect(extractSecrets({ auth: { password: '••••' } }, ['auth.password'])).toEqual({ values: {}, secrets: {} })
     const written = { auth: { user: 'ada', password: { value: 'geheim', length: 6 } } }
-    const taken = takeSecrets(written, ['auth.password'])
+    const taken = extractSecrets(written, ['auth.password'])
     expect(taken).toEqual({
       values: { auth: { user: 'ada', password: { length: 6 } } },
       secrets: { 'auth.password.value': 'geheim' },

@@ -23,7 +23,7 @@ const dots = '••••••'
 const isEmpty = (value: Json) => value === null || value === ''
 
 /** The values with dots at these places; `*` in a path stands for every entry. */
-export function dotsAt(values: Values, paths: string[]): Values {
+export function redactPaths(values: Values, paths: string[]): Values {
   return replacedAt(values, paths, (value) => (isEmpty(value) ? value : dots))
 }
 
@@ -72,11 +72,11 @@ function replaced(value: Json, keys: string[], replace: Replace): Json | undefin
 }
 
 /** The same values with each mark as dots, for showing. */
-export function withDots(values: Values): Values {
+export function redactMasks(values: Values): Values {
   return Object.fromEntries(
     Object.entries(values).map(([key, value]): [string, Json] => {
       if (isMask(value)) return [key, '••••']
-      if (typeof value === 'object' && value !== null && !Array.isArray(value)) return [key, withDots(value)]
+      if (typeof value === 'object' && value !== null && !Array.isArray(value)) return [key, redactMasks(value)]
       return [key, value]
     }),
   )

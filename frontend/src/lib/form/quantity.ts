@@ -24,7 +24,7 @@ export function quantity(value: unknown): number | null {
 }
 
 /** The number to show for a quantity in `unit`: "512Mi" in GiB is 0.5. Null when it is not one. */
-export function shownIn(value: unknown, unit: string | undefined): number | null {
+export function amountInUnit(value: unknown, unit: string | undefined): number | null {
   const amount = quantity(value)
   if (amount === null) return null
   const factor = factors[suffixes[unit ?? ''] ?? ''] ?? 1
@@ -47,7 +47,7 @@ export function toQuantity(shown: number, unit: string | undefined): string {
  * The unit to ask in: amounts that begin below 1 GiB are asked for in MiB. It follows the base value, so it stays while
  * one types.
  */
-export function unitToAsk(base: unknown, unit: string | undefined): string | undefined {
+export function inputUnit(base: unknown, unit: string | undefined): string | undefined {
   const amount = quantity(base)
   return unit === 'GiB' && amount !== null && amount > 0 && amount < 2 ** 30 ? 'MiB' : unit
 }

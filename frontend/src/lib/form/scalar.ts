@@ -19,7 +19,7 @@ export function plainScalar(text: string): Scalar {
   const word = words.get(text)
   if (word !== undefined) return word
   if (!/^[-+.0-9]/.test(text)) return text
-  if (notFinite.test(text)) throw new Error(`${text} is not a number that a chart can be given.`)
+  if (notFinite.test(text)) throw new Error(`${text} is not a valid number for a chart.`)
   const plain = text.startsWith('.') ? text.replace(/(?<=[0-9])_(?=[0-9])/g, '') : text.replaceAll('_', '')
   for (const [pattern, base] of integers) {
     const found = pattern.exec(plain)

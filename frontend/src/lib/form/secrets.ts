@@ -10,7 +10,7 @@ export type SecretValues = Record<string, string>
  * Some charts take a map at such a place, as in `password: {value: …}`: each text in it is a secret. What is no text
  * stays in the tree, where the portal says what is wrong with it.
  */
-export function takeSecrets(values: Values, paths: string[]): { values: Values; secrets: SecretValues } {
+export function extractSecrets(values: Values, paths: string[]): { values: Values; secrets: SecretValues } {
   let rest = values
   const secrets: SecretValues = {}
   for (const path of paths) {
@@ -26,13 +26,13 @@ export function takeSecrets(values: Values, paths: string[]): { values: Values; 
 }
 
 /** Whether a value is one of the secrets, or stands inside of a map that is one. */
-export const isSecretPlace = (place: string, paths: string[]): boolean =>
+export const isSecretPath = (place: string, paths: string[]): boolean =>
   paths.some((path) => place === path || place.startsWith(`${path}.`))
 
 /** The secrets with those that were typed now; they take the place of all that stood at the same paths before. */
 export function replaceSecrets(before: SecretValues, typed: SecretValues, paths: string[]): SecretValues {
-  const renewed = paths.filter((path) => Object.keys(typed).some((place) => isSecretPlace(place, [path])))
-  const kept = Object.entries(before).filter(([place]) => !isSecretPlace(place, renewed))
+  const renewed = paths.filter((path) => Object.keys(typed).some((place) => isSecretPath(place, [path])))
+  const kept = Object.entries(before).filter(([place]) => !isSecretPath(place, renewed))
   return { ...Object.fromEntries(kept), ...typed }
 }
 

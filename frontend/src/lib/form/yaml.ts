@@ -64,7 +64,7 @@ class Reader {
       }
       const name = this.scalar(isAlias(key) ? key.resolve(this.document) : key)
       if (name === null || isMap(key) || isSeq(key))
-        throw new Unreadable('A key must be text or a number.', key as Node)
+        throw new Unreadable('A key must be a string or a number.', key as Node)
       const text = String(name)
       if (given.has(text)) throw new Unreadable(formTexts.twice(text), key as Node)
       given.add(text)
@@ -86,7 +86,7 @@ class Reader {
     const text = typeof node.value === 'string' ? node.value : (node.source ?? '')
     const [start = 0, end = 0] = node.range ?? []
     if (node.type === 'QUOTE_DOUBLE' && /(?<!\\)(\\\\)*\\u[dD][89a-fA-F]/.test(this.source.slice(start, end))) {
-      throw new Unreadable('Half a character is written as \\u…. Write the character itself.', node)
+      throw new Unreadable('An unpaired surrogate is written as \\u…. Write the character itself.', node)
     }
     if (text.includes('\0')) throw new Unreadable('There is a NUL character.', node)
     const tag = node.tag?.replace('tag:yaml.org,2002:', '')
@@ -132,13 +132,13 @@ export function parseYaml(text: string, texts: string[] = []): Parsed {
     try {
       const found = new Reader(document, text, texts).value(document.contents)
       if (found !== null && !isTree(found))
-        throw new Unreadable('Write names with values, such as "replicas: 3".', document.contents)
+        throw new Unreadable('Write key-value pairs, such as "replicas: 3".', document.contents)
       values = overlay(values, found ?? {})
     } catch (error) {
       if (error instanceof RangeError)
         return {
           ok: false,
-          errors: [{ line: 1, message: 'A reference stands in itself, or the text is nested too deeply.' }],
+          errors: [{ line: 1, message: 'An alias refers to itself, or the YAML is nested too deeply.' }],
         }
       if (!(error instanceof Unreadable)) throw error
       return {

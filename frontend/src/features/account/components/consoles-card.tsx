@@ -48,7 +48,7 @@ export function ConsolesCard({ org }: { org: string }): ReactElement | null {
             ))}
           </select>
           <span className="help" id={`${id}-help`}>
-            In a console one can read and change all data of a service. Open ones of others are closed.
+            A console gives full access to a service’s data. Open consoles of anyone who loses access are closed.
           </span>
         </div>
         {change.error ? <ProblemPanel problem={change.error} alert /> : null}

@@ -7,7 +7,7 @@ import { CopyButton } from '../../../components/copy-button'
 import { ConfirmDialog } from '../../../components/dialog'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { TableHead } from '../../../components/table-head'
-import { Ago } from '../../../components/time'
+import { TimeAgo } from '../../../components/time'
 import { useRole } from '../../../lib/session'
 import { invitedQuery } from '../api/invitations'
 import { useMembers } from '../api/members'
@@ -36,7 +36,7 @@ export function InvitedCard({ org }: { org: string }): ReactElement | null {
               <td data-l="Role">{invitation.role}</td>
               <td data-l="Invited">
                 <span>
-                  <Ago at={invitation.invited_at} />
+                  <TimeAgo at={invitation.invited_at} />
                   {invitation.invited_by && <span className="small dim"> by {invitation.invited_by}</span>}
                 </span>
               </td>

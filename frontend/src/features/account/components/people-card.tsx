@@ -40,8 +40,8 @@ function AddPerson({ org, onClose }: { org: string; onClose: () => void }): Reac
         }
       >
         <p>
-          They are a member once they accept. They find the invitation when they sign in; you can also send them the
-          address:
+          They become a member once they accept. They see the invitation when they sign in; you can also send them the
+          link:
         </p>
         <div className="row">
           <code className="break">{add.data.link}</code>
@@ -94,12 +94,12 @@ function AddPerson({ org, onClose }: { org: string; onClose: () => void }): Reac
         {needsAccount && (
           <>
             <p className="dim small">
-              Nobody has an account with this address yet. Choose a first password and hand it over; they change it
+              Nobody has an account with this address yet. Set an initial password and send it to them; they change it
               under Account.
             </p>
             <Field label="Name" name="name" maxLength={120} />
             <Field
-              label="First password"
+              label="Initial password"
               name="password"
               type="password"
               autoComplete="new-password"

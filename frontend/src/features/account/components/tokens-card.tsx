@@ -12,7 +12,7 @@ import { VerdictIcon } from '../../../components/icon'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { QueryView, Skeleton } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
-import { Ago, Moment } from '../../../components/time'
+import { Moment, TimeAgo } from '../../../components/time'
 import { tokensQuery, useCreateToken, useRevokeToken } from '../api/tokens'
 import { accountTexts } from '../rules/texts'
 
@@ -128,7 +128,7 @@ export function TokensCard(): ReactElement {
                   <td data-l="Created">
                     <Moment at={token.created_at} />
                   </td>
-                  <td data-l="Last used">{token.last_used_at ? <Ago at={token.last_used_at} /> : 'never'}</td>
+                  <td data-l="Last used">{token.last_used_at ? <TimeAgo at={token.last_used_at} /> : 'never'}</td>
                   <td data-l="Expires">{token.expires_at ? <Moment at={token.expires_at} /> : 'never'}</td>
                   <td className="right">
                     <Button

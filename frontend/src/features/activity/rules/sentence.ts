@@ -1,7 +1,7 @@
 /** An audit entry as words: "installed orders-db". */
 import type { AuditEntry } from '../../../api/types'
 import type { IconName } from '../../../components/icon'
-import { capital } from '../../../lib/format'
+import { capitalize } from '../../../lib/format'
 import { summaryDetail } from '../../../lib/summary'
 import { actionTexts, activityTexts } from './texts'
 
@@ -10,7 +10,7 @@ import { actionTexts, activityTexts } from './texts'
  * code.
  */
 export function actionText(action: string): string {
-  return actionTexts[action] ?? capital((action.split('.').at(-1) ?? action).replaceAll('_', ' '))
+  return actionTexts[action] ?? capitalize((action.split('.').at(-1) ?? action).replaceAll('_', ' '))
 }
 
 /** Who did it: the email, or the portal itself. */

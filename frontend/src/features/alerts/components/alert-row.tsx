@@ -9,7 +9,7 @@ import { Since, TextWithTimes, Until } from '../../../components/time'
 import { toast } from '../../../components/toasts'
 import { useAlertActions } from '../../../lib/alerts'
 import { severityLabels, severityVerdict } from '../../../lib/severities'
-import { mutableOf } from '../rules/alert'
+import { muteSubjectOf } from '../rules/alert'
 import { alertTexts } from '../rules/texts'
 import { MuteMenu } from './mute-menu'
 import { NoticesLine } from './notices-line'
@@ -37,7 +37,7 @@ function Affected({ alert, org }: { alert: Alert; org: string }): ReactElement |
 
 function Acts({ alert, org }: { alert: Alert; org: string }): ReactElement {
   const { acknowledge } = useAlertActions(org)
-  const about = mutableOf(alert)
+  const about = muteSubjectOf(alert)
   const set = (acknowledged: boolean) =>
     acknowledge.mutate(
       { id: alert.id, acknowledged },
@@ -49,17 +49,17 @@ function Acts({ alert, org }: { alert: Alert; org: string }): ReactElement {
         <Button
           small
           busy={acknowledge.isPending}
-          aria-label={`Undo acknowledge: ${alert.title}`}
+          aria-label={`Unacknowledge: ${alert.title}`}
           onClick={() => set(false)}
         >
-          Undo acknowledge
+          Unacknowledge
         </Button>
       ) : (
         <Button
           small
           busy={acknowledge.isPending}
           aria-label={`Acknowledge ${alert.title}`}
-          title="Others see that you have acknowledged it, and reminders end."
+          title="Others see that you have acknowledged it, and reminders stop."
           onClick={() => set(true)}
         >
           Acknowledge
@@ -109,7 +109,7 @@ export function AlertRow({ alert, org, mayAct }: { alert: Alert; org: string; ma
                 </span>
               </span>
             )}
-            {alert.unsteady && <span className="tag warn">Comes and goes</span>}
+            {alert.unsteady && <span className="tag warn">Flapping</span>}
           </p>
         )}
       </div>

@@ -26,11 +26,11 @@ export function AlertmanagerCard({ org }: { org: string }): ReactElement {
       </summary>
       <div className="stack">
         <p>
-          Add this receiver to <code>alertmanager.yml</code> and name it in a route. TOKEN is an{' '}
+          Add this receiver to <code>alertmanager.yml</code> and reference it in a route. TOKEN is an{' '}
           <Link to="/o/$org/account" params={{ org }}>
             API token
           </Link>{' '}
-          of yours.
+          of your account.
         </p>
         <CodeBlock text={configuration(window.location.origin, org)} label="receiver" />
       </div>

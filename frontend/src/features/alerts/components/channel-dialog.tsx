@@ -69,7 +69,7 @@ function NewSecret({ secret, onClose }: { secret: string; onClose: () => void })
         <p>Copy it now. It will not be shown again.</p>
       </div>
       <CodeBlock text={secret} label="signing secret" />
-      <p className="small dim">Your program checks with it that a message comes from this portal.</p>
+      <p className="small dim">Your endpoint uses it to verify that a message comes from this portal.</p>
     </Dialog>
   )
 }
@@ -141,7 +141,7 @@ function ChannelFields({
         name="name"
         maxLength={80}
         placeholder="On call"
-        help="Alerts say over which channel they were sent."
+        help="Alerts show which channel they were sent to."
         errors={errors.name}
         value={form.name}
         onChange={(event) => update({ name: event.target.value })}

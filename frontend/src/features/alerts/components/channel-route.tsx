@@ -95,10 +95,10 @@ function QuietHoursFields(props: { org: string; form: ChannelForm; errors?: stri
                 change({ quiet: { from: quiet.from, to: quiet.to, ...whose } })
               }}
             >
-              <optgroup label="That of a person">
+              <optgroup label="A person’s time zone">
                 {[...people].map((email) => (
                   <option key={email} value={email}>
-                    {email === me.email ? `Yours (${me.time_zone})` : `That of ${email}`}
+                    {email === me.email ? `Yours (${me.time_zone})` : `Time zone of ${email}`}
                   </option>
                 ))}
               </optgroup>
@@ -157,9 +157,7 @@ export function ChannelRoute({
             onChange={(chosen) => change({ labels: labelsOf(chosen) })}
           />
         </div>
-        <span className="help">
-          Choose none for the alerts of all. A service has to have every label that you choose.
-        </span>
+        <span className="help">Select none to receive all alerts. A service must have every selected label.</span>
       </div>
       <QuietHoursFields org={org} errors={errors['quiet_hours.person']} form={form} change={change} />
     </>

@@ -6,7 +6,7 @@ import { Button } from '../../../components/button'
 import { ConfirmDialog } from '../../../components/dialog'
 import { Menu } from '../../../components/menu'
 import { TableHead } from '../../../components/table-head'
-import { Ago, Since } from '../../../components/time'
+import { Since, TimeAgo } from '../../../components/time'
 import { toast } from '../../../components/toasts'
 import { Verdict } from '../../../components/verdict'
 import { useChannels } from '../api/channels'
@@ -31,7 +31,7 @@ function State({ channel }: { channel: Channel }): ReactElement {
   return (
     <Verdict verdict="healthy">
       <span>
-        Sent <Ago at={channel.last_delivered_at} />
+        Sent <TimeAgo at={channel.last_delivered_at} />
       </span>
     </Verdict>
   )
@@ -67,7 +67,7 @@ function ChannelRow({
           {address && ` · ${address}`}
         </div>
       </td>
-      <td data-l="Gets" className="break">
+      <td data-l="Receives" className="break">
         {routeText(channel)}
       </td>
       <td data-l="State">
@@ -125,7 +125,7 @@ export function ChannelTable({
   return (
     <section className="card" aria-label="Channels">
       <table className="flat">
-        <TableHead columns={['Channel', 'Gets', 'State']} />
+        <TableHead columns={['Channel', 'Receives', 'State']} />
         <tbody>
           {channels.map((channel) => (
             <ChannelRow
@@ -152,7 +152,7 @@ export function ChannelTable({
           }}
           onConfirm={() => remove.mutate(ending.id, { onSuccess: () => setEnding(null) })}
         >
-          <p>No alerts are sent over it any more. Its address and secrets are deleted.</p>
+          <p>Alerts are no longer sent to it. Its address and secrets are deleted.</p>
         </ConfirmDialog>
       )}
     </section>

@@ -9,9 +9,9 @@ import { Until } from '../../../components/time'
 import { toast } from '../../../components/toasts'
 import { useAlertActions } from '../../../lib/alerts'
 import { muteLengths } from '../../../lib/mutes'
-import type { Mutable } from '../rules/alert'
+import type { MuteSubject } from '../rules/alert'
 
-export function MuteMenu({ org, about }: { org: string; about: Mutable }): ReactElement {
+export function MuteMenu({ org, about }: { org: string; about: MuteSubject }): ReactElement {
   const { mute, unmute } = useAlertActions(org)
   const [choosing, setChoosing] = useState(false)
   const label = about.isCluster ? 'Mute cluster' : 'Mute'

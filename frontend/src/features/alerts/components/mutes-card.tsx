@@ -8,7 +8,7 @@ import { TableHead } from '../../../components/table-head'
 import { Until } from '../../../components/time'
 import { toast } from '../../../components/toasts'
 import { useAlertActions } from '../../../lib/alerts'
-import { mutedThings } from '../../../lib/mutes'
+import { muteScopeText } from '../../../lib/mutes'
 import { serviceQuery } from '../../../lib/subjects'
 
 /** The name of a service or cluster, as far as the page knows it. */
@@ -28,7 +28,7 @@ function MuteRow({
   const { unmute } = useAlertActions(org)
   const unknown = mute.service !== null && nameOf(mute.service) === undefined
   const service = useQuery({ ...serviceQuery(mute.service ?? ''), enabled: unknown }).data
-  const what = mutedThings(mute, (id) => nameOf(id) ?? (id === service?.id ? service.name : undefined))
+  const what = muteScopeText(mute, (id) => nameOf(id) ?? (id === service?.id ? service.name : undefined))
   return (
     <tr>
       <td className="break">
@@ -80,7 +80,7 @@ export function MutesCard({
         <span className="faint small">no messages are sent until then</span>
       </header>
       <table className="flat">
-        <TableHead columns={['What', 'Until', 'By']} />
+        <TableHead columns={['Scope', 'Until', 'By']} />
         <tbody>
           {mutes.map((mute) => (
             <MuteRow key={mute.id} org={org} mute={mute} mayAct={mayAct} nameOf={nameOf} />

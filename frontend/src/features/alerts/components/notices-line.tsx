@@ -27,7 +27,7 @@ export function NoticesLine({ id }: { id: string }): ReactElement {
   return (
     <p className="small notices">
       {/* The line keeps its height while it is read. */}
-      {data ? notices.length === 0 && 'Nobody was told.' : '\u00a0'}
+      {data ? notices.length === 0 && 'No notification was sent.' : '\u00a0'}
       {notices.map((notice, i) => (
         <Fragment key={notice.channel.id}>
           {i > 0 && ' · '}

@@ -17,7 +17,7 @@ export function ResolvedAlerts({ org, alerts, more }: { org: string; alerts: Ale
             <th>Alert</th>
             <th>Severity</th>
             <th>Started</th>
-            <th>Lasted</th>
+            <th>Duration</th>
           </tr>
         </thead>
         <tbody>
@@ -38,7 +38,7 @@ export function ResolvedAlerts({ org, alerts, more }: { org: string; alerts: Ale
               <td data-l="Started">
                 <Moment at={alert.started_at} />
               </td>
-              <td data-l="Lasted">
+              <td data-l="Duration">
                 <Duration from={alert.started_at} to={alert.resolved_at} />
               </td>
             </tr>

@@ -3,14 +3,14 @@ import type { Alert } from '../../../api/types'
 import type { MuteTarget } from '../../../lib/alerts'
 import { severities } from '../../../lib/severities'
 
-export interface Mutable {
+export interface MuteSubject {
   name: string
   target: MuteTarget
   isCluster: boolean
 }
 
 /** What can be muted because of an alert: its service, else its cluster. An alert of the portal itself has neither. */
-export function mutableOf({ service, cluster }: Pick<Alert, 'service' | 'cluster'>): Mutable | null {
+export function muteSubjectOf({ service, cluster }: Pick<Alert, 'service' | 'cluster'>): MuteSubject | null {
   if (service) return { name: service.name, target: { service: service.id }, isCluster: false }
   if (cluster) return { name: cluster.name, target: { cluster: cluster.id }, isCluster: true }
   return null

@@ -1,7 +1,7 @@
 /** A channel as its form has it, and what the list says of it. */
 
 import type { Channel, ChannelKindName, QuietHours, Severity } from '../../../api/types'
-import { capital, listed } from '../../../lib/format'
+import { capitalize, formatList } from '../../../lib/format'
 import { labelText } from '../../../lib/labels'
 import { severities, severityLabels } from '../../../lib/severities'
 import type { ChannelDraft } from '../api/channels'
@@ -49,9 +49,9 @@ export function formErrors(form: ChannelForm, secretsSet: string[]): Record<stri
   if (form.severities.length === 0) errors.severities = ['Choose at least one.']
   for (const field of kinds[form.kind].fields) {
     const value = (form.settings[field.name] ?? '').trim()
-    if (!value && !field.optional && !secretsSet.includes(field.name)) errors[field.name] = ['This is needed.']
+    if (!value && !field.optional && !secretsSet.includes(field.name)) errors[field.name] = ['This field is required.']
     else if (value && field.type === 'url' && !/^https?:\/\/[^\s/]/.test(value))
-      errors[field.name] = ['Enter an address that begins with https:// or http://.']
+      errors[field.name] = ['Enter a URL that starts with https:// or http://.']
     else if (field.type === 'emails' && addressesOf(value).some((each) => !/^[^@]+@[^@]+$/.test(each)))
       errors[field.name] = ['Enter email addresses, such as on-call@example.com.']
   }
@@ -82,7 +82,7 @@ export function routeText(channel: Channel): string {
   const { clusters, packages, labels, quiet_hours: quiet } = channel
   const chosen = channel.severities.map((severity) => severityLabels[severity].toLowerCase())
   const parts = [
-    chosen.length > 0 ? capital(listed(chosen)) : alertTexts.allAlerts,
+    chosen.length > 0 ? capitalize(formatList(chosen)) : alertTexts.allAlerts,
     clusters.length > 0 && alertTexts.clusters(clusters.length),
     packages.length > 0 && alertTexts.packages(packages.length),
     ...Object.entries(labels).map(([name, value]) => labelText(name, value)),

@@ -45,7 +45,7 @@ export const kinds: Record<ChannelKindName, ChannelKindInfo> = {
         name: 'url',
         label: 'URL',
         type: 'url',
-        help: 'The address of your own program. It gets a POST with JSON, signed as standardwebhooks.com describes.',
+        help: 'The URL of your endpoint. It receives a POST with JSON, signed as standardwebhooks.com describes.',
         placeholder: 'https://example.com/alerts',
       },
       {
@@ -95,7 +95,7 @@ export const kinds: Record<ChannelKindName, ChannelKindInfo> = {
         label: 'Bot token',
         type: 'text',
         secret: true,
-        help: 'Send /newbot to @BotFather in Telegram; it answers with the token.',
+        help: 'Send /newbot to @BotFather in Telegram; it replies with the token.',
         placeholder: '123456:ABC…',
       },
       {
@@ -103,7 +103,7 @@ export const kinds: Record<ChannelKindName, ChannelKindInfo> = {
         label: 'Chat',
         type: 'text',
         help:
-          'Add the bot to the chat. Its id is chat.id in the answer of api.telegram.org/bot<token>/getUpdates; ' +
+          'Add the bot to the chat. Its ID is chat.id in the response of api.telegram.org/bot<token>/getUpdates; ' +
           'a public channel is @its_name.',
         placeholder: '-1001234567890',
       },
@@ -130,10 +130,10 @@ export const kinds: Record<ChannelKindName, ChannelKindInfo> = {
         name: 'url',
         label: 'URL',
         type: 'url',
-        help: 'The address of your Alertmanager, as its web page has it. Its own routes decide who is told.',
+        help: 'The URL of your Alertmanager’s web UI. Its own routes decide who is notified.',
         placeholder: 'https://alertmanager.example.com',
       },
-      { name: 'user', label: 'User', type: 'text', optional: true, help: 'Only if it asks for one.' },
+      { name: 'user', label: 'User', type: 'text', optional: true, help: 'Only if it requires authentication.' },
       { name: 'password', label: 'Password', type: 'text', secret: true, optional: true, help: '' },
     ],
   },

@@ -1,16 +1,16 @@
 /** The sentences of alerts and channels. */
-import { count, listed } from '../../../lib/format'
+import { count, formatList } from '../../../lib/format'
 
 export const alertTexts = {
   sent: (channel: string) => `Sent to ${channel} at`,
   notSent: (channel: string, error: string) => `Not sent to ${channel}${error && `: ${error}`}`,
   fromPackage: 'alert rule of the package',
-  sentTo: (channels: string[]) => `A failure is sent to ${listed(channels)}.`,
+  sentTo: (channels: string[]) => `Failures are sent to ${formatList(channels)}.`,
   whoMayAct: 'Owners and members acknowledge and mute alerts.',
-  noChannels: 'Nobody is told of a failure yet',
+  noChannels: 'No notification channels yet',
   noName: 'Enter a name.',
   askOwners: (owners: string[]) =>
-    owners.length > 0 ? `Ask ${listed(owners, 'or')} to add or change one.` : 'Ask an owner to add or change one.',
+    owners.length > 0 ? `Ask ${formatList(owners, 'or')} to add or change one.` : 'Ask an owner to add or change one.',
   allAlerts: 'All alerts',
   clusters: (clusters: number) => count(clusters, 'cluster'),
   packages: (packages: number) => count(packages, 'package'),

@@ -1,7 +1,7 @@
 /** Ends the session. */
 import { useMutation } from '@tanstack/react-query'
-import { api, forgetAnswers } from '../../../api/client'
+import { api, clearResponseCache } from '../../../api/client'
 
 export function useSignOut() {
-  return useMutation({ mutationFn: () => api.delete<void>('auth/session/'), onSettled: forgetAnswers })
+  return useMutation({ mutationFn: () => api.delete<void>('auth/session/'), onSettled: clearResponseCache })
 }

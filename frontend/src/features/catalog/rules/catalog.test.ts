@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { PackageCard } from '../../../api/types'
 import { readCatalogueSearch, withBadge } from './search'
-import { shelvesOf } from './shelves'
+import { sectionsOf } from './sections'
 import { catalogTexts } from './texts'
 
 const card = (name: string, category: string): PackageCard => ({
@@ -31,7 +31,7 @@ test('the address keeps only what is known', () => {
 })
 
 test('packages stand on the shelf of their purpose, unknown ones last', () => {
-  const shelves = shelvesOf({
+  const shelves = sectionsOf({
     results: [card('odd', 'x'), card('postgresql', 'databases')],
     facets: {
       badges: [],

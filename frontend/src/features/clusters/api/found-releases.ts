@@ -2,7 +2,7 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { FoundRelease, Operation } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 
 export const foundReleasesQuery = (cluster: string) =>
   queryOptions({
@@ -16,6 +16,6 @@ export function useAdoptRelease(cluster: string) {
   return useMutation({
     mutationFn: (release: { name: string; namespace: string }) =>
       api.post<Operation>(`clusters/${cluster}/releases/adopt/`, release),
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

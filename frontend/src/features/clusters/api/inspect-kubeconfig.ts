@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react'
 import { api, asProblem, type Problem } from '../../../api/client'
 import type { KubeconfigInspection } from '../../../api/types'
-import { refuseText } from '../rules/kubeconfig'
+import { kubeconfigError } from '../rules/kubeconfig'
 
 export type Inspection =
   | { kind: 'empty' }
@@ -28,7 +28,7 @@ export function useInspection(
       setState({ kind: 'empty' })
       return
     }
-    const detail = refuseText(kubeconfig)
+    const detail = kubeconfigError(kubeconfig)
     if (detail) {
       setState({ kind: 'too-large', detail })
       return

@@ -12,7 +12,7 @@ export interface JoinRequest {
   agent_options?: { proxy?: string; ca?: string }
 }
 
-export function useAskJoin(org: string) {
+export function useCreateJoin(org: string) {
   return useMutation({
     mutationFn: ({ body, key }: { body: JoinRequest; key: string }) =>
       api.post<NewJoin>(`organizations/${org}/clusters/join/`, body, { idempotencyKey: key }),

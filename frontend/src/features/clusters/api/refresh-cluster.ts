@@ -2,12 +2,12 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 
 export function useRefreshCluster(cluster: string) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: () => api.post<Operation>(`clusters/${cluster}/refresh/`),
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -2,7 +2,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 
 export interface NewCluster {
   name: string
@@ -17,7 +17,7 @@ export function useRegisterCluster(org: string) {
   return useMutation({
     mutationFn: ({ body, key }: { body: NewCluster; key: string }) =>
       api.post<Operation>(`organizations/${org}/clusters/`, body, { idempotencyKey: key }),
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
     gcTime: 0,
   })
 }

@@ -3,7 +3,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'
 import { removalOf } from '../../../lib/removals'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 
 export function useRemoveCluster(cluster: string) {
   const queryClient = useQueryClient()
@@ -14,7 +14,7 @@ export function useRemoveCluster(cluster: string) {
     // The cluster itself is on its way out: what the page still shows of it is not asked for again.
     onSuccess: async (operation) => {
       await queryClient.cancelQueries({ queryKey: ['cluster', cluster] })
-      refreshAround(queryClient, { subject: { ...operation.subject, type: 'none' } })
+      invalidateSubject(queryClient, { subject: { ...operation.subject, type: 'none' } })
     },
   })
 }

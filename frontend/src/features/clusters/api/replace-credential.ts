@@ -2,14 +2,14 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 
 export function useReplaceCredential(cluster: string) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: (body: { kubeconfig: string; context?: string }) =>
       api.post<Operation>(`clusters/${cluster}/credential/`, body),
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
     gcTime: 0,
   })
 }

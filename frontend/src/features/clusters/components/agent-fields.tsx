@@ -39,11 +39,11 @@ export function AgentFields({
           />
           <span>
             <b>Always use an agent</b>
-            <p>A small pod there connects to Anywhere, so the cluster needs no way in.</p>
+            <p>A small pod there connects to Anywhere, so the cluster needs no inbound access.</p>
           </span>
         </label>
         <div className={`field${error ? ' err' : ''}`}>
-          <label htmlFor="agent-proxy">HTTP proxy on its way out (optional)</label>
+          <label htmlFor="agent-proxy">Outbound HTTP proxy (optional)</label>
           <input
             id="agent-proxy"
             className="in mono"
@@ -55,7 +55,7 @@ export function AgentFields({
             onChange={(event) => onChange({ ...value, proxy: event.target.value })}
           />
           <span className="help" id="agent-proxy-help">
-            {error ?? 'It may hold a name and a password.'}
+            {error ?? 'It may include a user name and password.'}
           </span>
         </div>
         <div className="field">

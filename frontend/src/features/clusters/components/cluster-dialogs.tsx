@@ -8,13 +8,13 @@ import { ProblemPanel } from '../../../components/problem-panel'
 import { useFollow } from '../../../lib/follow'
 import { count } from '../../../lib/format'
 import { useInspection } from '../api/inspect-kubeconfig'
-import { useAskJoin } from '../api/join-cluster'
+import { useCreateJoin } from '../api/join-cluster'
 import { useRemoveCluster } from '../api/remove-cluster'
 import { useReplaceCredential } from '../api/replace-credential'
+import { type ConnectMethod, ConnectMethods } from './connect-methods'
 import { JoinActions, JoinWaiting } from './join-waiting'
 import { KubeconfigField, previewOf } from './kubeconfig-field'
 import { TextDialog } from './text-dialog'
-import { type Way, Ways } from './ways'
 
 interface Props {
   cluster: Cluster
@@ -38,8 +38,8 @@ export function RenameDialog({ cluster, onClose }: Props): ReactElement {
 }
 
 export function CredentialDialog({ cluster, org, onClose }: Props): ReactElement {
-  const [way, setWay] = useState<Way>('command')
-  const join = useAskJoin(org)
+  const [way, setWay] = useState<ConnectMethod>('command')
+  const join = useCreateJoin(org)
   const [kubeconfig, setKubeconfig] = useState('')
   const [context, setContext] = useState<string | null>(null)
   const follow = useFollow(org)
@@ -88,10 +88,10 @@ export function CredentialDialog({ cluster, org, onClose }: Props): ReactElement
       }
     >
       <p className="dim">
-        The service account there gets a new token, and the rights of today. It must be the same cluster. Services keep
-        running.
+        The service account there gets a new token, and the current permissions. It must be the same cluster. Services
+        keep running.
       </p>
-      <Ways ways={['command', 'kubeconfig']} chosen={way} onChoose={setWay} />
+      <ConnectMethods ways={['command', 'kubeconfig']} chosen={way} onChoose={setWay} />
       {way === 'kubeconfig' && (
         <KubeconfigField
           value={kubeconfig}
@@ -129,12 +129,12 @@ export function RemoveDialog({ cluster, org, onClose }: Props): ReactElement {
       problem={problem}
       onConfirm={() => follow(remove.mutateAsync(full))}
     >
-      <p>Our service account, its rights and the token are deleted there, as far as the cluster answers.</p>
+      <p>Anywhere’s service account, its permissions and its token are deleted if the cluster is reachable.</p>
       {full && (
         <p className="gap-top">
-          <b>{count(cluster.services_count, 'service lives', 'services live')} here.</b> They keep running in the
-          cluster, but Anywhere forgets them: no health, no changes, no credentials. Uninstall them first to keep the
-          cluster clean.
+          <b>{count(cluster.services_count, 'service runs', 'services run')} here.</b> They keep running in the cluster,
+          but Anywhere forgets them: no health, no changes, no credentials. Uninstall them first to keep the cluster
+          clean.
         </p>
       )}
     </ConfirmDialog>

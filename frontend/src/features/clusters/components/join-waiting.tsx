@@ -10,7 +10,7 @@ import { ProblemPanel } from '../../../components/problem-panel'
 import { Instant, useNow } from '../../../components/time'
 import { joinQuery, useCancelJoin } from '../api/join-cluster'
 import { joinState } from '../rules/join'
-import { WillCreate } from './will-create'
+import { ResourcePreview } from './resource-preview'
 
 function State({ join, org }: { join: Join; org: string }): ReactElement {
   const state = joinState(join, useNow())
@@ -54,17 +54,17 @@ export function JoinWaiting({ created, org }: { created: NewJoin; org: string })
           </p>
           <CodeBlock text={created.command} label="the command" />
           <p className="small dim">
-            It works once, until <Instant at={created.expires_at} />. How you sign in yourself is not sent.
+            It works once, until <Instant at={created.expires_at} />. Your own credentials are not sent.
           </p>
         </>
       )}
       <State join={join} org={org} />
       {query.error ? <ProblemPanel problem={query.error} /> : null}
       {isOpen && (
-        <WillCreate
+        <ResourcePreview
           will={created.will_create}
           when="nothing happens before you run the command"
-          none="No administrator right. An agent only if you asked for one, or Anywhere cannot reach the cluster"
+          none="No cluster-admin role. An agent only if you asked for one, or Anywhere cannot reach the cluster"
         />
       )}
     </>

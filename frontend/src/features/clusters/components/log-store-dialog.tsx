@@ -9,7 +9,7 @@ export function LogStoreDialog({ cluster, onClose }: { cluster: Cluster; onClose
       title={`Log store of ${cluster.name}`}
       label="Address"
       help={
-        'The logs of services here link to it. It may have {namespace}, {service}, ' +
+        'The logs of services here link to it. Placeholders: {namespace}, {service}, ' +
         '{pod}, {container}, {from}, {to}, and {from_ms}, {to_ms} for milliseconds.'
       }
       placeholder="https://logs.example.org/search?namespace={namespace}&pod={pod}&from={from}&to={to}"

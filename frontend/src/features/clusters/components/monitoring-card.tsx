@@ -9,8 +9,8 @@ import { monitoringQuery } from '../../../lib/monitoring'
 const states: Record<Monitoring['state'], { verdict: VerdictName; word: string }> = {
   not_installed: { verdict: 'suspended', word: 'Not installed' },
   installing: { verdict: 'progressing', word: 'Installing' },
-  ready: { verdict: 'healthy', word: 'Works' },
-  unreachable: { verdict: 'unknown', word: 'No answer' },
+  ready: { verdict: 'healthy', word: 'Running' },
+  unreachable: { verdict: 'unknown', word: 'Unreachable' },
   no_rights: { verdict: 'degraded', word: 'No permission' },
 }
 

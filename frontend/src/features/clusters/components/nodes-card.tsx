@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react'
 import type { ClusterInventory } from '../../../api/types'
 import { Verdict } from '../../../components/verdict'
-import { nodeShares } from '../rules/room'
+import { nodePercentages } from '../rules/capacity'
 import { clusterTexts } from '../rules/texts'
 
 function Share({ title, percent, stale }: { title: string; percent: number; stale: boolean }): ReactElement {
@@ -32,7 +32,7 @@ export function NodesCard({ inventory, stale }: { inventory: ClusterInventory; s
         </thead>
         <tbody>
           {inventory.nodes.map((node) => {
-            const shares = nodeShares(node)
+            const shares = nodePercentages(node)
             return (
               <tr key={node.name}>
                 <td>
@@ -55,14 +55,14 @@ export function NodesCard({ inventory, stale }: { inventory: ClusterInventory; s
                   {shares ? (
                     <Share title="CPU" percent={shares.cpu} stale={stale} />
                   ) : (
-                    <span className="faint">not seen</span>
+                    <span className="faint">unknown</span>
                   )}
                 </td>
                 <td data-l="Memory">
                   {shares ? (
                     <Share title="Memory" percent={shares.memory} stale={stale} />
                   ) : (
-                    <span className="faint">not seen</span>
+                    <span className="faint">unknown</span>
                   )}
                 </td>
               </tr>

@@ -10,16 +10,16 @@ import { practiceQuery } from '../api/get-practice'
 import { clusterTexts } from '../rules/texts'
 
 const failures: { value: PracticeSettings['fail']; title: string; detail: string }[] = [
-  { value: null, title: 'Works', detail: 'Everything becomes ready.' },
+  { value: null, title: 'Normal', detail: 'Everything becomes ready.' },
   {
     value: 'image_pull',
     title: clusterTexts.imagesFail,
     detail: 'New pods wait for an image that does not exist.',
   },
-  { value: 'crash_loop', title: 'Containers stop again', detail: 'New pods start, then end with an error.' },
-  { value: 'quota', title: 'The quota is used up', detail: 'New pods are refused.' },
+  { value: 'crash_loop', title: 'Containers crash', detail: 'New pods start, then exit with an error.' },
+  { value: 'quota', title: 'Quota exceeded', detail: 'New pods are rejected.' },
   { value: 'slow', title: 'Slow', detail: 'Everything takes much longer.' },
-  { value: 'unreachable', title: 'Not reachable', detail: 'The cluster does not answer.' },
+  { value: 'unreachable', title: 'Unreachable', detail: 'The cluster is unreachable.' },
 ]
 
 export function PracticeCard({ cluster }: { cluster: string }): ReactElement {

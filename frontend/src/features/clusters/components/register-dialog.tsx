@@ -9,18 +9,18 @@ import { useFollow } from '../../../lib/follow'
 import { useSession } from '../../../lib/session'
 import { useStartPractice } from '../../../lib/start-practice'
 import { useInspection } from '../api/inspect-kubeconfig'
-import { useAskJoin } from '../api/join-cluster'
+import { useCreateJoin } from '../api/join-cluster'
 import { useRegisterCluster } from '../api/register-cluster'
 import { suggestName } from '../rules/kubeconfig'
 import { clusterTexts } from '../rules/texts'
 import { AgentFields, agentBody, noAgentOptions } from './agent-fields'
+import { type ConnectMethod, ConnectMethods } from './connect-methods'
 import { JoinActions, JoinWaiting } from './join-waiting'
 import { KubeconfigField, previewOf } from './kubeconfig-field'
-import { type Way, Ways } from './ways'
-import { WillCreate } from './will-create'
+import { ResourcePreview } from './resource-preview'
 
 const namePattern = /^[A-Za-z0-9]([A-Za-z0-9._ -]{0,61}[A-Za-z0-9])?$/
-const verbs: Record<Way, string> = {
+const verbs: Record<ConnectMethod, string> = {
   command: 'Get the command',
   kubeconfig: 'Connect',
   practice: 'Create a practice cluster',
@@ -29,7 +29,7 @@ const verbs: Record<Way, string> = {
 export function RegisterDialog({ org, onClose }: { org: string; onClose: () => void }): ReactElement {
   const { features } = useSession()
   const follow = useFollow(org)
-  const [how, setHow] = useState<Way>('command')
+  const [how, setHow] = useState<ConnectMethod>('command')
   const [kubeconfig, setKubeconfig] = useState('')
   const [context, setContext] = useState<string | null>(null)
   const [typedName, setTypedName] = useState<string | null>(null)
@@ -41,7 +41,7 @@ export function RegisterDialog({ org, onClose }: { org: string; onClose: () => v
   const inspection = useInspection(org, { kubeconfig, context, namespace: namespace.trim(), insecure })
   const register = useRegisterCluster(org)
   const practice = useStartPractice(org)
-  const join = useAskJoin(org)
+  const join = useCreateJoin(org)
   const answer =
     inspection.kind === 'read' ? inspection.answer : inspection.kind === 'reading' ? inspection.before : null
   const preview = previewOf(inspection, context)
@@ -133,7 +133,7 @@ export function RegisterDialog({ org, onClose }: { org: string; onClose: () => v
       }
     >
       <form id="register" className="stack" noValidate onSubmit={onSubmit}>
-        <Ways
+        <ConnectMethods
           ways={features.practice ? ['command', 'kubeconfig', 'practice'] : ['command', 'kubeconfig']}
           chosen={how}
           onChoose={setHow}
@@ -171,7 +171,7 @@ export function RegisterDialog({ org, onClose }: { org: string; onClose: () => v
             }}
           />
           <span className="help" id="cluster-name-help">
-            {nameError ?? 'Short, as your team calls it.'}
+            {nameError ?? 'A short name that your team uses.'}
           </span>
         </div>
         {how !== 'practice' && (
@@ -195,7 +195,7 @@ export function RegisterDialog({ org, onClose }: { org: string; onClose: () => v
                 }}
               />
               <span className="help" id="only-namespace-help">
-                For people who may not create cluster roles. Services then all live in this namespace, and nodes and
+                Use this if you cannot create cluster roles. All services then run in this namespace, and nodes and
                 storage classes may not be visible.
               </span>
             </div>
@@ -228,7 +228,7 @@ export function RegisterDialog({ org, onClose }: { org: string; onClose: () => v
           </label>
         )}
         {how === 'kubeconfig' && answer?.will_create && preview?.refused.length === 0 && (
-          <WillCreate will={answer.will_create} dim={inspection.kind === 'reading'} />
+          <ResourcePreview will={answer.will_create} dim={inspection.kind === 'reading'} />
         )}
       </form>
       {problem && !shownElsewhere ? <ProblemPanel problem={problem} alert /> : null}

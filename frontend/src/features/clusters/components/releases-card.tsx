@@ -34,7 +34,7 @@ function AdoptDialog({
       onConfirm={() => follow(adopt.mutateAsync({ name: release.name, namespace: release.namespace }))}
     >
       <p>
-        The release in the namespace {release.namespace} becomes a service of your organization, with its present chart
+        The release in the namespace {release.namespace} becomes a service of your organization, with its current chart
         and values. A chart that your catalogue lacks is added to it. Nothing restarts. Use Anywhere for its next
         changes, not helm.
       </p>
@@ -44,7 +44,7 @@ function AdoptDialog({
 
 function Rows({ releases, cluster, org }: { releases: FoundRelease[]; cluster: Cluster; org: string }): ReactElement {
   const [chosen, setChosen] = useState<FoundRelease | null>(null)
-  if (releases.length === 0) return <p className="pad dim">Helm has installed nothing else here.</p>
+  if (releases.length === 0) return <p className="pad dim">No other Helm releases in this cluster.</p>
   return (
     <>
       <table className="flat tight">
@@ -65,7 +65,7 @@ function Rows({ releases, cluster, org }: { releases: FoundRelease[]; cluster: C
                 <Button
                   small
                   disabled={release.status !== 'deployed'}
-                  title={release.status === 'deployed' ? undefined : `Helm says it is ${release.status}`}
+                  title={release.status === 'deployed' ? undefined : `Helm status: ${release.status}`}
                   onClick={() => setChosen(release)}
                   aria-label={`Adopt ${release.name}`}
                 >
@@ -95,9 +95,9 @@ export function ReleasesCard({ cluster, org }: { cluster: Cluster; org: string }
         </QueryView>
       ) : (
         <div className="pad row">
-          <p className="grow dim">What somebody installed with helm can become a service, without a restart.</p>
+          <p className="grow dim">A release installed with Helm can be adopted as a service, without a restart.</p>
           <Button small onClick={() => setWanted(true)}>
-            Look for releases
+            Find releases
           </Button>
         </div>
       )}

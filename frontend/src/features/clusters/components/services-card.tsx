@@ -83,7 +83,7 @@ export function ServicesCard({
                     </div>
                   )}
                 </td>
-                <td data-l="Plan">{service.plan || 'own values'}</td>
+                <td data-l="Plan">{service.plan || 'custom values'}</td>
               </tr>
             ))}
           </tbody>

@@ -15,7 +15,7 @@ const sentence = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(
 
 export function joinState(join: Join, now: number): JoinState {
   if (join.state === 'joined')
-    return { verdict: 'progressing', title: 'Your cluster is here', detail: 'It is being connected.', isOpen: false }
+    return { verdict: 'progressing', title: 'Cluster found', detail: 'It is being connected.', isOpen: false }
   if (join.state === 'cancelled')
     return { verdict: 'suspended', title: 'The command was cancelled', detail: 'Get a new one.', isOpen: false }
   if (join.state === 'expired' || Date.parse(join.expires_at) <= now)
@@ -38,8 +38,8 @@ export function joinState(join: Join, now: number): JoinState {
     verdict: 'progressing',
     title: clusterTexts.waiting,
     detail: join.kubectl_context
-      ? `${join.kubectl_context} has answered. Its account is being created.`
-      : 'This page goes on by itself once the command runs.',
+      ? `${join.kubectl_context} has responded. Its account is being created.`
+      : 'This page continues automatically once the command runs.',
     isOpen: true,
   }
 }

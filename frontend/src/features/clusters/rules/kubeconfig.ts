@@ -19,7 +19,7 @@ export interface KubeconfigPreview {
 }
 
 /** At most 1 MiB is read by the server; more is refused before it is sent. */
-export const largest = 1024 * 1024
+export const maxKubeconfigBytes = 1024 * 1024
 
 /** Contexts to choose from, the sentence below the field, and whether connecting is possible. */
 export function previewKubeconfig(answer: KubeconfigInspection, requested: string | null): KubeconfigPreview {
@@ -31,7 +31,7 @@ export function previewKubeconfig(answer: KubeconfigInspection, requested: strin
   const sentence = answer.chosen
     ? [
         clusterTexts.kubeconfigRead(answer.chosen.host, user, answer.chosen.credential),
-        answer.dropped.length > 0 && ` ${clusterTexts.leftOut(answer.dropped)}`,
+        answer.dropped.length > 0 && ` ${clusterTexts.ignored(answer.dropped)}`,
       ]
         .filter(Boolean)
         .join('')
@@ -71,8 +71,8 @@ export function choicesOf(contexts: KubeconfigInspection['contexts'], selected: 
 }
 
 /** Why this text is not worth sending: empty is null, too large says so. */
-export function refuseText(text: string): string | null {
-  if (new Blob([text]).size > largest) return clusterTexts.kubeconfigTooLarge
+export function kubeconfigError(text: string): string | null {
+  if (new Blob([text]).size > maxKubeconfigBytes) return clusterTexts.kubeconfigTooLarge
   return null
 }
 
@@ -90,7 +90,7 @@ export function suggestName(answer: KubeconfigInspection, requested: string | nu
 }
 
 /** Rights by what they are for: each sentence once, with how many rules stand behind it. */
-export function rightsByReason(
+export function permissionsByReason(
   rules: { why: string; resources: string[]; verbs: string[] }[],
 ): { why: string; what: string[] }[] {
   const groups = new Map<string, string[]>()

@@ -1,9 +1,9 @@
 import type { Cluster, ClusterInventory, KubeconfigInspection } from '../../../api/types'
 import { sharedTexts } from '../../../lib/texts'
-import { abilities } from './abilities'
-import { previewKubeconfig, refuseText, rightsByReason, suggestName } from './kubeconfig'
-import { credentialLine, reach, reachSummary } from './reach'
-import { cell, factsLine, largestPod, nodeShares, roomMeters, share } from './room'
+import { capabilities } from './capabilities'
+import { capacityCell, capacityMeters, factsLine, largestPod, nodePercentages, percentOf } from './capacity'
+import { kubeconfigError, permissionsByReason, previewKubeconfig, suggestName } from './kubeconfig'
+import { credentialLine, reachabilitySummary, reachabilityView } from './reachability'
 import { clusterTexts } from './texts'
 
 const GiB = 1024 ** 3
@@ -53,7 +53,13 @@ const cluster = (over: Partial<Cluster['reachability']>, state: Cluster['state']
 describe('room', () => {
   test('is what was asked for, of what there is', () => {
     expect(
-      roomMeters(inventory.totals).map((meter) => [meter.title, meter.used, meter.free, meter.percent, meter.tight]),
+      capacityMeters(inventory.totals).map((meter) => [
+        meter.title,
+        meter.used,
+        meter.free,
+        meter.percent,
+        meter.tight,
+      ]),
     ).toEqual([
       [clusterTexts.cpu, '31 of 48 cores', clusterTexts.free(17), 64, false],
       [clusterTexts.memory, '118 of 192 GiB', clusterTexts.free('74 GiB'), 61, false],
@@ -68,11 +74,11 @@ describe('room', () => {
     [12, 10, 100],
     [1, 0, 0],
   ])('%d of %d: %d percent, full only when full', (used, all, expected) => {
-    expect(share(used, all)).toBe(expected)
+    expect(percentOf(used, all)).toBe(expected)
   })
   test('a cell is short, and none without any', () => {
-    expect(cell('memory', inventory.totals)).toEqual({ text: '118 of 192', percent: 61 })
-    expect(cell('gpu', inventory.totals)).toBeNull()
+    expect(capacityCell('memory', inventory.totals)).toEqual({ text: '118 of 192', percent: 61 })
+    expect(capacityCell('gpu', inventory.totals)).toBeNull()
   })
   test('the largest pod is described in words', () => {
     expect(largestPod(inventory.largest_pod)).toBe(clusterTexts.largestPod('5.5 cores', '22 GiB'))
@@ -80,7 +86,7 @@ describe('room', () => {
   })
   test('a node has its own shares', () => {
     const node = inventory.nodes[0]
-    expect(node && nodeShares(node)).toEqual({ cpu: 84, memory: 50 })
+    expect(node && nodePercentages(node)).toEqual({ cpu: 84, memory: 50 })
   })
   test('the line of facts names what is known', () => {
     expect(factsLine({ inventory, server_host: 'k8s.example', is_practice: false })).toBe(
@@ -109,35 +115,38 @@ describe('reach', () => {
     ['connects', cluster({}, 'registering'), { verdict: 'progressing', word: clusterTexts.connecting, since: '' }],
     ['failed', cluster({}, 'failed'), { verdict: 'failed', word: clusterTexts.notConnected, since: '' }],
   ])('a cluster that %s', (_, given, expected) => {
-    expect(reach(given, now)).toEqual(expected)
+    expect(reachabilityView(given, now)).toEqual(expected)
   })
   test.each([
-    [[cluster({})], clusterTexts.allAnswer(1)],
-    [[cluster({}), cluster({})], clusterTexts.allAnswer(2)],
-    [[cluster({}), cluster({ reachable: false })], `${clusterTexts.someAnswer(1, 2)} ${clusterTexts.whileSilent}`],
-    [[cluster({ reachable: null })], clusterTexts.noneAnswers(1)],
+    [[cluster({})], clusterTexts.allReachable(1)],
+    [[cluster({}), cluster({})], clusterTexts.allReachable(2)],
+    [
+      [cluster({}), cluster({ reachable: false })],
+      `${clusterTexts.someReachable(1, 2)} ${clusterTexts.whileUnreachable}`,
+    ],
+    [[cluster({ reachable: null })], clusterTexts.noneReachable(1)],
   ])('the summary of %#', (given, expected) => {
-    expect(reachSummary(given)).toBe(expected)
+    expect(reachabilitySummary(given)).toBe(expected)
   })
   test('the credential says how long it is good', () => {
     expect(
       credentialLine({ kind: 'token', renewed_at: '2026-11-21T02:10:00', expires_at: '2026-11-22T02:20:00' }, now),
-    ).toBe(`${clusterTexts.renewed('02:10')}, ${clusterTexts.goodFor('12 h')}`)
+    ).toBe(`${clusterTexts.renewed('02:10')}, ${clusterTexts.validFor('12 h')}`)
     expect(
       credentialLine(
         { kind: 'service-account', renewed_at: '2026-11-21T02:10:00', expires_at: '2026-11-22T02:20:00' },
         now,
       ),
-    ).toBe(`${clusterTexts.renewed('02:10')}, ${clusterTexts.mayBeOff('12 h')}`)
+    ).toBe(`${clusterTexts.renewed('02:10')}, ${clusterTexts.autoRenewed('12 h')}`)
     expect(credentialLine({ kind: 'token', renewed_at: null, expires_at: '2026-11-21T02:10:00' }, now)).toBe('expired')
     expect(credentialLine({ kind: 'token', renewed_at: null, expires_at: null }, now)).toBe(clusterTexts.neverExpires)
   })
 })
 
 test('abilities say what follows from what is missing', () => {
-  expect(abilities(inventory).map((ability) => [ability.able, ability.text, ability.detail])).toEqual([
-    [true, clusterTexts.growingVolumes, clusterTexts.defaultClass('gp3')],
-    [false, clusterTexts.balancersNotSeen, clusterTexts.balancerNotAsked],
+  expect(capabilities(inventory).map((ability) => [ability.able, ability.text, ability.detail])).toEqual([
+    [true, clusterTexts.volumeExpansion, clusterTexts.defaultClass('gp3')],
+    [false, clusterTexts.balancersUnknown, clusterTexts.noBalancerRequested],
     [false, clusterTexts.noIngress, clusterTexts.withoutIngress],
     [true, clusterTexts.zones(2), ''],
     [false, clusterTexts.noSnapshots, ''],
@@ -177,7 +186,7 @@ describe('kubeconfig', () => {
     expect(previewKubeconfig(read, null).sentence).toBe(
       [
         clusterTexts.kubeconfigRead('k8s.eu.example', 'admin', 'certificate'),
-        clusterTexts.leftOut(['preferences']),
+        clusterTexts.ignored(['preferences']),
       ].join(' '),
     )
   })
@@ -197,12 +206,12 @@ describe('kubeconfig', () => {
     expect(suggestName(read, context)).toBe(expected)
   })
   test('more than 1 MiB is not even sent', () => {
-    expect(refuseText('a'.repeat(1024 * 1024))).toBeNull()
-    expect(refuseText('a'.repeat(1024 * 1024 + 1))).toBe(clusterTexts.kubeconfigTooLarge)
+    expect(kubeconfigError('a'.repeat(1024 * 1024))).toBeNull()
+    expect(kubeconfigError('a'.repeat(1024 * 1024 + 1))).toBe(clusterTexts.kubeconfigTooLarge)
   })
   test('rights are grouped by what they are for', () => {
     expect(
-      rightsByReason([
+      permissionsByReason([
         { why: 'See room', resources: ['nodes'], verbs: ['get', 'list'] },
         { why: 'Run services', resources: ['pods'], verbs: ['*'] },
         { why: 'See room', resources: ['pods'], verbs: ['list'] },

@@ -60,7 +60,7 @@ export function AttentionCard({ items }: { items: Attention[] }): ReactElement {
     <section className="card" aria-labelledby="need-head">
       <header>
         <h2 id="need-head">Needs attention</h2>
-        <span className="faint small">worst first</span>
+        <span className="faint small">most severe first</span>
       </header>
       {shown.map((item, i) => (
         <Line key={`${item.kind}-${item.operation ?? item.service?.id ?? item.cluster?.id ?? i}`} item={item} />

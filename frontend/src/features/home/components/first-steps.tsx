@@ -34,7 +34,7 @@ export function FirstSteps({ org, problems }: { org: string; problems: Attention
         tab="Home"
         lead={
           'Anywhere installs services into Kubernetes clusters you already have, and keeps them running.' +
-          (features.practice ? ' Bring one, or try everything on a practice cluster first.' : '')
+          (features.practice ? ' Connect one, or try everything on a practice cluster first.' : '')
         }
       />
       {problems.length > 0 && <AttentionCard items={problems} />}
@@ -46,7 +46,7 @@ export function FirstSteps({ org, problems }: { org: string; problems: Attention
           </span>
           <div>
             <h2>Connect your cluster</h2>
-            <p className="dim">Any cloud or on-premise. About 2 minutes.</p>
+            <p className="dim">Any cloud or on-premises. About 2 minutes.</p>
           </div>
           <ol>
             <li>Get a command for your kubectl, or upload a kubeconfig.</li>

@@ -14,5 +14,5 @@ export function clusterNote({
   if (state === 'failed') return 'could not be connected'
   if (state === 'registering') return 'is being connected'
   if (state === 'removing') return 'is being removed'
-  return reachable === false ? 'does not answer' : undefined
+  return reachable === false ? 'is unreachable' : undefined
 }

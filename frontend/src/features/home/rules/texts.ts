@@ -1,13 +1,13 @@
 /** The sentences of Home. */
-import { agreeing, count } from '../../../lib/format'
+import { count, pluralize } from '../../../lib/format'
 
 export const homeTexts = {
   installFirst: 'Install the first one from the catalogue.',
   nothingToDo: 'Nothing needs attention',
-  toDo: (needs: number) => `${count(needs, 'item')} ${agreeing(needs, 'needs', 'need')} attention`,
-  allHealthy: (all: number) => agreeing(all, 'Your service is healthy.', `All ${all} services are healthy.`),
+  toDo: (needs: number) => `${count(needs, 'item')} ${pluralize(needs, 'needs', 'need')} attention`,
+  allHealthy: (all: number) => pluralize(all, 'Your service is healthy.', `All ${all} services are healthy.`),
   someHealthy: (healthy: number, all: number) =>
-    `${healthy} of ${count(all, 'service')} ${agreeing(healthy, 'is', 'are')} healthy.`,
+    `${healthy} of ${count(all, 'service')} ${pluralize(healthy, 'is', 'are')} healthy.`,
   urgentFirst: 'The most urgent comes first.',
   firstCluster: 'Where should your services run?',
 }

@@ -3,14 +3,14 @@ import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { NameCheck } from '../../../api/types'
 
-export interface NameQuestion {
+export interface NameCheckRequest {
   package: string
   name?: string
   cluster?: string
   namespace?: string
 }
 
-export const nameCheckQuery = (org: string, question: NameQuestion) =>
+export const nameCheckQuery = (org: string, question: NameCheckRequest) =>
   queryOptions({
     queryKey: ['org', org, 'names', question],
     queryFn: ({ signal }) => api.post<NameCheck>(`organizations/${org}/services/names/`, question, { signal }),

@@ -81,7 +81,7 @@ export function CheckCard(props: CheckCardProps): ReactElement {
         {checked && <Findings {...props} checked={checked} />}
         {takes && (
           <p className="small dim check-sum">
-            Takes {[requestsText(takes), count(takes.pods, 'pod')].filter(Boolean).join(', ')}.
+            Requests {[requestsText(takes), count(takes.pods, 'pod')].filter(Boolean).join(', ')}.
           </p>
         )}
       </div>

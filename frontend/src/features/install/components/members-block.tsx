@@ -25,7 +25,7 @@ export function MembersBlock({
     <fieldset className="block">
       <legend>Services</legend>
       <p className="lead">
-        Installed in this order. Each is a service of its own: it can be changed and scaled by itself later.
+        Installed in this order. Each is a separate service that can be changed and scaled individually later.
       </p>
       <ul className="plain-list members">
         {item.members.map((member) => {
@@ -44,7 +44,7 @@ export function MembersBlock({
                 </span>
                 <span className="small dim member-note">
                   {left
-                    ? 'Left out.'
+                    ? 'Skipped.'
                     : [
                         asks
                           ? `${cores(asks.cpu)}, ${bytes(asks.memory)} ` +

@@ -53,10 +53,8 @@ export function NameBlock(props: NameBlockProps): ReactElement {
     <fieldset className="block">
       <legend>Name</legend>
       <p className="lead">
-        {item.kind === 'stack'
-          ? 'The names of its services begin with it.'
-          : 'It is part of the address of the service.'}{' '}
-        It cannot be changed later.
+        {item.kind === 'stack' ? 'It is the prefix of its service names.' : 'It is part of the service’s address.'} It
+        cannot be changed later.
       </p>
       {check?.kept?.cluster === props.cluster && check.kept.namespace === namespace && (
         <p className="note small v-degraded" role="status">
@@ -110,9 +108,7 @@ export function NameBlock(props: NameBlockProps): ReactElement {
           </span>
         </div>
         <div className="field">
-          <label htmlFor="package-version">
-            {item.kind === 'stack' ? 'Version of the stack' : 'Version of the package'}
-          </label>
+          <label htmlFor="package-version">{item.kind === 'stack' ? 'Stack version' : 'Package version'}</label>
           <select
             className="in"
             id="package-version"

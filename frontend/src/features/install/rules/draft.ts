@@ -52,7 +52,7 @@ export function readDraft(text: string | null): InstallDraft {
 }
 
 /** The stored draft, else one made of `former`, with what is wished laid over it. */
-export function beginDraft(
+export function initialDraft(
   text: string | null,
   former: Partial<InstallDraft>,
   wished: Partial<InstallDraft>,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { PreflightResult } from '../../../api/types'
 import { chooseCluster, choosePlan, clusterRefusal } from './choice'
-import { beginDraft, emptyDraft, readDraft, serverErrors } from './draft'
+import { emptyDraft, initialDraft, readDraft, serverErrors } from './draft'
 import { refusalAtField } from './refusal'
 import { installTexts } from './texts'
 
@@ -84,9 +84,9 @@ test('a refusal of the chart belongs to the field that it names first', () => {
 
 test('what is installed again begins as it was, and a reload keeps what was changed since', () => {
   const former = { name: 'orders', values: { replicas: 3 } }
-  expect(beginDraft(null, former, {})).toEqual({ ...emptyDraft, ...former })
-  expect(beginDraft(JSON.stringify({ ...emptyDraft, name: 'orders-2' }), former, {}).name).toBe('orders-2')
-  expect(beginDraft(JSON.stringify({ ...emptyDraft, plan: 'small' }), {}, { plan: 'large' }).plan).toBe('large')
+  expect(initialDraft(null, former, {})).toEqual({ ...emptyDraft, ...former })
+  expect(initialDraft(JSON.stringify({ ...emptyDraft, name: 'orders-2' }), former, {}).name).toBe('orders-2')
+  expect(initialDraft(JSON.stringify({ ...emptyDraft, plan: 'small' }), {}, { plan: 'large' }).plan).toBe('large')
 })
 
 test('the recommended plan is taken unless another is wanted', () => {

@@ -6,7 +6,7 @@ import type { Operation, OperationEvent, Page } from '../../../api/types'
 import { operationQuery } from '../../../lib/operation-query'
 import { isFinal } from '../../../lib/operations'
 import { type LineState, type ServerEvent, useEventStream } from '../../../lib/sse'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 import { appendEvent, applyEvent, readEvent } from '../rules/live'
 
 async function allEvents(id: string, signal: AbortSignal): Promise<OperationEvent[]> {
@@ -47,7 +47,7 @@ export function useLiveOperation(id: string): LiveOperation {
       if (!known) return
       if (event.event === 'done') {
         void refresh()
-        refreshAround(queryClient, known)
+        invalidateSubject(queryClient, known)
       } else if (!isFinal(known.state)) queryClient.setQueryData(queryKey, applyEvent(known, event))
     },
     [queryClient, id, refresh],

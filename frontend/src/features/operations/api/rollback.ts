@@ -2,13 +2,13 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 
 export function useRollback({ subject: { id }, generation }: Pick<Operation, 'subject' | 'generation'>) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: ({ revision, newer }: { revision: number; newer?: number }) =>
       api.post<Operation>(`services/${id ?? ''}/rollback/`, { revision }, { seen: newer ?? (generation || null) }),
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -1,15 +1,15 @@
 /** Why an operation failed, what was kept, and the ways out, best first. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
-import type { Operation, OperationProblem, WayOut } from '../../../api/types'
+import type { Operation, OperationProblem, Remedy } from '../../../api/types'
 import { Button, ButtonLink } from '../../../components/button'
 import { ChangeProblem } from '../../../components/changed-meanwhile'
 import { CodeBlock } from '../../../components/code-block'
 import { CopyButton } from '../../../components/copy-button'
 import { Icon, VerdictIcon } from '../../../components/icon'
 import { useFollow } from '../../../lib/follow'
-import { whoseSentence } from '../../../lib/operations'
-import { isRetryWay, useRetry } from '../../../lib/retry'
+import { faultSentence } from '../../../lib/operations'
+import { isRetryAction, useRetry } from '../../../lib/retry'
 import { useMayChange } from '../../../lib/session'
 import { stackQuery } from '../../../lib/subjects'
 import { useRollback } from '../api/rollback'
@@ -24,7 +24,7 @@ function Way({
   retry,
   rollback,
 }: {
-  way: WayOut
+  way: Remedy
   operation: Operation
   org: string
   first: boolean
@@ -77,7 +77,7 @@ function Way({
         </ButtonLink>
       ) : null
     const { action } = way
-    if (isRetryWay(action)) {
+    if (isRetryAction(action)) {
       return operation.subject.type === 'service' ? (
         <Button variant={variant} busy={retry.isPending} onClick={() => follow(retry.mutateAsync({ way: action }))}>
           {way.title}
@@ -210,7 +210,7 @@ export function Cause({ operation, org }: { operation: Operation; org: string })
         <div className="grow">
           <h2 id="why">{problem.title}</h2>
           {problem.detail && <p className="dim break">{problem.detail}</p>}
-          <p className="small dim">{whoseSentence(problem.whose)}</p>
+          <p className="small dim">{faultSentence(problem.whose)}</p>
           {problem.kept && (
             <p className="small">
               <b>Kept:</b> {problem.kept}

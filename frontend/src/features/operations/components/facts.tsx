@@ -5,7 +5,7 @@ import type { ReactElement } from 'react'
 import type { Operation } from '../../../api/types'
 import { TextWithTimes, useNow } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
-import { doingSentence, isActive, isFinal, operationWord } from '../../../lib/operations'
+import { isActive, isFinal, operationLabel, progressSentence } from '../../../lib/operations'
 import { clusterQuery, serviceQuery, stackQuery } from '../../../lib/subjects'
 import { sharedTexts } from '../../../lib/texts'
 import { subjectOf } from '../rules/subject'
@@ -23,12 +23,12 @@ function ClusterSeen({ id, removing, over }: { id: string; removing: boolean; ov
         <p className="big" role="status">
           <Verdict verdict="suspended">{over ? 'Removed' : 'Being removed'}</Verdict>
         </p>
-        <p className="small">Nothing of it is watched any more.</p>
+        <p className="small">No longer monitored.</p>
       </div>
     )
   const reachable = cluster?.reachability.reachable ?? null
   const verdict = reachable === null ? 'unknown' : reachable ? 'healthy' : 'unknown'
-  const word = reachable === null ? 'Nothing yet' : reachable ? 'Reachable' : 'Not reachable'
+  const word = reachable === null ? 'Nothing yet' : reachable ? 'Reachable' : 'Unreachable'
   const nodes = cluster?.inventory?.nodes.length
   return (
     <div className={`seen v-${verdict}`}>
@@ -58,7 +58,7 @@ function StackSeen({ id }: { id: string }): ReactElement {
   // A service whose turn has not come is not seen yet; nothing is wrong with it.
   const verdict = gone ? 'suspended' : seen === 'unknown' && isActive(stack?.operation) ? 'progressing' : seen
   const text = gone
-    ? 'Nothing of it runs.'
+    ? 'Nothing is running.'
     : present.length === 0
       ? sharedTexts.nothingRunsYet
       : sharedTexts.someHealthy(healthy, present.length, verdict === seen ? stack?.health.reason : '')
@@ -86,15 +86,15 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
   const over = isFinal(operation.state)
   const seen =
     service?.state === 'uninstalled'
-      ? { verdict: 'suspended' as const, text: 'Nothing of it runs.' }
+      ? { verdict: 'suspended' as const, text: 'Nothing is running.' }
       : service && (over || !working)
         ? { verdict: service.health.verdict, text: service.health.reason }
-        : (working ?? { verdict: 'unknown' as const, text: isService ? 'Nothing is seen yet.' : '' })
+        : (working ?? { verdict: 'unknown' as const, text: isService ? 'No status yet.' : '' })
   return (
     <section className="facts" aria-label="Requested, in progress and current state">
       <div>
         <h2>Requested</h2>
-        <p className="big">{operationWord(operation)}</p>
+        <p className="big">{operationLabel(operation)}</p>
         <p className="small dim">
           {service
             ? `${service.package.title} ${service.server_version || service.desired.version}` +
@@ -106,7 +106,7 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
       </div>
       <div>
         <h2>In progress</h2>
-        <p className="big">{over ? 'Nothing more' : doingSentence(operation)}</p>
+        <p className="big">{over ? 'Nothing' : progressSentence(operation)}</p>
         <p className="small dim num">{timeSentence(operation, now)}</p>
       </div>
       {isService ? (

@@ -5,7 +5,7 @@ import { Button } from '../../../components/button'
 import { Icon } from '../../../components/icon'
 import { downloadText } from '../../../lib/download'
 import { clock, fullTime } from '../../../lib/format'
-import { logLines, logText, stepWord } from '../rules/live'
+import { logLines, logText, stepLabel } from '../rules/live'
 
 const levels: Record<string, string> = { warning: 'warn', error: 'bad' }
 
@@ -38,7 +38,7 @@ export function Log({
     if (!end && atEnd) setRead(lines.length)
     setAtEnd(end)
   }
-  const note = `${lines.length} ${lines.length === 1 ? 'line' : 'lines'}${live && atEnd ? ', follows the end' : ''}`
+  const note = `${lines.length} ${lines.length === 1 ? 'line' : 'lines'}${live && atEnd ? ', following' : ''}`
   return (
     <details className="card" open>
       <summary className="pad">
@@ -47,9 +47,9 @@ export function Log({
         <span className="faint small">{note}</span>
       </summary>
       <div className="row apart pad" style={{ paddingTop: 0 }}>
-        <div className="chips" role="group" aria-label="What the log shows">
+        <div className="chips" role="group" aria-label="Log detail">
           <button type="button" className="chip" aria-pressed={plain} onClick={() => setPlain(true)}>
-            Plain
+            Summary
           </button>
           <button type="button" className="chip" aria-pressed={!plain} onClick={() => setPlain(false)}>
             Everything
@@ -86,7 +86,7 @@ export function Log({
             <time dateTime={event.at} title={fullTime(event.at)}>
               {clock(event.at)}
             </time>
-            <span>{stepWord(event.step)}</span>
+            <span>{stepLabel(event.step)}</span>
             <span>{event.message}</span>
           </div>
         ))}

@@ -7,7 +7,7 @@ import { CodeBlock } from '../../../components/code-block'
 import { Icon, VerdictIcon } from '../../../components/icon'
 import { useNow } from '../../../components/time'
 import { operationQuery } from '../../../lib/operation-query'
-import { doingSentence, isFinal } from '../../../lib/operations'
+import { isFinal, progressSentence } from '../../../lib/operations'
 import { type StepTone, timeline, workloadStep } from '../rules/timeline'
 import { WorkloadList } from './workload-list'
 
@@ -21,7 +21,7 @@ function Inside({ id, org, live }: { id: string; org: string; live: boolean }): 
     <div className="inside">
       {going && (
         <p className="num">
-          {doingSentence(child)}
+          {progressSentence(child)}
           {child.steps.find((step) => step.state === 'running')?.detail
             ? `: ${child.steps.find((step) => step.state === 'running')?.detail}`
             : ''}
@@ -30,7 +30,7 @@ function Inside({ id, org, live }: { id: string; org: string; live: boolean }): 
       {going && child.workloads.length > 0 && <WorkloadList workloads={child.workloads} />}
       <p className="small">
         <Link to="/o/$org/operations/$id" params={{ org, id }}>
-          Its own steps and log
+          View steps and log
         </Link>
       </p>
     </div>

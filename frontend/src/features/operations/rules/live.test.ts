@@ -1,5 +1,5 @@
 import type { OperationEvent } from '../../../api/types'
-import { appendEvent, applyEvent, logLines, logText, type OperationRecord, readEvent, stepWord } from './live'
+import { appendEvent, applyEvent, logLines, logText, type OperationRecord, readEvent, stepLabel } from './live'
 
 const event = (over: Partial<OperationEvent>): OperationEvent => ({
   seq: 1,
@@ -137,7 +137,7 @@ test.each([
   ['u-0-0', 'command'],
   ['object-store', 'object-store'],
 ])('a line of %s is of %s', (step, word) => {
-  expect(stepWord(step)).toBe(word)
+  expect(stepLabel(step)).toBe(word)
 })
 
 test('the plain log has the messages; everything adds steps and debug lines', () => {

@@ -114,7 +114,7 @@ export function logLines(events: OperationEvent[], plain: boolean): OperationEve
 }
 
 /** The step of a line in a word: steps of rounds have names for machines, such as r1-b-0-0 and r1-apply. */
-export function stepWord(step: string): string {
+export function stepLabel(step: string): string {
   if (!/^(?:[rcup]\d+|u)-/.test(step)) return step
   return /-(apply|settle|claims)$/.exec(step)?.[1] ?? 'command'
 }

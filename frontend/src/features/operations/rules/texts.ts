@@ -1,5 +1,5 @@
 /** The sentences of the page of an operation. */
-import { agreeing } from '../../../lib/format'
+import { pluralize } from '../../../lib/format'
 
 export const operationTexts = {
   cancelling:
@@ -16,7 +16,7 @@ export const operationTexts = {
   stepCancelled: 'cancelled',
   live: 'live',
   clusterMessage: 'Message from the cluster',
-  volumes: (volumes: number) => agreeing(volumes, 'volume', 'volumes'),
+  volumes: (volumes: number) => pluralize(volumes, 'volume', 'volumes'),
   workloadReady: (name: string, ready: number, desired: number) => `${name}: ${ready} of ${desired} ready`,
-  ready: (ready: number, desired: number) => `${ready} of ${desired} ${agreeing(desired, 'is', 'are')} ready.`,
+  ready: (ready: number, desired: number) => `${ready} of ${desired} ${pluralize(desired, 'is', 'are')} ready.`,
 }

@@ -5,26 +5,26 @@ import type { Corrected, Corrections } from '../../../api/types'
 import { saveForm } from '../../../lib/save-form'
 import { listVersion } from './package-states'
 
-export interface Place {
+export interface CorrectionTarget {
   provider: string
   package: string
   version: string
 }
 
-const addressOf = (place: Place) =>
+const addressOf = (place: CorrectionTarget) =>
   `providers/${encodeURIComponent(place.provider)}/packages/${encodeURIComponent(place.package)}/` +
   `versions/${encodeURIComponent(place.version)}/`
 
-const keyOf = (place: Place) => ['provider', place.provider, 'corrections', place.package, place.version]
+const keyOf = (place: CorrectionTarget) => ['provider', place.provider, 'corrections', place.package, place.version]
 
-export const correctedQuery = (place: Place) =>
+export const correctedQuery = (place: CorrectionTarget) =>
   queryOptions({
     queryKey: keyOf(place),
     queryFn: ({ signal }) => api.get<Corrected>(`${addressOf(place)}corrections/`, { signal }),
   })
 
 /** How it would look with these corrections; the last answer stays until the next one is there. */
-export const previewQuery = (place: Place, corrections: Corrections) =>
+export const previewQuery = (place: CorrectionTarget, corrections: Corrections) =>
   queryOptions({
     queryKey: [...keyOf(place), 'preview', corrections],
     queryFn: ({ signal }) => api.post<Corrected>(`${addressOf(place)}corrections/`, corrections, { signal }),
@@ -32,7 +32,7 @@ export const previewQuery = (place: Place, corrections: Corrections) =>
     gcTime: 60_000,
   })
 
-export function useCorrect(place: Place) {
+export function useCorrect(place: CorrectionTarget) {
   const queryClient = useQueryClient()
   const refresh = async () => {
     await queryClient.invalidateQueries({ queryKey: ['provider', place.provider] })

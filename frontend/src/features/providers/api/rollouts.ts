@@ -10,7 +10,7 @@ export const rolloutsQuery = (provider: string) =>
       (await api.get<Page<Rollout>>(`providers/${provider}/rollouts/`, { signal })).results,
   })
 
-export type Steer = 'pause' | 'continue' | 'everybody' | 'stop'
+export type RolloutAction = 'pause' | 'continue' | 'everybody' | 'stop'
 
 export function useRollouts(provider: string) {
   const queryClient = useQueryClient()
@@ -20,7 +20,7 @@ export function useRollouts(provider: string) {
     onSuccess,
   })
   const steer = useMutation({
-    mutationFn: ({ id, verb }: { id: string; verb: Steer }) => api.post<Rollout>(`rollouts/${id}/${verb}/`, {}),
+    mutationFn: ({ id, verb }: { id: string; verb: RolloutAction }) => api.post<Rollout>(`rollouts/${id}/${verb}/`, {}),
     onSuccess,
   })
   return { start, steer }

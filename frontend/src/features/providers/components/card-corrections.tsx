@@ -78,7 +78,7 @@ export function CardCorrections({
             </select>
           </div>
           <div className="field wide">
-            <label htmlFor={`${id}-summary`}>What it is</label>
+            <label htmlFor={`${id}-summary`}>Description</label>
             <textarea
               className="in area"
               id={`${id}-summary`}
@@ -90,7 +90,7 @@ export function CardCorrections({
           </div>
           <Field
             label="Keywords"
-            help="People find it by them, too. Separate them with commas."
+            help="Used in search. Separate them with commas."
             defaultValue={(corrections.keywords ?? seen.keywords).join(', ')}
             key={JSON.stringify(seen.corrections.keywords)}
             onBlur={(event) => {
@@ -110,7 +110,7 @@ export function CardCorrections({
               </Button>
               {corrections.icon && (
                 <Button small variant="quiet" onClick={() => onChange({ ...corrections, icon: undefined })}>
-                  Take the chart's
+                  Use the chart's
                 </Button>
               )}
             </div>
@@ -127,7 +127,7 @@ export function CardCorrections({
               }}
             />
             <span className="help" id={`${id}-icon-help`}>
-              {unfit ? unfit.detail : 'A drawing of at most 64 KiB.'}
+              {unfit ? unfit.detail : 'An image of at most 64 KiB.'}
             </span>
           </div>
         </div>

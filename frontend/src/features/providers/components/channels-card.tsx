@@ -45,7 +45,7 @@ export function ChannelsCard({ item, reference }: { item: Package; reference: st
     <section className="card" aria-labelledby={`${id}-title`}>
       <header>
         <h2 id={`${id}-title`}>Channels</h2>
-        <span className="faint small">services that follow one are offered its version, and upgrade when told to</span>
+        <span className="faint small">services that follow one are offered its version, and upgrade on request</span>
       </header>
       <div className="pad stack">
         {channels.map((channel) => (
@@ -95,7 +95,7 @@ export function ChannelsCard({ item, reference }: { item: Package; reference: st
                   maxLength={40}
                   value={name}
                   errors={problem?.fields.name}
-                  help={`It begins at ${offered[0]?.version}.`}
+                  help={`It initially points to ${offered[0]?.version}.`}
                   onChange={(event) => setName(event.target.value)}
                 />
               </div>
@@ -120,8 +120,8 @@ export function ChannelsCard({ item, reference }: { item: Package; reference: st
         onConfirm={() => removeChannel.mutate(removing, { onSuccess: () => setRemoving('') })}
       >
         <p>
-          Services that follow it keep running and are offered the newest version from now on. A new channel of this
-          name does not get them back.
+          Services that follow it keep running and are offered the newest version from now on. They do not follow a new
+          channel of the same name.
         </p>
       </ConfirmDialog>
     </section>

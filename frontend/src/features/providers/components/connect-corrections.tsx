@@ -118,14 +118,14 @@ function LoginFields({
         autoFocus
         value={user?.value ?? ''}
         placeholder={user?.secret ? `key ${user.key} of ${user.secret}` : undefined}
-        help="The name itself, such as admin. Leave it empty when there is none."
+        help="The literal name, such as admin. Leave it empty if there is none."
         onChange={(event) => {
           const { username: _, ...others } = login
           onChange(event.target.value ? { ...others, username: { value: event.target.value } } : others)
         }}
       />
       <Field
-        label="Secret of the password"
+        label="Password Secret"
         list={`${id}-secrets`}
         value={place.secret}
         errors={error ? [error] : undefined}
@@ -136,7 +136,7 @@ function LoginFields({
         }}
       />
       <Field
-        label="Key of the password"
+        label="Password key"
         list={`${id}-keys`}
         value={place.key}
         onChange={(event) => onChange({ ...login, password: { ...place, key: event.target.value } })}
@@ -178,19 +178,19 @@ export function ConnectCorrections({
         <Button
           small
           variant="quiet"
-          aria-label={`Take the chart's ${part}`}
+          aria-label={`Use the chart's ${part}`}
           onClick={() => {
             setEditing(null)
             onChange({ ...corrections, [part]: undefined })
           }}
         >
-          Take the chart's
+          Use the chart's
         </Button>
       )}
       <Button
         small
         aria-expanded={editing === part}
-        aria-label={`${editing === part ? 'Done with' : 'Change'} the ${part}`}
+        aria-label={`${editing === part ? 'Finish changing' : 'Change'} the ${part}`}
         onClick={() => {
           setEditing(editing === part ? null : part)
         }}
@@ -221,7 +221,7 @@ export function ConnectCorrections({
             <span className="dim">{address.protocol}</span>
           </p>
         ) : (
-          <p className="dim">No Service was found. People see no address until you name one.</p>
+          <p className="dim">No Service was found. No address is shown until you choose one.</p>
         )}
         {editing === 'address' && (
           <AddressFields

@@ -7,10 +7,10 @@ import { Menu } from '../../../components/menu'
 import { Skeleton } from '../../../components/states'
 import { allValues } from '../../../lib/form/all-values'
 import type { FormField } from '../../../lib/form/fields'
+import type { ReportParseError } from '../../../lib/form/parse-errors'
 import type { SecretValues } from '../../../lib/form/secrets'
-import type { ReportUnreadable } from '../../../lib/form/unreadable'
 import { mergeValues } from '../../../lib/form/values'
-import { fieldErrors, moved, shownFields, withAsked, withTexts } from '../rules/corrections'
+import { fieldErrors, shownFields, withFieldMoved, withFieldShown, withTexts } from '../rules/corrections'
 import { providerTexts } from '../rules/texts'
 
 const SchemaForm = lazy(() =>
@@ -44,7 +44,7 @@ function FieldTexts({
           label="Help"
           maxLength={500}
           defaultValue={own?.help ?? field.description}
-          help="What people read below the field."
+          help="Shown below the field."
           onChange={(event) => onChange({ help: event.target.value })}
         />
         <Button small onClick={onClose}>
@@ -64,7 +64,7 @@ export function FormCorrections({
   corrections: Corrections
   seen: Corrected
   onChange: (corrections: Corrections) => void
-  onUnreadable: ReportUnreadable
+  onUnreadable: ReportParseError
 }): ReactElement {
   const [editing, setEditing] = useState('')
   const [secrets, setSecrets] = useState<SecretValues>({})
@@ -74,8 +74,8 @@ export function FormCorrections({
   const tools = (field: FormField): ReactElement => {
     if (field.form.group === allValues)
       return (
-        <Button small variant="quiet" onClick={() => onChange(withAsked(corrections, shown, field.path, true))}>
-          Ask for it in the form
+        <Button small variant="quiet" onClick={() => onChange(withFieldShown(corrections, shown, field.path, true))}>
+          Add to the form
         </Button>
       )
     if (editing === field.path)
@@ -96,14 +96,17 @@ export function FormCorrections({
           {
             label: 'Move up',
             disabled: at === 0 ? 'It is the first one.' : undefined,
-            onSelect: () => onChange(moved(corrections, shown, field.path, -1)),
+            onSelect: () => onChange(withFieldMoved(corrections, shown, field.path, -1)),
           },
           {
             label: 'Move down',
             disabled: at === shown.length - 1 ? 'It is the last one.' : undefined,
-            onSelect: () => onChange(moved(corrections, shown, field.path, 1)),
+            onSelect: () => onChange(withFieldMoved(corrections, shown, field.path, 1)),
           },
-          { label: 'Take it off the form', onSelect: () => onChange(withAsked(corrections, shown, field.path, false)) },
+          {
+            label: 'Remove from the form',
+            onSelect: () => onChange(withFieldShown(corrections, shown, field.path, false)),
+          },
         ]}
       >
         <button type="button" className="link-btn small" aria-label={`Change the field ${field.title}`}>
@@ -134,24 +137,24 @@ export function FormCorrections({
             onUnreadable={onUnreadable}
           />
         </Suspense>
-        {shown.length === 0 && <p className="dim">The form asks for nothing. All values can be found by a search.</p>}
+        {shown.length === 0 && <p className="dim">The form has no fields. All values are available through search.</p>}
         {Object.values(secrets).some(Boolean) && (
           <p className="small dim" role="status">
-            Secrets are not kept: everybody would know a default. Each person enters their own.
+            Secrets are not saved: everybody could read a default. Each person enters their own.
           </p>
         )}
         {hidden.length > 0 && (
           <div className="stack gap-top">
-            <h3>Not asked for</h3>
+            <h3>Not in the form</h3>
             {hidden.map(({ path }) => (
               <div className="row" key={path}>
                 <code className="grow break">{path}</code>
                 <Button
                   small
-                  aria-label={`Ask for it: ${path}`}
-                  onClick={() => onChange(withAsked(corrections, shown, path, true))}
+                  aria-label={`Add to the form: ${path}`}
+                  onClick={() => onChange(withFieldShown(corrections, shown, path, true))}
                 >
-                  Ask for it
+                  Add to the form
                 </Button>
               </div>
             ))}

@@ -4,7 +4,7 @@ import { type ReactElement, useState } from 'react'
 import { api, apiUrl } from '../../../api/client'
 import type { Page, ProviderInstall } from '../../../api/types'
 import { Empty, QueryView, Skeleton } from '../../../components/states'
-import { Ago } from '../../../components/time'
+import { TimeAgo } from '../../../components/time'
 import { Verdict, verdictLabels } from '../../../components/verdict'
 
 const installsQuery = (provider: string, affected: boolean) =>
@@ -40,8 +40,8 @@ export function InstallsCard({ provider }: { provider: string }): ReactElement {
         skeleton={<Skeleton height="6rem" />}
         isEmpty={(page) => page.results.length === 0}
         empty={
-          <Empty title={affected ? 'Nobody has a withdrawn version' : 'No installs yet'}>
-            You see organization, version and health, and no names, values or logs.
+          <Empty title={affected ? 'No installs of withdrawn versions' : 'No installs yet'}>
+            You see organization, version and health, but no names, values or logs.
           </Empty>
         }
       >
@@ -69,15 +69,15 @@ export function InstallsCard({ provider }: { provider: string }): ReactElement {
                       <Verdict verdict={row.verdict}>{verdictLabels[row.verdict]}</Verdict>
                       {row.cause && <div className="small dim">{row.cause}</div>}
                     </td>
-                    <td data-l="Cloud">{row.cloud || 'not known'}</td>
+                    <td data-l="Cloud">{row.cloud || 'unknown'}</td>
                     <td data-l="Installed">
-                      <Ago at={row.installed_at} />
+                      <TimeAgo at={row.installed_at} />
                     </td>
                   </tr>
                 ))}
               </tbody>
             </table>
-            {page.next && <p className="pad dim small">These are the newest 100. The export has all.</p>}
+            {page.next && <p className="pad dim small">These are the newest 100. The export has all of them.</p>}
           </>
         )}
       </QueryView>

@@ -9,7 +9,7 @@ import { Field } from '../../../components/field'
 import { OwnersOnly } from '../../../components/owners-only'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { Empty, QueryView, Skeleton } from '../../../components/states'
-import { Ago } from '../../../components/time'
+import { TimeAgo } from '../../../components/time'
 import { jobsQuery, useJobs } from '../api/jobs'
 import { githubWorkflow, gitlabJob } from '../rules/workflows'
 
@@ -34,7 +34,7 @@ function AddJob({ provider, onClose }: { provider: string; onClose: () => void }
           </Button>
         }
       >
-        <p>Put this into {add.data.workflow}:</p>
+        <p>Add this to {add.data.workflow}:</p>
         <CodeBlock text={text} label="job" />
       </Dialog>
     )
@@ -67,7 +67,7 @@ function AddJob({ provider, onClose }: { provider: string; onClose: () => void }
         </div>
         {!isGithub && (
           <Field
-            label="Address of GitLab"
+            label="GitLab URL"
             value={issuer}
             onChange={(event) => setIssuer(event.target.value)}
             errors={problem?.fields.issuer}
@@ -87,7 +87,7 @@ function AddJob({ provider, onClose }: { provider: string; onClose: () => void }
         />
         <Field
           key={isGithub ? 'github' : 'gitlab'}
-          label="File of the workflow"
+          label="Workflow file"
           name="workflow"
           required
           defaultValue={isGithub ? '.github/workflows/release.yml' : '.gitlab-ci.yml'}
@@ -101,7 +101,7 @@ function AddJob({ provider, onClose }: { provider: string; onClose: () => void }
         />
         {problem && Object.keys(problem.fields).length === 0 ? <ProblemPanel problem={problem} alert /> : null}
         <FormFooter busy={add.isPending} onCancel={onClose}>
-          Let it publish
+          Allow publishing
         </FormFooter>
       </form>
     </Dialog>
@@ -131,7 +131,7 @@ export function JobsCard({ provider }: { provider: string }): ReactElement {
         skeleton={<Skeleton height="3rem" />}
         isEmpty={(list) => list.length === 0}
         empty={
-          <Empty title="No job publishes yet">A job signs in with the token of its run; no secret is stored.</Empty>
+          <Empty title="No trusted jobs yet">A job signs in with the token of its run; no secret is stored.</Empty>
         }
       >
         {(list) => (
@@ -156,7 +156,7 @@ export function JobsCard({ provider }: { provider: string }): ReactElement {
                     {job.workflow}
                     {job.environment && <span className="faint small"> in {job.environment}</span>}
                   </td>
-                  <td data-l="Last used">{job.last_used_at ? <Ago at={job.last_used_at} /> : 'never'}</td>
+                  <td data-l="Last used">{job.last_used_at ? <TimeAgo at={job.last_used_at} /> : 'never'}</td>
                   <td className="right">
                     <OwnersOnly>
                       <Button

@@ -7,13 +7,13 @@ import { VerdictIcon } from '../../../components/icon'
 import { Bar } from '../../../components/meter'
 import { OwnersOnly } from '../../../components/owners-only'
 import { ProblemPanel } from '../../../components/problem-panel'
-import { Ago } from '../../../components/time'
+import { TimeAgo } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
 import { count } from '../../../lib/format'
-import { type Steer, useRollouts } from '../api/rollouts'
+import { type RolloutAction, useRollouts } from '../api/rollouts'
 import { isActive, progressText, type Stage, safeguardsText, stagesOf, stateOf } from '../rules/rollouts'
 
-const places = { done: 'Reached', now: 'Present stage', todo: 'Next' }
+const places = { done: 'Reached', now: 'Current stage', todo: 'Next' }
 
 function StageBox({ stage, rollout }: { stage: Stage; rollout: Rollout }): ReactElement {
   const { works } = rollout.services
@@ -34,10 +34,10 @@ function StageBox({ stage, rollout }: { stage: Stage; rollout: Rollout }): React
 
 const questions = {
   stop: {
-    verb: 'Stop it',
+    verb: 'Stop rollout',
     text:
-      'Nobody is offered the version any more, and new installs get the one before. ' +
-      'Upgrades that wait are taken back; services that have the version keep it.',
+      'The version is no longer offered, and new installs get the previous one. ' +
+      'Pending upgrades are cancelled; services that have the version keep it.',
   },
   everybody: {
     verb: 'Offer it to everybody',
@@ -50,7 +50,7 @@ export function RolloutCard({ rollout, provider }: { rollout: Rollout; provider:
   const [pending, setPending] = useState<keyof typeof questions | null>(null)
   const state = stateOf(rollout)
   const name = `${rollout.title} ${rollout.version}`
-  const act = (verb: Steer) => steer.mutate({ id: rollout.id, verb }, { onSuccess: () => setPending(null) })
+  const act = (verb: RolloutAction) => steer.mutate({ id: rollout.id, verb }, { onSuccess: () => setPending(null) })
   const isLast = rollout.stage === rollout.stages.length - 1
   return (
     <section className="card" aria-labelledby={`r-${rollout.id}`}>
@@ -58,7 +58,7 @@ export function RolloutCard({ rollout, provider }: { rollout: Rollout; provider:
         <h2 id={`r-${rollout.id}`}>{name}</h2>
         <Verdict verdict={state.verdict}>{state.text}</Verdict>
         <span className="faint small">
-          started <Ago at={rollout.created_at} />
+          started <TimeAgo at={rollout.created_at} />
         </span>
         {isActive(rollout) && (
           <OwnersOnly>

@@ -81,25 +81,25 @@ export function StartRolloutDialog({ provider, onClose }: { provider: string; on
                 errors={stagesProblem ?? problem?.fields.stages}
               />
               <Field
-                label="Watch each service for, in minutes"
+                label="Observation time, in minutes"
                 name="watch_minutes"
                 type="number"
                 min={1}
                 max={20160}
                 defaultValue={30}
                 required
-                help="A stage lasts at least as long."
+                help="Per service. A stage lasts at least this long."
                 errors={problem?.fields.watch_minutes}
               />
               <Field
-                label="Stop after so many failures"
+                label="Failure threshold"
                 name="max_failures"
                 type="number"
                 min={1}
                 max={1000}
                 defaultValue={3}
                 required
-                help="No more services are upgraded by themselves at once than may still fail."
+                help="The rollout stops at this count. The failures left also limit concurrent automatic upgrades."
                 errors={problem?.fields.max_failures}
               />
               {problem && !shown.some((field) => problem.fields[field]) ? (

@@ -43,7 +43,7 @@ export function UploadCard({ provider }: { provider: string }): ReactElement {
           ref={file}
           type="file"
           accept=".tgz,.gz"
-          aria-label="Archive of a chart"
+          aria-label="Chart archive"
           hidden
           onChange={(event) => {
             take(event.target.files)

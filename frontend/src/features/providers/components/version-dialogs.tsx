@@ -27,9 +27,9 @@ const dones: Record<VersionState, string> = {
 /** What becomes of the services that run the version. */
 function effect(step: VersionState, installs: number): string {
   const first = {
-    listed: 'Whoever finds the package can install it again.',
-    deprecated: 'It can still be installed, after a notice.',
-    withdrawn: 'Nobody can install it any more.',
+    listed: 'Anyone who can see the package can install it again.',
+    deprecated: 'It can still be installed, with a warning.',
+    withdrawn: 'It can no longer be installed.',
   }[step]
   if (installs === 0) return `${first} No service has this version.`
   const then = {
@@ -103,7 +103,7 @@ export function StateDialog({
             label="Reason"
             maxLength={500}
             required={step === 'withdrawn'}
-            help={step === 'withdrawn' ? 'Whoever has it reads this.' : 'People read it before they install it.'}
+            help={step === 'withdrawn' ? 'Shown to everybody who has it installed.' : 'Shown before an install.'}
             value={reason}
             errors={problem?.fields.reason}
             onChange={(event) => setReason(event.target.value)}
@@ -111,7 +111,7 @@ export function StateDialog({
           <Field
             label="Use instead"
             maxLength={100}
-            help="Another version of this package, or another package. It can be left out."
+            help="Another version of this package, or another package. Optional."
             value={successor}
             errors={problem?.fields.successor}
             onChange={(event) => setSuccessor(event.target.value)}
@@ -173,7 +173,7 @@ export function NotesDialog({
               onChange={(event) => setText(event.target.value)}
             />
             <span className="help" id={`${id}-help`}>
-              Markdown. People read them before they upgrade; running services do not change.
+              Markdown. Shown before an upgrade; running services do not change.
             </span>
           </div>
         )}

@@ -16,25 +16,25 @@ function Everybody({ item, reference, message }: { item: Package; reference: str
   if (item.listing === 'public')
     return (
       <p>
-        <b>Everybody on this portal finds it.</b>{' '}
-        <span className="dim">An administrator of the portal can take it out again; installed services stay.</span>
+        <b>Visible to everybody on this portal.</b>{' '}
+        <span className="dim">A portal administrator can unlist it; installed services stay.</span>
       </p>
     )
   if (item.listing === 'requested')
     return (
       <p>
-        <b>An administrator of the portal reviews it.</b>{' '}
-        <span className="dim">Until then your organization and those below find it.</span>
+        <b>A portal administrator reviews it.</b>{' '}
+        <span className="dim">Until then it is visible to your organization and those below.</span>
       </p>
     )
   return (
     <>
       <p>
-        <b>Your organization finds it.</b>
+        <b>Visible to your organization.</b>
       </p>
       {message && <p className="note break">It was not listed for everybody: {message}</p>}
       <div className="row">
-        <p className="grow dim">An administrator of the portal reviews it once, for all versions.</p>
+        <p className="grow dim">A portal administrator reviews it once, for all versions.</p>
         <OwnersOnly>
           <Button small busy={request.isPending} onClick={() => request.mutate()}>
             List for everybody
@@ -63,7 +63,7 @@ export function VisibilityCard({
   const end = (organization: string) =>
     endShare.mutate(organization, {
       onSuccess: () =>
-        toast(`${organization} finds it no longer. What it has installed stays.`, {
+        toast(`${organization} can no longer see it. Its installed services stay.`, {
           label: 'Undo',
           onClick: () => share.mutate(organization),
         }),
@@ -71,11 +71,11 @@ export function VisibilityCard({
   return (
     <section className="card" aria-labelledby={id}>
       <header>
-        <h2 id={id}>Who finds it</h2>
+        <h2 id={id}>Visibility</h2>
       </header>
       <div className="pad stack">
         <Everybody item={item} reference={reference} message={message} />
-        <h3>Chosen organizations</h3>
+        <h3>Selected organizations</h3>
         <QueryView query={shares} what="the organizations" skeleton={<Skeleton height="2.4rem" />}>
           {(list) => (
             <>
@@ -114,7 +114,7 @@ export function VisibilityCard({
                 maxLength={40}
                 value={name}
                 errors={problem?.fields.organization}
-                help="Its people find the package at once."
+                help="Its members see the package immediately."
                 onChange={(event) => setName(event.target.value)}
               />
             </div>

@@ -30,7 +30,12 @@ export function withTexts(
 }
 
 /** With a field that the form asks for, last of the basic ones, or no longer asks for. */
-export function withAsked(corrections: Corrections, shown: FormField[], path: string, isAsked: boolean): Corrections {
+export function withFieldShown(
+  corrections: Corrections,
+  shown: FormField[],
+  path: string,
+  isAsked: boolean,
+): Corrections {
   const others = whole(corrections, shown).filter((each) => each.path !== path)
   const known = corrections.fields?.find((each) => each.path === path)
   const { ask: _, ...texts } = known ?? { path }
@@ -38,7 +43,7 @@ export function withAsked(corrections: Corrections, shown: FormField[], path: st
 }
 
 /** With a field one place up (-1) or down (1); at the end of its group it goes into the next one. */
-export function moved(corrections: Corrections, shown: FormField[], path: string, by: -1 | 1): Corrections {
+export function withFieldMoved(corrections: Corrections, shown: FormField[], path: string, by: -1 | 1): Corrections {
   const at = shown.findIndex((field) => field.path === path)
   const [field, other] = [shown[at], shown[at + by]]
   if (!field || !other) return corrections
@@ -64,7 +69,7 @@ export function fieldErrors(unfit: { place: string; detail: string }[]): FieldEr
 }
 
 /** Without the parts that say nothing, so that what was undone by hand is no change. */
-export function trimmed(corrections: Corrections): Corrections {
+export function withoutEmptyParts(corrections: Corrections): Corrections {
   const isEmpty = (value: unknown) =>
     value === undefined ||
     value === '' ||

@@ -8,7 +8,7 @@ export const isActive = (rollout: Rollout): boolean => rollout.state === 'runnin
 const stopped: Record<Rollout['stop_reason'], string> = {
   failures: providerTexts.stoppedByFailures,
   person: 'Stopped',
-  withdrawn: 'Ended: the version is not listed any more',
+  withdrawn: 'Ended: the version is no longer listed',
   '': 'Stopped',
 }
 
@@ -45,8 +45,8 @@ export function progressText({ services }: Rollout): string {
 
 /** What makes it careful, as one sentence. */
 export const safeguardsText = (rollout: Rollout): string =>
-  `Stops by itself after ${count(rollout.max_failures, 'failure')}; ` +
-  `each service is watched for ${duration(rollout.watch_minutes * 60)}.`
+  `Stops automatically after ${count(rollout.max_failures, 'failure')}; ` +
+  `each service is observed for ${duration(rollout.watch_minutes * 60)}.`
 
 /** The numbers of "5, 25, 100"; null when it is something else. */
 export function readStages(text: string): number[] | null {

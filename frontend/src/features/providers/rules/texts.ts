@@ -4,16 +4,16 @@ import { count } from '../../../lib/format'
 export const providerTexts = {
   keepRunning: (installs: number) => `${count(installs, 'service')} with it keep running.`,
   channelMoved: (channel: string, version: string) => `${channel} points to ${version}.`,
-  awaitsApproval: 'waits for an administrator of the portal to list it for everybody',
+  awaitsApproval: 'waiting for a portal administrator to list it for everybody',
   nothingToApprove: 'No packages to approve',
   notListed: (why: string) => `not listed for everybody: ${why}`,
-  wrongStages: 'Give percentages that grow to 100, such as 5, 25, 100.',
+  wrongStages: 'Enter percentages that increase to 100, such as 5, 25, 100.',
   adoption: (newest: string, some: number, all: number) => `${newest}, the newest, runs in ${some} of ${all}`,
   earlierAdoption: (weeks: number, some: number, all: number) => `${weeks} weeks ago in ${some} of ${all}`,
   nothingPublished: 'Nothing published yet',
   noRollout: 'No rollout yet',
-  notSaved: 'Not saved yet',
-  saved: 'Everything is saved',
+  notSaved: 'Unsaved changes',
+  saved: 'All changes saved',
   stoppedByFailures: 'Stopped by failures',
   olderVersions: 'older',
   running: 'Running',
@@ -27,11 +27,11 @@ export const providerTexts = {
 export const progressTexts = {
   works: 'upgraded and healthy',
   upgrading: 'being upgraded',
-  watched: 'watched after the upgrade',
+  watched: 'observed after the upgrade',
   failed: 'failed',
   refused: 'not possible',
   offered: 'not upgraded',
-  left: 'on another version, or not seen',
+  left: 'on another version, or unknown',
 }
 
 /** Where something on the Connect page of a package comes from. */

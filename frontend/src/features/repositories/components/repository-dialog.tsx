@@ -97,7 +97,7 @@ function PrivateFields({
       <Field
         label="Mirror"
         placeholder="https://mirror.example.org/charts"
-        help="It is asked in place of the address."
+        help="Used instead of the address."
         errors={errors.mirror}
         value={form.mirror}
         onChange={(event) => change({ mirror: event.target.value })}
@@ -106,18 +106,18 @@ function PrivateFields({
         label="Certificate authority"
         help={
           row?.own_ca
-            ? 'One is stored. A new one takes its place.'
-            : 'In PEM, when its certificate is not a public one.'
+            ? 'One is stored. A new one replaces it.'
+            : 'In PEM format, if its certificate is not publicly trusted.'
         }
         errors={errors.ca}
         value={form.ca}
         onValue={(ca) => change({ ca })}
       />
       <Area
-        label="Key of its signatures"
+        label="Signature key"
         help={
           row?.checks
-            ? 'One is stored. A new one takes its place.'
+            ? 'One is stored. A new one replaces it.'
             : 'A PGP public key, or cosign.pub. With it, only charts signed by it can be installed.'
         }
         errors={errors.verification_key}
@@ -128,14 +128,14 @@ function PrivateFields({
         <>
           <Area
             label="Charts"
-            help="One a line, when the registry does not list them."
+            help="One per line, if the registry does not list them."
             errors={errors.charts}
             value={form.charts}
             onValue={(charts) => change({ charts })}
           />
           <Field
-            label="Host that signs people in"
-            help="Only when it is another one than the registry: it gets user and password, too."
+            label="Authentication host"
+            help="Only if it differs from the registry. It also receives the user name and password."
             errors={errors.auth_host}
             value={form.authHost}
             onChange={(event) => change({ authHost: event.target.value })}
@@ -188,7 +188,7 @@ export function RepositoryDialog({
         <Field
           label="Address"
           placeholder="https://charts.example.org or oci://registry.example.org/charts"
-          help="Of a Helm repository, or of charts in an OCI registry."
+          help="The URL of a Helm repository, or of charts in an OCI registry."
           errors={errors.url}
           value={form.url}
           onChange={(event) => update({ url: event.target.value })}
@@ -198,7 +198,7 @@ export function RepositoryDialog({
             label="Name"
             maxLength={40}
             placeholder={nameOf(form.url)}
-            help="Its packages are called after it."
+            help="Used in the names of its packages."
             errors={errors.name}
             value={form.name}
             onChange={(event) => update({ name: event.target.value })}
@@ -206,7 +206,7 @@ export function RepositoryDialog({
         )}
         {mayShare && (
           <Check
-            label="Everybody on this portal finds its packages"
+            label="Everybody on this portal can see its packages"
             checked={form.everybody}
             onCheck={(everybody) => update({ everybody })}
           />

@@ -6,7 +6,7 @@ import { Button } from '../../../components/button'
 import { ConfirmDialog } from '../../../components/dialog'
 import { Menu } from '../../../components/menu'
 import { TableHead } from '../../../components/table-head'
-import { Ago, Since } from '../../../components/time'
+import { Since, TimeAgo } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
 import { count } from '../../../lib/format'
 import { useMayChange, useRole } from '../../../lib/session'
@@ -28,18 +28,18 @@ function State({ row }: { row: Repository }): ReactElement {
         )}
       </div>
     )
-  if (!row.refreshed_at) return <Verdict verdict="progressing">Reading for the first time</Verdict>
+  if (!row.refreshed_at) return <Verdict verdict="progressing">First refresh running</Verdict>
   if (row.state === 'kept')
     return (
       <div>
-        <Verdict verdict="degraded">List of before kept</Verdict>
+        <Verdict verdict="degraded">Previous index kept</Verdict>
         <div className="small dim break">{row.report.kept}</div>
       </div>
     )
   return (
     <Verdict verdict="healthy">
       <span>
-        {repositoryTexts.refreshed} <Ago at={row.refreshed_at} />
+        {repositoryTexts.refreshed} <TimeAgo at={row.refreshed_at} />
       </span>
     </Verdict>
   )
@@ -50,8 +50,8 @@ function tagsOf(row: Repository, org: string): string[] {
     row.everybody ? 'for everybody' : '',
     row.organization === org ? '' : `of ${row.organization}`,
     row.signed_in ? 'private' : '',
-    row.mirror ? 'by a mirror' : '',
-    row.checks ? 'signatures checked' : '',
+    row.mirror ? 'via a mirror' : '',
+    row.checks ? 'signatures verified' : '',
   ].filter(Boolean)
 }
 
@@ -98,7 +98,7 @@ function Row({
           <State row={row} />
           <Refusals report={row.report} />
           <div role="status" className="small">
-            {refresh.isPending ? 'Asking the repository' : message && repositoryTexts.found(message)}
+            {refresh.isPending ? 'Refreshing the repository' : message && repositoryTexts.found(message)}
           </div>
         </div>
       </td>
@@ -174,7 +174,7 @@ export function RepositoryTable({
           }}
           onConfirm={() => remove.mutate(leaving.id, { onSuccess: () => setLeaving(null) })}
         >
-          <p>Its packages leave the catalogue. Services that were installed from it go on, with their charts.</p>
+          <p>Its packages are removed from the catalogue. Services installed from it keep running with their charts.</p>
         </ConfirmDialog>
       )}
     </section>

@@ -47,7 +47,7 @@ export function SuggestionsCard({ org, rows }: { org: string; rows: Repository[]
     <section className="card" aria-labelledby="suggestions">
       <header>
         <h2 id="suggestions">{repositoryTexts.wellKnown}</h2>
-        <span className="faint small">public, kept by their own people</span>
+        <span className="faint small">public, maintained by third parties</span>
       </header>
       <table className="flat">
         <tbody>

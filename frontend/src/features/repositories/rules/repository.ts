@@ -93,8 +93,8 @@ export function reportLines(report: RepositoryReport): string[] {
   return [
     `${count(report.packages, 'package')} in ${count(report.versions, 'version')}`,
     report.added > 0 && `${report.added} new`,
-    report.changed > 0 && `${report.changed} with another archive than before, installed services keep theirs`,
-    report.gone > 0 && `${report.gone} gone`,
+    report.changed > 0 && `${report.changed} with a changed archive, installed services keep theirs`,
+    report.gone > 0 && `${report.gone} removed`,
     report.refused > 0 && repositoryTexts.notOffered(report.refused),
   ].filter((part): part is string => Boolean(part))
 }

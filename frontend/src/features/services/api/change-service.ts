@@ -2,7 +2,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 import type { ChangeRequest } from '../rules/change'
 
 export function useChangeService(service: string) {
@@ -12,6 +12,6 @@ export function useChangeService(service: string) {
       merge
         ? api.patch<Operation>(`services/${service}/`, body, { seen })
         : api.post<Operation>(`services/${service}/change/`, body, { seen }),
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -2,7 +2,7 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation, Procedure } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 
 export const proceduresQuery = (service: string) =>
   queryOptions({
@@ -16,6 +16,6 @@ export function useRunProcedure(service: string) {
   return useMutation({
     mutationFn: ({ name, seen }: { name: string; seen: number }) =>
       api.post<Operation>(`services/${service}/procedures/${name}/`, {}, { seen }),
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

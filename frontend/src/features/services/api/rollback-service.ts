@@ -2,13 +2,13 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 
 export function useRollbackService(service: string) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: ({ seen, ...body }: { revision: number; seen: number }) =>
       api.post<Operation>(`services/${service}/rollback/`, body, { seen }),
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -2,7 +2,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 
 export function useUninstallService(service: string) {
   const queryClient = useQueryClient()
@@ -17,6 +17,6 @@ export function useUninstallService(service: string) {
       forget?: boolean
       seen: number
     }) => api.post<Operation>(`services/${service}/uninstall/`, body, { seen }),
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -11,8 +11,8 @@ import { severityVerdict } from '../../../lib/severities'
 import { alertRulesQuery } from '../api/get-alert-rules'
 
 const stateLabels: Record<AlertRule['state'], string> = {
-  inactive: 'Does not hold',
-  pending: 'Holds, not long enough for an alert',
+  inactive: 'Inactive',
+  pending: 'Pending, no alert yet',
   firing: 'Alert open',
   off: 'Not evaluated',
   refused: 'Not evaluated',
@@ -32,8 +32,8 @@ function Rules({ found }: { found: AlertRules }): ReactElement {
     <>
       <p className="small dim">
         {found.state === 'ready'
-          ? 'You are told when one of these is the case:'
-          : 'The package has rules for these cases:'}
+          ? 'You are notified when one of these conditions is met:'
+          : 'The package has rules for these conditions:'}
       </p>
       <ul className="stack" style={{ '--gap': 'var(--aw-2)', listStyle: 'none', margin: 0, padding: 0 }}>
         {found.rules.map((rule) => (

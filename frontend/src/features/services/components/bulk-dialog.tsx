@@ -8,13 +8,13 @@ import { Dialog } from '../../../components/dialog'
 import { VerdictIcon } from '../../../components/icon'
 import { RemovalList } from '../../../components/removal-list'
 import { count } from '../../../lib/format'
-import { type Outcome, useActOnServices } from '../api/act-on-services'
-import { type BulkVerb, bulkTitle, leftOut } from '../rules/bulk'
+import { type Outcome, useBulkAction } from '../api/bulk-action'
+import { type BulkVerb, bulkTitle, skipReason } from '../rules/bulk'
 import { serviceTexts } from '../rules/texts'
 
 const effects: Record<BulkVerb, string> = {
   retry: 'The current version, plan and values of each service are applied again.',
-  uninstall: 'They stop serving at once, and clients lose their connection. Their volumes are kept.',
+  uninstall: 'They stop serving immediately, and clients lose their connection. Their volumes are kept.',
 }
 
 function Result({ outcome, org }: { outcome: Outcome; org: string }): ReactElement {
@@ -58,8 +58,8 @@ export function BulkDialog({
   org: string
   onClose: (begun: string[]) => void
 }): ReactElement {
-  const { outcomes, busy, run } = useActOnServices(verb)
-  const taking = services.filter((service) => leftOut(verb, service) === null)
+  const { outcomes, busy, run } = useBulkAction(verb)
+  const taking = services.filter((service) => skipReason(verb, service) === null)
   const title = bulkTitle(verb, services)
   const done = outcomes.size > 0 && !busy
   const refused = [...outcomes.values()].filter((outcome) => 'problem' in outcome).length
@@ -100,7 +100,7 @@ export function BulkDialog({
       <ul className="chosen" aria-label={count(services.length, 'service')}>
         {services.map((service) => {
           const outcome = outcomes.get(service.id)
-          const why = leftOut(verb, service)
+          const why = skipReason(verb, service)
           return (
             <li key={service.id}>
               <span className="grow break">
@@ -113,7 +113,7 @@ export function BulkDialog({
               {outcome ? (
                 <Result outcome={outcome} org={org} />
               ) : (
-                why && <span className="small dim">{serviceTexts.leftOut(why)}</span>
+                why && <span className="small dim">{serviceTexts.skipped(why)}</span>
               )}
             </li>
           )

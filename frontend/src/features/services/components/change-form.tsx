@@ -11,22 +11,22 @@ import { bindableQuery } from '../../../lib/bindable'
 import { clusterOptionsQuery } from '../../../lib/cluster-options'
 import { useFollow } from '../../../lib/follow'
 import { takesBindings } from '../../../lib/form/fields'
+import { type ReportParseError, useParseErrors } from '../../../lib/form/parse-errors'
 import { withSecrets } from '../../../lib/form/secrets'
-import { type ReportUnreadable, useUnreadable } from '../../../lib/form/unreadable'
 import { type FieldErrors, validateValues } from '../../../lib/form/validate'
 import { mergeValues } from '../../../lib/form/values'
 import { packageFormQuery, packageQuery, referenceOf } from '../../../lib/packages'
 import { serviceValuesQuery } from '../../../lib/service-values'
 import { serviceQuery } from '../../../lib/subjects'
 import { useChangeService } from '../api/change-service'
-import { type ChangeDraft, changeRequest, draftOf, onTopOf, type RequestedChange } from '../rules/change'
+import { type ChangeDraft, changeRequest, draftOf, type RequestedChange, rebaseDraft } from '../rules/change'
 import { PlanDialog } from './plan-dialog'
 import { ReleaseNotesPanel } from './release-notes'
 import { SizeChoice } from './size-choice'
 
 /** The service as it was when the form opened: what differs from it is the change. */
-export type Seen = RequestedChange & { generation: number }
-const seenOf = (service: Service, now: ServiceValues): Seen => ({
+export type ChangeBaseline = RequestedChange & { generation: number }
+const seenOf = (service: Service, now: ServiceValues): ChangeBaseline => ({
   values: now.values,
   plan: service.desired.plan,
   version: service.desired.version,
@@ -40,7 +40,7 @@ function Choices({
   onChange,
 }: {
   service: Service
-  seen: Seen
+  seen: ChangeBaseline
   draft: ChangeDraft
   onChange: (draft: ChangeDraft) => void
 }): ReactElement {
@@ -77,7 +77,7 @@ function Choices({
               value={draft.plan}
               onChange={(event) => onChange({ ...draft, plan: event.target.value })}
             >
-              {draft.plan === '' && <option value="">Own values</option>}
+              {draft.plan === '' && <option value="">Custom values</option>}
               {plans.map((plan) => (
                 <option key={plan.name} value={plan.name}>
                   {plan.title}
@@ -113,7 +113,7 @@ function Fields({
   draft: ChangeDraft
   errors: FieldErrors
   onChange: (draft: ChangeDraft) => void
-  onUnreadable: ReportUnreadable
+  onUnreadable: ReportParseError
 }): ReactElement {
   const { data: options } = useQuery(clusterOptionsQuery(service.cluster.id))
   const { data: offered } = useQuery(
@@ -175,11 +175,11 @@ export function ChangeForm({
   onCancel: () => void
 }): ReactElement {
   const queryClient = useQueryClient()
-  const [seen, setSeen] = useState<Seen>(() => seenOf(service, now))
+  const [seen, setSeen] = useState<ChangeBaseline>(() => seenOf(service, now))
   const [draft, setDraft] = useState<ChangeDraft>(() => draftOf(seen))
   const [checking, setChecking] = useState(false)
   const [errors, setErrors] = useState<FieldErrors>({})
-  const [unreadable, onUnreadable] = useUnreadable()
+  const [unreadable, onUnreadable] = useParseErrors()
   const follow = useFollow(org)
   const change = useChangeService(service.id)
   const form = useQuery(packageFormQuery(referenceOf(service.package), draft.version))
@@ -194,7 +194,7 @@ export function ChangeForm({
   const rebase = async () => {
     const newer = await queryClient.fetchQuery({ ...serviceQuery(service.id), staleTime: 0 })
     const next = seenOf(newer, await queryClient.fetchQuery({ ...serviceValuesQuery(service.id), staleTime: 0 }))
-    update(onTopOf(seen, draft, next))
+    update(rebaseDraft(seen, draft, next))
     setSeen(next)
   }
   const check = () => {

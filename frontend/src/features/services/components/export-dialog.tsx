@@ -22,8 +22,8 @@ function LeftOut({ places }: { places: ServiceExport['left_out'] }): ReactElemen
   if (places.length === 0) return null
   return (
     <section>
-      <h3>Left out</h3>
-      <p className="dim">Secrets are never written out.</p>
+      <h3>Not exported</h3>
+      <p className="dim">Secrets are never exported.</p>
       <ul>
         {places.map((one) => (
           <li key={one.path} className="break">
@@ -84,7 +84,7 @@ export function ExportDialog({
   const query = useQuery({ ...exportQuery(service.id, to), enabled: opened })
   return (
     <Dialog title={`Export ${service.name}`} opened={opened} onClose={onClose}>
-      <p>The tool takes the release over as it runs: nothing restarts.</p>
+      <p>The tool takes over the running release: nothing restarts.</p>
       <div className="chips line" role="group" aria-label="Tool">
         {tools.map((tool) => (
           <button

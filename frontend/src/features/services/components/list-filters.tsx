@@ -8,8 +8,8 @@ import { Verdict, verdictLabels, verdictOrder } from '../../../components/verdic
 import { labelFilter, labelText } from '../../../lib/labels'
 import {
   joinValues,
+  type MultiValueFilter,
   type ServiceFilters,
-  type SeveralFilter,
   type Sort,
   sorts,
   valuesOf,
@@ -33,7 +33,7 @@ export function ListFilters({
   choose: (change: ServiceFilters) => void
 }): ReactElement {
   const totals = useQuery(totalsQuery(org)).data
-  const menu = (label: string, key: SeveralFilter, options: FilterOption[], none?: string) => (
+  const menu = (label: string, key: MultiValueFilter, options: FilterOption[], none?: string) => (
     <FilterMenu
       label={label}
       options={options}
@@ -77,7 +77,7 @@ export function ListFilters({
         'No service has a label yet.',
       )}
       <label className="only-s order">
-        <span className="vh">Order</span>
+        <span className="vh">Sort by</span>
         <select
           className="in auto"
           value={filters.sort ?? 'severity'}
@@ -91,7 +91,7 @@ export function ListFilters({
             </option>
           ))}
           {filters.sort?.startsWith('-') && (
-            <option value={filters.sort}>{sorts[filters.sort.slice(1) as keyof typeof sorts]}, turned</option>
+            <option value={filters.sort}>{sorts[filters.sort.slice(1) as keyof typeof sorts]}, reversed</option>
           )}
         </select>
       </label>

@@ -2,8 +2,8 @@
 import type { ReactElement } from 'react'
 import type { Procedure, Service } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'
+import { useBaseGeneration } from '../../../lib/base-generation'
 import { useFollow } from '../../../lib/follow'
-import { useSeen } from '../../../lib/seen'
 import { useRunProcedure } from '../api/procedures'
 
 export function ProcedureDialog({
@@ -19,7 +19,7 @@ export function ProcedureDialog({
 }): ReactElement {
   const follow = useFollow(org)
   const run = useRunProcedure(service.id)
-  const [seen, setSeen] = useSeen(procedure !== null, service.desired.generation)
+  const [seen, setSeen] = useBaseGeneration(procedure !== null, service.desired.generation)
   const close = () => {
     run.reset()
     onClose()

@@ -2,8 +2,8 @@
 import type { ReactElement } from 'react'
 import type { Service } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'
+import { useBaseGeneration } from '../../../lib/base-generation'
 import { useFollow } from '../../../lib/follow'
-import { useSeen } from '../../../lib/seen'
 import { useMayChange } from '../../../lib/session'
 import { useRestartService } from '../api/restart-service'
 
@@ -21,7 +21,7 @@ export function RestartDialog({
   const mayChange = useMayChange()
   const follow = useFollow(org)
   const restart = useRestartService(service.id)
-  const [seen, setSeen] = useSeen(opened, service.desired.generation)
+  const [seen, setSeen] = useBaseGeneration(opened, service.desired.generation)
   if (!mayChange || service.state !== 'present') return null
   const close = () => {
     restart.reset()

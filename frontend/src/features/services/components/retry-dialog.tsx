@@ -47,7 +47,7 @@ export function RetryDialog({
         <p>The current version, plan and values are applied again. Anything that already matches is not changed.</p>
         <HookTimeoutField
           value={hookTimeout}
-          whenEmpty="It holds for later changes, too. Empty keeps the current limit."
+          whenEmpty="It also applies to later changes. Leave empty to keep the current limit."
           onChange={setHookTimeout}
         />
       </div>

@@ -4,9 +4,9 @@ import { type ReactElement, useState } from 'react'
 import type { Scaling, Service } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Stepper } from '../../../components/stepper'
+import { useBaseGeneration } from '../../../lib/base-generation'
 import { useFollow } from '../../../lib/follow'
 import { choices, limitSentence } from '../../../lib/scaling'
-import { useSeen } from '../../../lib/seen'
 import { useMayChange } from '../../../lib/session'
 import { useScaleService } from '../api/scale-service'
 import { serviceTexts } from '../rules/texts'
@@ -23,7 +23,7 @@ function Part({ part, service, org }: { part: Scaling; service: Service; org: st
   const mayChange = useMayChange()
   const follow = useFollow(org)
   const scale = useScaleService(service.id)
-  const [seen, setSeen] = useSeen(asking, service.desired.generation)
+  const [seen, setSeen] = useBaseGeneration(asking, service.desired.generation)
   const limit = mayChange ? limitSentence(part, wanted) : serviceTexts.whoMayScale
   return (
     <div className="stack" style={{ '--gap': 'var(--aw-2)' }}>

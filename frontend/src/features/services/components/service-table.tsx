@@ -9,7 +9,7 @@ import { Since, TextWithTimes } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
 import { isActive, operationTitle } from '../../../lib/operations'
 import { nextSort, type Sort, type sorts } from '../../../lib/service-filters'
-import { absenceWord } from '../../../lib/services'
+import { absenceText } from '../../../lib/services'
 import { sharedTexts } from '../../../lib/texts'
 import { serviceTexts } from '../rules/texts'
 import { LabelTags } from './label-tags'
@@ -85,7 +85,7 @@ export function ServiceTable({ org, services, sort, onSort, selection }: Service
             <th className="pick-cell">
               <input
                 type="checkbox"
-                aria-label="Select all that are shown"
+                aria-label="Select all shown"
                 checked={all}
                 onChange={() => selection.set(ids, !all)}
               />
@@ -146,7 +146,7 @@ export function ServiceTable({ org, services, sort, onSort, selection }: Service
               </div>
             </td>
             <td className="health-cell">
-              <Verdict verdict={verdictOf(service)}>{absenceWord(service)}</Verdict>
+              <Verdict verdict={verdictOf(service)}>{absenceText(service)}</Verdict>
               <div className="small dim break">
                 <Reason service={service} />
               </div>
@@ -166,7 +166,7 @@ export function ServiceTable({ org, services, sort, onSort, selection }: Service
               {service.update && (
                 <>
                   {' '}
-                  <span className="tag brand">package {service.update.version} is there</span>
+                  <span className="tag brand">package {service.update.version} is available</span>
                 </>
               )}
             </td>

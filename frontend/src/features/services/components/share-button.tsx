@@ -8,8 +8,8 @@ import { Button } from '../../../components/button'
 import { Dialog } from '../../../components/dialog'
 import { Field } from '../../../components/field'
 import { Icon } from '../../../components/icon'
+import { useBaseGeneration } from '../../../lib/base-generation'
 import { useFollow } from '../../../lib/follow'
-import { useSeen } from '../../../lib/seen'
 import { useChangeService } from '../api/change-service'
 import { connectionQuery } from '../api/get-connection'
 import { gatewaysQuery } from '../api/get-gateways'
@@ -43,10 +43,10 @@ function Certificate({
   const chosen = draft.certificate
   const isUnknown = chosen !== noCertificate && chosen !== ownSecret && !issuers.some((one) => one.value === chosen)
   const help = isPending
-    ? 'Looking for issuers of cert-manager…'
+    ? 'Loading cert-manager issuers…'
     : issuers.length === 0
-      ? 'With cert-manager and an issuer in the cluster, certificates are made for you.'
-      : 'cert-manager makes the certificate and renews it.'
+      ? 'With cert-manager and an issuer in the cluster, certificates are issued automatically.'
+      : 'cert-manager issues the certificate and renews it.'
   return (
     <>
       <div className="field">
@@ -58,7 +58,7 @@ function Certificate({
           value={chosen}
           onChange={(event) => onChange({ ...draft, certificate: event.target.value })}
         >
-          <option value={noCertificate}>None: http without encryption</option>
+          <option value={noCertificate}>None: unencrypted HTTP</option>
           {isUnknown && <option value={chosen}>Issued by {chosen.split('/').slice(1).join('/')}</option>}
           {issuers.map((one) => (
             <option key={one.value} value={one.value}>
@@ -77,7 +77,7 @@ function Certificate({
           value={draft.secret}
           onChange={(event) => onChange({ ...draft, secret: event.target.value })}
           errors={errors}
-          help="Its name. It has the entries tls.crt and tls.key."
+          help="Its name. It must have the keys tls.crt and tls.key."
         />
       )}
     </>
@@ -99,12 +99,11 @@ function Way({
   if (gateways.length === 0 && !draft.gateway) return null
   const hosts = chosen?.hosts.length ? `${serviceTexts.gatewayHosts(chosen.hosts)} ` : ''
   const help = draft.gateway
-    ? hosts +
-      (chosen && !chosen.is_encrypted ? 'It also takes http without encryption.' : serviceTexts.gatewayCertificate)
+    ? hosts + (chosen && !chosen.is_encrypted ? 'It also accepts unencrypted HTTP.' : serviceTexts.gatewayCertificate)
     : 'The ingress controller of the cluster.'
   return (
     <div className="field">
-      <label htmlFor={id}>Through</label>
+      <label htmlFor={id}>Expose via</label>
       <select
         className="in"
         id={id}
@@ -151,7 +150,9 @@ function ShareForm({
   return (
     <Dialog title={`Share the address of ${service.name}`} opened onClose={onClose} size="36rem">
       <form className="stack" onSubmit={submit} noValidate>
-        <p className="dim">Whoever can reach the domain can open the service. Its own sign-in stays as it is.</p>
+        <p className="dim">
+          Anyone who can reach the domain can open the service. Its own authentication is unchanged.
+        </p>
         <Field
           label="Domain"
           value={draft.host}
@@ -160,7 +161,7 @@ function ShareForm({
           autoCapitalize="none"
           spellCheck={false}
           errors={submitted ? errors.host : undefined}
-          help="One that you can create a DNS record for."
+          help="A domain that you can create a DNS record for."
         />
         <Way gateways={gateways?.results ?? []} draft={draft} onChange={setDraft} />
         {!draft.gateway && (
@@ -191,7 +192,7 @@ export function ShareButton({ service, org }: { service: Service; org: string })
   const setOpened = (open: boolean) =>
     void navigate({ to: '.', search: (others) => ({ ...others, do: open ? 'share' : undefined }), replace: !open })
   const [requested, setRequested] = useState<DomainRequest | null>()
-  const [seen, setSeen] = useSeen(opened, service.desired.generation)
+  const [seen, setSeen] = useBaseGeneration(opened, service.desired.generation)
   const follow = useFollow(org)
   const change = useChangeService(service.id)
   if (!data?.domain) return null

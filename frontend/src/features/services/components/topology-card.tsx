@@ -4,14 +4,14 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Service } from '../../../api/types'
 import { VerdictIcon } from '../../../components/icon'
-import { Middle } from '../../../components/middle'
+import { MiddleEllipsis } from '../../../components/middle-ellipsis'
 import { QueryView, Skeleton } from '../../../components/states'
-import { Ago } from '../../../components/time'
+import { TimeAgo } from '../../../components/time'
 import { sizeText } from '../../../lib/format'
 import { nodesQuery } from '../api/get-nodes'
 import { objectsQuery } from '../api/get-objects'
 import { nodeText } from '../rules/nodes'
-import { groups, spread } from '../rules/topology'
+import { groups, spreadText } from '../rules/topology'
 
 export function TopologyCard({ service, org }: { service: Service; org: string }): ReactElement {
   const query = useQuery(objectsQuery(service.id))
@@ -21,17 +21,17 @@ export function TopologyCard({ service, org }: { service: Service; org: string }
     <section className="card" aria-labelledby="pods">
       <header>
         <h2 id="pods">Pods</h2>
-        {query.data && <span className="faint small">{spread(query.data)}</span>}
+        {query.data && <span className="faint small">{spreadText(query.data)}</span>}
         {query.data?.observed_at && (
           <span className="end faint small">
-            seen <Ago at={query.data.observed_at} />
+            seen <TimeAgo at={query.data.observed_at} />
           </span>
         )}
       </header>
       <div className="pad topo">
         <QueryView
           query={query}
-          what="what runs"
+          what="the workloads"
           skeleton={
             <>
               <Skeleton width="30%" />
@@ -39,7 +39,7 @@ export function TopologyCard({ service, org }: { service: Service; org: string }
             </>
           }
           isEmpty={(objects) => objects.workloads.length === 0}
-          empty={<p className="dim">Nothing runs. Pods appear here when the cluster has started them.</p>}
+          empty={<p className="dim">Nothing is running. Pods appear here when the cluster has started them.</p>}
         >
           {(objects) =>
             groups(objects).map((group) => (
@@ -59,7 +59,7 @@ export function TopologyCard({ service, org }: { service: Service; org: string }
                     >
                       <b>
                         <VerdictIcon verdict={pod.verdict} label={pod.word} />
-                        <Middle text={pod.name} />
+                        <MiddleEllipsis text={pod.name} />
                       </b>
                       {podTexts.get(pod.name) && <small className="break">{podTexts.get(pod.name)}</small>}
                       <small>{pod.detail}</small>

@@ -5,9 +5,9 @@ import { type ReactElement, useState } from 'react'
 import type { Service } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'
 import { RemovalList } from '../../../components/removal-list'
+import { useBaseGeneration } from '../../../lib/base-generation'
 import { useFollow } from '../../../lib/follow'
 import { removalQuery } from '../../../lib/removal'
-import { useSeen } from '../../../lib/seen'
 import { useUninstallService } from '../api/uninstall-service'
 import { serviceTexts } from '../rules/texts'
 
@@ -27,7 +27,7 @@ export function UninstallDialog({
   const [choice, setChoice] = useState<Choice>('keep')
   const follow = useFollow(org)
   const uninstall = useUninstallService(service.id)
-  const [seen, setSeen] = useSeen(opened, service.desired.generation)
+  const [seen, setSeen] = useBaseGeneration(opened, service.desired.generation)
   const { data: removal } = useQuery({ ...removalQuery('services', service.id), enabled: opened })
   const others = service.bound_by ?? []
   const silent = removal?.is_current === false
@@ -56,7 +56,7 @@ export function UninstallDialog({
         problem={uninstall.error}
         onConfirm={() => act('keep')}
       >
-        <p>It was never installed: {service.cluster.name} has nothing of it, and nothing there is touched.</p>
+        <p>It was never installed: {service.cluster.name} has none of its objects, and nothing there is changed.</p>
       </ConfirmDialog>
     )
   }
@@ -76,7 +76,7 @@ export function UninstallDialog({
       }}
       onConfirm={() => act(choice)}
     >
-      <p>It stops serving at once, and clients lose their connection.</p>
+      <p>It stops serving immediately, and clients lose their connection.</p>
       {others.length > 0 && (
         <p className="note v-degraded gap-top">
           <span>
@@ -92,7 +92,7 @@ export function UninstallDialog({
             <b>Keep the data</b>
             <p>
               The volumes are kept in namespace {service.namespace} on {service.cluster.name}. Installing under the same
-              name finds them.
+              name reuses them.
             </p>
           </span>
         </label>
@@ -108,7 +108,7 @@ export function UninstallDialog({
             <input type="radio" name="data" checked={choice === 'forget'} onChange={() => setChoice('forget')} />
             <span>
               <b>Only remove it from the list</b>
-              <p>For a cluster that is gone for good. Nothing in the cluster is changed.</p>
+              <p>For a cluster that no longer exists. Nothing in the cluster is changed.</p>
             </span>
           </label>
         )}

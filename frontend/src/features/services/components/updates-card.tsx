@@ -13,7 +13,7 @@ import { useFollow } from '../../../lib/follow'
 import { useMayChange } from '../../../lib/session'
 import { useRollbackService } from '../api/rollback-service'
 import { updatesQuery, useChooseUpdates } from '../api/updates'
-import { choiceText, days, lastUpdateText, usualWindow, type Weekday } from '../rules/updates'
+import { choiceText, days, defaultWindow, lastUpdateText, type Weekday } from '../rules/updates'
 import { ChannelChoice } from './channel-choice'
 
 function ChooseUpdates({
@@ -29,7 +29,7 @@ function ChooseUpdates({
   const [opened] = useState(updates)
   const [automatic, setAutomatic] = useState(updates.automatic)
   const [limited, setLimited] = useState(updates.window !== null)
-  const before = updates.window ?? usualWindow()
+  const before = updates.window ?? defaultWindow()
   const problem = choose.error ? asProblem(choose.error) : null
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
@@ -47,24 +47,24 @@ function ChooseUpdates({
     <Dialog title={`Updates of ${service.name}`} opened onClose={onClose} size="34rem">
       <form className="stack" onSubmit={submit}>
         <fieldset className="stack" style={{ '--gap': 'var(--aw-2)' }}>
-          <legend className="vh">How updates are installed</legend>
+          <legend className="vh">Update policy</legend>
           <label className="row">
             <input type="radio" name="how" checked={!automatic} onChange={() => setAutomatic(false)} />
-            <span>Tell me about updates</span>
+            <span>Notify me of updates</span>
           </label>
           <label className="row">
             <input type="radio" name="how" checked={automatic} onChange={() => setAutomatic(true)} />
-            <span>Install updates by themselves</span>
+            <span>Install updates automatically</span>
           </label>
         </fieldset>
         <p className="small dim">
-          Only versions that their publisher rolls out in stages, while the service is healthy. It is done in your name.
-          When an update fails, the portal goes back to the version before if the package allows it.
+          Only versions that their publisher rolls out in stages, while the service is healthy. Updates run on your
+          behalf. When an update fails, the portal rolls back to the previous version if the package allows it.
         </p>
         {automatic && (
           <label className="row">
             <input type="checkbox" checked={limited} onChange={(event) => setLimited(event.target.checked)} />
-            <span>Only in some hours of the week</span>
+            <span>Only in a maintenance window</span>
           </label>
         )}
         {automatic && limited && (
@@ -99,7 +99,7 @@ function ChooseUpdates({
               type="time"
               required
               defaultValue={before.to}
-              help="Hours over midnight belong to the day on which they begin."
+              help="A window that crosses midnight belongs to the day on which it starts."
               errors={problem?.fields['window.to']}
             />
             <Field
@@ -166,7 +166,7 @@ export function UpdatesCard({ service, org }: { service: Service; org: string })
         <h2 id="updates">Updates</h2>
         {query.data && mayChange && (
           <span className="end">
-            <Button small aria-label="Change how updates are installed" onClick={() => setOpen(true)}>
+            <Button small aria-label="Change the update policy" onClick={() => setOpen(true)}>
               Change
             </Button>
           </span>

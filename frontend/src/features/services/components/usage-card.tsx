@@ -8,7 +8,7 @@ import { VerdictIcon } from '../../../components/icon'
 import { Skeleton } from '../../../components/states'
 import { useMayChange } from '../../../lib/session'
 import { metricsQuery } from '../api/get-metrics'
-import { NowCard } from '../metrics/components/now-card'
+import { CurrentUsageCard } from '../metrics/components/current-usage-card'
 import { fullVolumes } from '../metrics/rules/usage'
 
 /** The panels that tell what is used now where the cluster itself does not. */
@@ -32,8 +32,8 @@ export function VolumeNote({ service, org }: { service: Service; org: string }):
           <b>{title}</b>
         </p>
         <p className="dim">
-          When it is full the service cannot write. Delete data that nobody needs, or set a larger volume in its values:
-          it grows while the service runs.
+          When it is full the service cannot write. Delete unneeded data, or set a larger volume in its values: it is
+          expanded while the service runs.
         </p>
       </div>
       {mayChange && (
@@ -57,10 +57,10 @@ export function UsageCard({ service, org }: { service: Service; org: string }): 
       </section>
     )
   return (
-    <NowCard now={data.now}>
+    <CurrentUsageCard now={data.now}>
       <Link className="end small" to="/o/$org/services/$id/metrics" params={{ org, id: service.id }}>
         Metrics
       </Link>
-    </NowCard>
+    </CurrentUsageCard>
   )
 }

@@ -21,7 +21,7 @@ export function VersionNotice({ service, org }: { service: Service; org: string 
         </p>
         <p className="dim break">
           {service.version_reason} {service.successor ? `Use ${service.successor}.` : 'Choose another version.'} The
-          service goes on until you change it.
+          service keeps running until you change it.
         </p>
       </div>
       <ButtonLink

@@ -1,8 +1,8 @@
 /** One open console: a WebSocket that carries bytes, and events about the console itself as JSON. */
 import { apiUrl } from '../../../api/client'
 import type { ProblemDetails } from '../../../api/types'
-import type { ConsoleTarget } from './rules/place'
-import type { Ended } from './rules/texts'
+import type { ConsoleTarget } from './rules/target'
+import type { ConsoleEnd } from './rules/texts'
 
 export interface TerminalSize {
   cols: number
@@ -22,7 +22,7 @@ export interface Listener {
   onOutput: (data: Uint8Array) => void
   /** So many seconds are left; 0 once somebody has typed again. */
   onClosing: (seconds: number, why: string) => void
-  onEnd: (ended: Ended) => void
+  onEnd: (ended: ConsoleEnd) => void
 }
 
 /** Without a sign of life for this long the connection is lost; there is one every ten seconds. */
@@ -83,7 +83,7 @@ export class ConsoleConnection {
     else if (control.event === 'staying') this.listener.onClosing(0, '')
     else this.end({ why: control.why, exitCode: control.exit_code, problem: control.problem })
   }
-  private end(ended: Ended): void {
+  private end(ended: ConsoleEnd): void {
     if (this.isOver) return
     this.isOver = true
     window.clearTimeout(this.timer)

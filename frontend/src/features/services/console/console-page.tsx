@@ -9,8 +9,8 @@ import { Button } from '../../../components/button'
 import { QueryView, SkeletonCard } from '../../../components/states'
 import { consolesQuery } from '../api/get-consoles'
 import type { ConsoleConnection } from './connection'
-import type { ConsoleTarget } from './rules/place'
-import { consoleTexts, type Ended, endTexts } from './rules/texts'
+import type { ConsoleTarget } from './rules/target'
+import { type ConsoleEnd, consoleTexts, endTexts } from './rules/texts'
 import { Terminal } from './terminal'
 
 interface Choice {
@@ -60,7 +60,8 @@ function useChoice(consoles: Consoles) {
   return { chosen, places, place, choose }
 }
 
-type State = { is: 'closed' } | { is: 'connecting' } | { is: 'open'; where: string } | { is: 'ended'; ended: Ended }
+type State =
+  { is: 'closed' } | { is: 'connecting' } | { is: 'open'; where: string } | { is: 'ended'; ended: ConsoleEnd }
 
 function Console({ service, consoles }: { service: string; consoles: Consoles }): ReactElement {
   const { chosen, places, place, choose } = useChoice(consoles)
@@ -110,7 +111,7 @@ function Console({ service, consoles }: { service: string; consoles: Consoles })
       <p className="pad small dim console-line" role="status">
         {state.is === 'connecting' && 'Connecting'}
         {state.is === 'open' && consoleTexts.connected(state.where)}
-        {!isOpen && (place ? chosen?.summary : 'No pod of the service is there for this console.')}
+        {!isOpen && (place ? chosen?.summary : 'The service has no pod for this console.')}
         {!isOpen && place && !place.running && ` ${consoleTexts.notRunning}`}
       </p>
       <label className="pad small console-line row">

@@ -5,7 +5,7 @@ import { type ITheme, Terminal as Xterm } from '@xterm/xterm'
 import { type ReactElement, useEffect, useRef } from 'react'
 import { copyText } from '../../../components/copy-button'
 import { ConsoleConnection, type Listener } from './connection'
-import type { ConsoleTarget } from './rules/place'
+import type { ConsoleTarget } from './rules/target'
 
 /** The colours of the present scheme: a canvas and a terminal know no CSS variables. */
 function readTheme(area: HTMLElement): ITheme {

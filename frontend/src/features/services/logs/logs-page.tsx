@@ -12,19 +12,19 @@ import { serviceQuery } from '../../../lib/subjects'
 import type { LineView } from './components/log-line'
 import { LogList } from './components/log-list'
 import { LogNotes, NoLines } from './components/log-state'
-import { LogStatus, ToNewest } from './components/log-status'
+import { JumpToNewest, LogStatus } from './components/log-status'
 import { LogStoreLink } from './components/log-store-link'
-import { LogActs, LogFilters, LogSearch, LogTime } from './components/log-tools'
+import { LogActions, LogFilters, LogSearch, LogTime } from './components/log-tools'
 import type { LogBuffer } from './rules/buffer'
 import { asText } from './rules/buffer'
 import { nextMatch } from './rules/search'
 import { lineTime, sourceName } from './rules/texts'
 import {
-  firstLines,
+  initialLines,
   isFiltered,
   type LogView,
   logQuery,
-  mostFirstLines,
+  maxInitialLines,
   type Start,
   shownContainers,
   startAt,
@@ -46,7 +46,7 @@ function useLineView(
   const onLink = useCallback(
     async (time: string) => {
       choose({ at: time })
-      toast((await copyText(linkTo(time))) ? 'Link to this line copied' : 'The address links to this line now')
+      toast((await copyText(linkTo(time))) ? 'Link to this line copied' : 'The URL now links to this line')
     },
     [choose],
   )
@@ -139,9 +139,9 @@ function LogsView({ service, onRetry }: { service: Service; onRetry: () => void 
     const isSameLog = 'q' in change && !view.only
     if (!isSameLog && !start.at) follow(true)
   }
-  const older = () => begin({ lines: mostFirstLines, show: buffer.rows.find((row) => row.time)?.time })
+  const older = () => begin({ lines: maxInitialLines, show: buffer.rows.find((row) => row.time)?.time })
   const hasOlder =
-    !start.at && !view.since && !buffer.hasDropped && start.lines === firstLines && buffer.rows.length >= firstLines
+    !start.at && !view.since && !buffer.hasDropped && start.lines === initialLines && buffer.rows.length >= initialLines
   const download = apiUrl(`services/${service.id}/logs/`, { ...query, limit: undefined, download: true })
   return (
     <section className="card logs" aria-label="Logs" data-large={isLarge || undefined}>
@@ -177,7 +177,7 @@ function LogsView({ service, onRetry }: { service: Service; onRetry: () => void 
           onOlder={hasOlder ? older : undefined}
         />
         <LogStoreLink service={service} shown={containers[0]} at={start.at} />
-        <LogActs
+        <LogActions
           isFollowing={isFollowing}
           onFollow={(follows) => (follows ? toNewest() : follow(false))}
           switches={[
@@ -214,7 +214,7 @@ function LogsView({ service, onRetry }: { service: Service; onRetry: () => void 
             linked={view.at}
             place={place}
           />
-          {!isFollowing && <ToNewest buffer={buffer} counts={!start.show} onClick={toNewest} />}
+          {!isFollowing && <JumpToNewest buffer={buffer} counts={!start.show} onClick={toNewest} />}
         </>
       )}
     </section>

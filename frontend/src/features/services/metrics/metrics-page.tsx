@@ -11,15 +11,15 @@ import { QueryView, SkeletonCard } from '../../../components/states'
 import { TextWithTimes } from '../../../components/time'
 import { useSharedCursor } from '../../../lib/cursor'
 import { serviceQuery } from '../../../lib/subjects'
-import { partOf, spanQuery, type TimeSpan } from '../../../lib/time-span'
+import { selectedSpan, spanQuery, type TimeSpan } from '../../../lib/time-span'
 import { metricsQuery } from '../api/get-metrics'
+import { CurrentUsageCard } from './components/current-usage-card'
 import { HintNote } from './components/hint-note'
 import { MarksCard } from './components/marks-card'
-import { NowCard } from './components/now-card'
 import { Panel } from './components/panel'
 import { usePalette } from './palette'
 import { metricTexts } from './rules/texts'
-import { pause } from './rules/view'
+import { pollInterval } from './rules/view'
 
 /** The view in the address; a change of it is a step that Back undoes. */
 function useView(): { view: TimeSpan; choose: (view: TimeSpan) => void } {
@@ -65,7 +65,7 @@ function Plots({ metrics, service, org, view, choose }: Shown & { metrics: Metri
         })
   const acts = {
     onPart: (begin: number, end: number) => {
-      const part = partOf(view, begin, end)
+      const part = selectedSpan(view, begin, end)
       if (part) choose(part)
     },
     onWhole: () => {
@@ -121,7 +121,7 @@ function NoPlots({
           )}
         </div>
       </section>
-      <NowCard now={now} />
+      <CurrentUsageCard now={now} />
     </div>
   )
 }
@@ -150,7 +150,7 @@ function MetricsTab({ service, org }: { service: Service; org: string }): ReactE
   const query = useQuery({
     ...metricsQuery(service.id, spanQuery(view)),
     placeholderData: keepPreviousData,
-    refetchInterval: ({ state }) => pause(view, state.data?.state, state.data?.step),
+    refetchInterval: ({ state }) => pollInterval(view, state.data?.state, state.data?.step),
   })
   const isOld = query.isPlaceholderData
   return (

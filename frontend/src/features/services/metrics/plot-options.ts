@@ -5,9 +5,9 @@ import type { Palette } from './palette'
 import type { PlotLine } from './rules/lines'
 import type { Scale } from './rules/scale'
 import { timeText } from './rules/summary'
-import { onAxis } from './rules/units'
+import { axisLabel } from './rules/units'
 
-export interface Drawn {
+export interface PlotState {
   kind: MetricPanel['kind']
   unit: MetricPanel['unit']
   lines: PlotLine[]
@@ -19,7 +19,7 @@ export interface Drawn {
   palette: Palette
 }
 
-export interface Acts {
+export interface PlotHandlers {
   onCursor: (at: number | null) => void
   onPart: (from: number, to: number) => void
 }
@@ -30,7 +30,7 @@ const axisWidth = 56
 const markSize = 4
 
 /** The columns that uPlot takes. */
-export const columns = ({ times, lines }: Drawn): uPlot.AlignedData =>
+export const columns = ({ times, lines }: PlotState): uPlot.AlignedData =>
   [times, ...lines.map((line) => line.values)] as unknown as uPlot.AlignedData
 
 /** Values with a gap on both sides: no line goes through them, so they are points. */
@@ -51,7 +51,7 @@ const paths: Record<MetricPanel['kind'], uPlot.Series.PathBuilder | undefined> =
 /** More areas than these cover each other until nobody can tell their colours. */
 const mostAreas = 2
 
-function seriesOf(line: PlotLine, at: number, drawn: () => Drawn): uPlot.Series {
+function seriesOf(line: PlotLine, at: number, drawn: () => PlotState): uPlot.Series {
   const { kind, lines } = drawn()
   const isLimit = line.hue === 0
   const colour = (of: 'lines' | 'areas') => () => drawn().palette[of][drawn().lines[at]?.hue ?? 0] ?? ''
@@ -77,7 +77,7 @@ function timeLabels(splits: number[], [from, to]: [number, number], step: number
 }
 
 /** A dotted line at each mark, and below it a rhombus for an operation or a triangle for a change of health. */
-function drawMarks(plot: uPlot, { marks, ends, palette }: Drawn): void {
+function drawMarks(plot: uPlot, { marks, ends, palette }: PlotState): void {
   const { ctx, bbox } = plot
   const pixel = window.devicePixelRatio || 1
   const size = markSize * pixel
@@ -103,7 +103,7 @@ function drawMarks(plot: uPlot, { marks, ends, palette }: Drawn): void {
   ctx.restore()
 }
 
-function axesOf(drawn: () => Drawn): uPlot.Axis[] {
+function axesOf(drawn: () => PlotState): uPlot.Axis[] {
   const shared = { stroke: () => drawn().palette.text, font: drawn().palette.font, ticks: { show: false } }
   return [
     {
@@ -123,12 +123,16 @@ function axesOf(drawn: () => Drawn): uPlot.Axis[] {
         const { from, to } = drawn().scale
         return [from, (from + to) / 2, to]
       },
-      values: (_, splits) => splits.map((value) => onAxis(value, drawn().unit)),
+      values: (_, splits) => splits.map((value) => axisLabel(value, drawn().unit)),
     },
   ]
 }
 
-export function plotOptions(drawn: () => Drawn, size: { width: number; height: number }, acts: Acts): uPlot.Options {
+export function plotOptions(
+  drawn: () => PlotState,
+  size: { width: number; height: number },
+  acts: PlotHandlers,
+): uPlot.Options {
   return {
     ...size,
     padding: [8, 14, 0, 0],

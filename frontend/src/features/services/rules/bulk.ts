@@ -11,7 +11,7 @@ export const bulkLabels: Record<BulkVerb, string> = { retry: 'Retry', uninstall:
 type Row = Pick<ServiceSummary, 'state' | 'operation'>
 
 /** Why a service is left out of an action; null when it takes part. */
-export function leftOut(verb: BulkVerb, service: Row): string | null {
+export function skipReason(verb: BulkVerb, service: Row): string | null {
   if (service.state !== 'present') return 'It is not installed.'
   if (verb === 'retry' && isActive(service.operation)) return serviceTexts.busy
   return null
@@ -19,5 +19,6 @@ export function leftOut(verb: BulkVerb, service: Row): string | null {
 
 /** "Uninstall 3 services": the button and the title of the question. */
 export function bulkTitle(verb: BulkVerb, services: Row[]): string {
-  return `${bulkLabels[verb]} ${count(services.filter((service) => leftOut(verb, service) === null).length, 'service')}`
+  const included = services.filter((service) => skipReason(verb, service) === null)
+  return `${bulkLabels[verb]} ${count(included.length, 'service')}`
 }

@@ -86,7 +86,7 @@ export function changeRequest(seen: RequestedChange, draft: ChangeDraft): Change
 }
 
 /** The same edit of a service that others have changed meanwhile. */
-export function onTopOf(seen: RequestedChange, draft: ChangeDraft, newer: RequestedChange): ChangeDraft {
+export function rebaseDraft(seen: RequestedChange, draft: ChangeDraft, newer: RequestedChange): ChangeDraft {
   return {
     values: repeated(withoutMasks(seen.values), draft.values, withoutMasks(newer.values)),
     secrets: draft.secrets,

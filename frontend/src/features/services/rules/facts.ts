@@ -17,7 +17,7 @@ export function desiredText(service: Pick<Service, 'desired' | 'scaling' | 'pack
 } {
   const plan = service.desired.plan
     ? service.desired.plan.charAt(0).toUpperCase() + service.desired.plan.slice(1)
-    : serviceTexts.ownValues
+    : serviceTexts.customValues
   const sizes = service.scaling.map((part) => {
     const n = service.desired.replicas[part.component] ?? part.replicas
     return `${n} ${n === 1 ? one(part.title.toLowerCase()) : part.title.toLowerCase()}`
@@ -30,7 +30,7 @@ export function desiredText(service: Pick<Service, 'desired' | 'scaling' | 'pack
 }
 
 /** Health as people read it; a silent cluster makes the last verdict a memory. */
-export function seen(
+export function healthView(
   service: Pick<Service, 'health' | 'cluster' | 'state'>,
   now: number,
 ): { verdict: VerdictName; since: string; text: string } {

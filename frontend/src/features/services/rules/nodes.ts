@@ -36,5 +36,5 @@ export function costSentence(costs: Cost[] | undefined): string {
       .map((cost) => `${cost.times > 1 ? `${cost.times} × ` : ''}${cost.each}`)
     return `${parts.join(' + ')} ${units[unit]}`
   })
-  return serviceTexts.asksFor(sums)
+  return serviceTexts.requests(sums)
 }

@@ -49,7 +49,7 @@ export function summarizePlan(plan: PlanResult): PlanSummary {
       ...base,
       kind: 'refused',
       headline:
-        plan.refusals.length === 1 ? serviceTexts.changeRefused : `${plan.refusals.length} things cannot be changed`,
+        plan.refusals.length === 1 ? serviceTexts.changeRefused : `${plan.refusals.length} items cannot be changed`,
     }
   }
   if (rows.length === 0) return { ...base, kind: 'nothing', headline: plan.summary || serviceTexts.nothingChanges }

@@ -1,7 +1,7 @@
 /** Operations as short past sentences: "Scaled", "Install failed". */
 import type { Operation } from '../../../api/types'
 import type { IconName } from '../../../components/icon'
-import { isFinal, type Named, operationWord } from '../../../lib/operations'
+import { isFinal, type NamedOperation, operationLabel } from '../../../lib/operations'
 import { summaryDetail } from '../../../lib/summary'
 import { pastTexts, serviceTexts } from './texts'
 
@@ -14,13 +14,13 @@ const icons: Record<string, IconName> = {
 }
 
 /** The words and the icon for one line of "Recent operations". */
-export function recentLine(operation: Named & Pick<Operation, 'state' | 'error'>): {
+export function recentLine(operation: NamedOperation & Pick<Operation, 'state' | 'error'>): {
   text: string
   detail: string
   icon: IconName
 } {
   const icon = icons[operation.kind] ?? 'clock'
-  const noun = operationWord(operation)
+  const noun = operationLabel(operation)
   if (operation.state === 'succeeded')
     return {
       text: pastTexts[operation.kind] ?? `${noun} done`,
@@ -30,17 +30,17 @@ export function recentLine(operation: Named & Pick<Operation, 'state' | 'error'>
   if (operation.state === 'failed')
     return { text: serviceTexts.failed(noun), detail: operation.error?.title ?? '', icon }
   if (!isFinal(operation.state)) return { text: serviceTexts.inProgress(noun), detail: '', icon }
-  return { text: operation.state === 'cancelled' ? `${noun} cancelled` : `${noun} replaced`, detail: '', icon }
+  return { text: operation.state === 'cancelled' ? `${noun} cancelled` : `${noun} superseded`, detail: '', icon }
 }
 
 /** "Nothing", or what runs: the middle fact of a service. */
-export function doingNow(operation: Operation | null): { big: string; small: string } {
+export function currentActivity(operation: Operation | null): { big: string; small: string } {
   if (operation && !isFinal(operation.state))
-    return { big: serviceTexts.inProgress(operationWord(operation)), small: '' }
-  if (!operation) return { big: serviceTexts.doingNothing, small: '' }
+    return { big: serviceTexts.inProgress(operationLabel(operation)), small: '' }
+  if (!operation) return { big: serviceTexts.idle, small: '' }
   const line = recentLine(operation)
   return {
-    big: serviceTexts.doingNothing,
+    big: serviceTexts.idle,
     small: serviceTexts.last(line.text, line.detail),
   }
 }

@@ -1,14 +1,14 @@
 import type { Connection, Operation, PlanResult, Pod, Scaling, ServiceObjects } from '../../../api/types'
-import { isMask, withDots, withoutMasks } from '../../../lib/form/masks'
+import { isMask, redactMasks, withoutMasks } from '../../../lib/form/masks'
 import { choices, limitSentence, sizes } from '../../../lib/scaling'
 import { operationVerbs, sharedTexts } from '../../../lib/texts'
-import { changeRequest, draftOf, onTopOf } from './change'
+import { changeRequest, draftOf, rebaseDraft } from './change'
 import { credentialOrder, credentialTitle, endpointLines, snippets, webAddress } from './connect'
-import { desiredText, seen } from './facts'
+import { desiredText, healthView } from './facts'
 import { summarizePlan } from './plan-summary'
-import { doingNow, recentLine } from './recent'
+import { currentActivity, recentLine } from './recent'
 import { changeTexts, credentialTexts, pastTexts, serviceTexts } from './texts'
-import { groups, spread } from './topology'
+import { groups, spreadText } from './topology'
 
 const now = Date.parse('2026-11-21T14:20:00')
 const scaling = (over: Partial<Scaling> = {}): Scaling => ({
@@ -40,7 +40,7 @@ describe('asked for', () => {
     expect(desiredText({ ...service, server_version: '', update: null }).small).toBe('Kafka 2.4.0')
     expect(
       desiredText({ ...service, desired: { ...service.desired, plan: '', replicas: { broker: 1 } }, update: null }).big,
-    ).toBe(`${serviceTexts.ownValues}, 1 broker`)
+    ).toBe(`${serviceTexts.customValues}, 1 broker`)
     const copies = { ...service, scaling: [scaling({ title: 'Copies of each version' })], update: null }
     expect(desiredText(copies).big).toBe('Standard, 3 copies of each version')
     expect(desiredText({ ...copies, desired: { ...service.desired, replicas: { broker: 1 } } }).big).toBe(
@@ -53,7 +53,7 @@ describe('seen', () => {
   const cluster = { id: 'c1', name: 'plant-ham', is_practice: false, reachable: false }
   test('a stale verdict is a memory', () => {
     expect(
-      seen(
+      healthView(
         {
           health: {
             verdict: 'healthy',
@@ -75,7 +75,7 @@ describe('seen', () => {
   })
   test('a fresh one is as the watcher says', () => {
     expect(
-      seen(
+      healthView(
         {
           health: {
             verdict: 'degraded',
@@ -97,7 +97,7 @@ describe('seen', () => {
   })
   test('one that is uninstalled is stopped on purpose, not unknown', () => {
     expect(
-      seen(
+      healthView(
         {
           health: { verdict: 'unknown', reason: '', since: null, observed_at: null, stale: false },
           cluster,
@@ -185,7 +185,7 @@ describe('topology', () => {
     [[pod({}), pod({ node: 'n2', zone: 'b' })], serviceTexts.podsInZones(2, 2, 2)],
     [[pod({}), pod({ node: 'n2', ready: false, phase: 'Succeeded' })], serviceTexts.podsOnNodes(1, 1)],
   ])('the spread of %#', (pods, expected) => {
-    expect(spread(objects(pods))).toBe(expected)
+    expect(spreadText(objects(pods))).toBe(expected)
   })
 })
 
@@ -341,7 +341,7 @@ describe('secrets in values', () => {
     expect(isMask('••••')).toBe(false)
   })
   test('a mark is shown as dots', () => {
-    expect(withDots(values)).toEqual({
+    expect(redactMasks(values)).toEqual({
       auth: { password: '••••', username: 'app' },
       extra: { token: '••••' },
       replicas: 3,
@@ -376,7 +376,7 @@ describe('secrets in values', () => {
     const was = { values: { a: 1, b: { c: 1, d: 1 }, gone: 1 }, plan: 'small', version: '1.0.0' }
     const mine = { ...draftOf(was), values: { a: 2, b: { d: 1 }, none: null }, version: '1.1.0' }
     const theirs = { values: { a: 1, b: { c: 1, d: 5 }, gone: 1, more: 1 }, plan: 'large', version: '1.0.0' }
-    expect(onTopOf(was, mine, theirs)).toEqual({
+    expect(rebaseDraft(was, mine, theirs)).toEqual({
       values: { a: 2, b: { d: 5 }, more: 1, none: null },
       secrets: {},
       plan: 'large',
@@ -393,13 +393,13 @@ test('recent operations are past sentences', () => {
     text: serviceTexts.failed(operationVerbs.install.noun),
     detail: 'No node has room',
   })
-  expect(doingNow(operation('change', 'failed', 'Quota used up'))).toEqual({
-    big: serviceTexts.doingNothing,
+  expect(currentActivity(operation('change', 'failed', 'Quota used up'))).toEqual({
+    big: serviceTexts.idle,
     small: serviceTexts.last(serviceTexts.failed(operationVerbs.change.noun), 'Quota used up'),
   })
-  expect(doingNow(operation('change', 'running'))).toEqual({
+  expect(currentActivity(operation('change', 'running'))).toEqual({
     big: serviceTexts.inProgress(operationVerbs.change.noun),
     small: '',
   })
-  expect(doingNow(null)).toEqual({ big: serviceTexts.doingNothing, small: '' })
+  expect(currentActivity(null)).toEqual({ big: serviceTexts.idle, small: '' })
 })

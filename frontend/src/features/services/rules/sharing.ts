@@ -39,7 +39,7 @@ export function sharingErrors(draft: SharingDraft): { host?: string[]; secret?: 
   return {
     ...(host.length > 253 || !domainName.test(host) ? { host: [serviceTexts.wrongHost] } : {}),
     ...(!draft.gateway && draft.certificate === ownSecret && !draft.secret.trim()
-      ? { secret: ['Type the name of the Secret.'] }
+      ? { secret: ['Enter the name of the Secret.'] }
       : {}),
   }
 }

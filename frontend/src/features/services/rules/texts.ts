@@ -1,43 +1,42 @@
 /** The sentences of the service pages. */
-import { agreeing, count, listed } from '../../../lib/format'
+import { count, formatList, pluralize } from '../../../lib/format'
 
 export const serviceTexts = {
   whoMayScale: 'Owners and members can scale.',
-  noAddress: 'Nothing that its chart installed has an address.',
+  noAddress: 'None of its installed objects has an address.',
   whoSeesCredentials: 'Owners and members of this organization can see them.',
-  forwardsPort: 'It brings the service to a port of your machine while it runs.',
-  othersBound: (names: string[]) => `${listed(names)} ${agreeing(names.length, 'is', 'are')} bound to it`,
+  forwardsPort: 'It forwards a local port to the service while it runs.',
+  othersBound: (names: string[]) => `${formatList(names)} ${pluralize(names.length, 'is', 'are')} bound to it`,
   unbindFirst: (others: number) => {
-    const them = agreeing(others, 'it', 'them')
+    const them = pluralize(others, 'it', 'them')
     return (
       `and will not work without it. Uninstall ${them} first, ` +
-      `or go on and bind ${them} to another service afterwards.`
+      `or continue and bind ${them} to another service afterwards.`
     )
   },
-  wrongHost: 'Type a domain name such as notes.example.org, without a path.',
-  gatewayCertificate: 'The certificate is its own.',
-  gatewayHosts: (hosts: string[]) => `It answers to ${hosts.join(', ')}.`,
+  wrongHost: 'Enter a domain name such as notes.example.org, without a path.',
+  gatewayCertificate: 'The Gateway provides the certificate.',
+  gatewayHosts: (hosts: string[]) => `It serves ${hosts.join(', ')}.`,
   noMatch: (search?: string) => (search ? `No service matches “${search}”` : 'No service matches'),
   uninstalledList:
-    'What was uninstalled. ' +
-    'Data that was kept is found again when the same package is installed under the same name.',
+    'Uninstalled services. ' + 'Kept data is reused when the same package is installed under the same name.',
   busy: 'Another operation is in progress.',
-  leftOut: (why: string) => `Left out: ${why.charAt(0).toLowerCase()}${why.slice(1, -1)}`,
+  skipped: (why: string) => `Skipped: ${why.charAt(0).toLowerCase()}${why.slice(1, -1)}`,
   stale: 'not checked recently',
   lastSeen: (cluster: string, verdict: string, at?: string) =>
-    `${cluster} does not answer. The service was ${verdict}${at ? ` at ${at}` : ''} and is probably still running.`,
+    `${cluster} is unreachable. The service was ${verdict}${at ? ` at ${at}` : ''} and is probably still running.`,
   changeRefused: 'This cannot be changed',
   nothingChanges: 'Nothing would change',
   started: (started: number, refused: number) =>
     refused === 0
       ? `All ${started} started.`
-      : `${started} started, ${refused} ${agreeing(refused, 'was', 'were')} refused.`,
-  asksFor: (sums: string[]) => `Asks for ${sums.join(', ')}`,
+      : `${started} started, ${refused} ${pluralize(refused, 'was', 'were')} refused.`,
+  requests: (sums: string[]) => `Requests ${sums.join(', ')}`,
   updateAvailable: (version: string) => `Package ${version} is available`,
-  ownValues: 'Own values',
+  customValues: 'Custom values',
   versions: (server: string, version: string) => `${server}, package ${version}`,
   onNode: (node: string) => `node ${node}`,
-  noNode: 'not on a node yet',
+  noNode: 'not scheduled yet',
   restarts: (restarts: number) => count(restarts, 'restart'),
   podsEnded: 'done',
   podsReady: (ready: number, desired: number) => `${ready} of ${desired} ready`,
@@ -46,7 +45,7 @@ export const serviceTexts = {
   podsOnNodes: (pods: number, nodes: number) => `${count(pods, 'pod')} on ${count(nodes, 'node')}`,
   podsInZones: (pods: number, nodes: number, zones: number) =>
     `${count(pods, 'pod')} on ${count(nodes, 'node')} in ${zones} zones`,
-  objectsChange: (objects: number) => `${objects} ${agreeing(objects, 'object changes', 'objects change')}`,
+  objectsChange: (objects: number) => `${objects} ${pluralize(objects, 'object changes', 'objects change')}`,
   address: 'Address',
   inside: (cluster: string) => `inside ${cluster}`,
   outside: 'from outside',
@@ -54,20 +53,20 @@ export const serviceTexts = {
   usedBy: 'Used by',
   failed: (noun: string) => `${noun} failed`,
   inProgress: (noun: string) => `${noun} in progress`,
-  doingNothing: 'Nothing',
+  idle: 'Nothing',
   last: (what: string, detail: string) =>
     `Last: ${what.charAt(0).toLowerCase()}${what.slice(1)}${detail ? `, ${detail}` : ''}`,
   upToDate: 'up to date',
   behind: (amount: string) => `${amount} behind`,
   follows: (service: string, channel: string) => `${service} follows ${channel || 'the newest version'}.`,
-  toldOfUpdates: 'You are told of updates and install them yourself.',
+  notifiedOfUpdates: 'You are notified of updates and install them yourself.',
   dataKept: (cluster: string, namespace: string) =>
     `Its data is kept in ${cluster}, namespace ${namespace}: ` +
-    'installing the same package under this name finds it again.',
-  ownMachine: 'On your machine',
+    'installing the same package under this name reuses it.',
+  localAccess: 'On your machine',
   worksInside: 'inside the cluster',
   selected: (services: number) => `${count(services, 'service')} selected`,
-  askedFor: 'asked for',
+  requested: 'requested',
   installed: 'installed',
 }
 
@@ -88,8 +87,8 @@ export const credentialTexts: Record<string, string> = {
   host: 'Host',
   port: 'Port',
   'ca.crt': 'Certificate',
-  jdbc_uri: 'JDBC address',
-  'jdbc-url': 'JDBC address',
+  jdbc_uri: 'JDBC URL',
+  'jdbc-url': 'JDBC URL',
 }
 
 /** What an operation that has succeeded is called, by its kind. */

@@ -71,7 +71,7 @@ export function groups(objects: Pick<ServiceObjects, 'workloads'>): Group[] {
 }
 
 /** "6 pods in 3 zones": only what is seen and has not ended, no promise about failing zones. */
-export function spread(objects: Pick<ServiceObjects, 'workloads'>): string {
+export function spreadText(objects: Pick<ServiceObjects, 'workloads'>): string {
   const pods = objects.workloads.flatMap((workload) => workload.pods).filter((pod) => !hasEnded(pod))
   const distinct = (values: string[]) => new Set(values.filter(Boolean)).size
   const zones = distinct(pods.map((pod) => pod.zone))

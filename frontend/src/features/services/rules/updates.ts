@@ -1,6 +1,6 @@
 /** How a service gets its updates, in words. */
 import type { Updates, UpdateWindow, VerdictName } from '../../../api/types'
-import { ownTimeZone } from '../../../lib/time-zones'
+import { localTimeZone } from '../../../lib/time-zones'
 import { serviceTexts } from './texts'
 
 export const days = [
@@ -15,11 +15,11 @@ export const days = [
 export type Weekday = (typeof days)[number][0]
 
 /** What the form begins with: the nights of the weekend, where this browser is. */
-export const usualWindow = (): UpdateWindow => ({
+export const defaultWindow = (): UpdateWindow => ({
   days: ['sat', 'sun'],
   from: '02:00',
   to: '05:00',
-  time_zone: ownTimeZone(),
+  time_zone: localTimeZone(),
 })
 
 export function windowText({ days: chosen, from, to, time_zone }: UpdateWindow): string {
@@ -28,24 +28,24 @@ export function windowText({ days: chosen, from, to, time_zone }: UpdateWindow):
 }
 
 export function choiceText(updates: Updates): string {
-  if (!updates.automatic) return serviceTexts.toldOfUpdates
+  if (!updates.automatic) return serviceTexts.notifiedOfUpdates
   const when = updates.window ? `: ${windowText(updates.window)}` : ', at any time'
-  return `Versions that their publisher rolls out are installed by themselves${when}.`
+  return `Versions that their publisher rolls out are installed automatically${when}.`
 }
 
 /** What became of the last version that a rollout offered. */
 export function lastUpdateText(last: NonNullable<Updates['last']>): { verdict: VerdictName; text: string } {
   const version = `Version ${last.version}`
-  const by = last.automatic ? ' by itself' : ''
+  const by = last.automatic ? ' automatically' : ''
   if (last.state === 'offered') return { verdict: 'suspended', text: `${version} is offered to this service.` }
   if (last.state === 'refused')
-    return { verdict: 'suspended', text: `${version} could not be installed by itself: ${last.cause}.` }
+    return { verdict: 'suspended', text: `${version} could not be installed automatically: ${last.cause}.` }
   if (last.state === 'upgrading') return { verdict: 'progressing', text: `${version} is being installed${by}.` }
   if (last.state === 'watched')
-    return { verdict: 'progressing', text: `${version} was installed${by} and is being watched.` }
+    return { verdict: 'progressing', text: `${version} was installed${by} and is being observed.` }
   if (last.state === 'failed') {
-    const back = last.rollback ? ' The portal went back to the version before.' : ''
+    const back = last.rollback ? ' The portal rolled back to the previous version.' : ''
     return { verdict: 'failed', text: `${version} failed here: ${last.cause}.${back}` }
   }
-  return { verdict: 'healthy', text: `${version} was installed${by} and works.` }
+  return { verdict: 'healthy', text: `${version} was installed${by} and is healthy.` }
 }

@@ -145,7 +145,7 @@ test('dragging zooms, and a double click shows the whole range again', async () 
 test('a free span is refused when it ends before it begins', async () => {
   answerWith(timeline)
   const { user, search } = renderAt(address)
-  await user.click(await screen.findByRole('button', { name: 'Other time' }))
+  await user.click(await screen.findByRole('button', { name: 'Custom range' }))
   fireEvent.change(await screen.findByLabelText('From'), { target: { value: '2026-01-02T10:00' } })
   fireEvent.change(screen.getByLabelText('To'), { target: { value: '2026-01-02T09:00' } })
   await user.click(screen.getByRole('button', { name: 'Show' }))

@@ -8,13 +8,13 @@ import { CopyButton } from '../../../components/copy-button'
 import { RangeChoice } from '../../../components/range-choice'
 import { QueryView, SkeletonCard } from '../../../components/states'
 import { serviceQuery } from '../../../lib/subjects'
-import { partOf, spanQuery } from '../../../lib/time-span'
+import { selectedSpan, spanQuery } from '../../../lib/time-span'
 import { timelineQuery } from '../api/get-timeline'
 import { EntryList } from './components/entry-list'
 import { Lanes } from './components/lanes'
 import { MomentCard } from './components/moment-card'
 import { SpanForm } from './components/span-form'
-import type { Ends } from './rules/lanes'
+import type { AxisBounds } from './rules/lanes'
 import { timelineTexts } from './rules/texts'
 import { kinds, type TimelineView, timeText, withSpan } from './rules/view'
 
@@ -56,7 +56,7 @@ function TimelineTab({ id, org, created }: { id: string; org: string; created: s
     () => [...(data?.entries ?? []), ...(logs.data?.entries ?? [])].sort((a, b) => Date.parse(b.at) - Date.parse(a.at)),
     [data, logs.data],
   )
-  const ends = useMemo<Ends>(() => [Date.parse(data?.from ?? ''), Date.parse(data?.to ?? '')], [data])
+  const ends = useMemo<AxisBounds>(() => [Date.parse(data?.from ?? ''), Date.parse(data?.to ?? '')], [data])
   const linkTo = (moment: string | undefined) => {
     const exact = { at: moment, from: timeText(ends[0]), to: timeText(ends[1]) }
     return window.location.origin + router.buildLocation({ to: '.', search: exact }).href
@@ -66,7 +66,7 @@ function TimelineTab({ id, org, created }: { id: string; org: string; created: s
       <div className="row">
         <RangeChoice view={view} choose={({ range, from, to }) => choose({ range, from, to, kind: view.kind })} />
         <button type="button" className="chip" aria-expanded={isFree} onClick={() => setFree(!isFree)}>
-          Other time
+          Custom range
         </button>
       </div>
       <QueryView query={query} what="the timeline" skeleton={<Waiting />}>
@@ -89,7 +89,7 @@ function TimelineTab({ id, org, created }: { id: string; org: string; created: s
                   acts={{
                     onMoment: select,
                     onPart: (from, to) => {
-                      const part = partOf(view, from, Math.min(to, Date.now() / 1000))
+                      const part = selectedSpan(view, from, Math.min(to, Date.now() / 1000))
                       if (part) choose(part)
                     },
                     onWhole: () => choose({ range: view.range, kind: view.kind }),

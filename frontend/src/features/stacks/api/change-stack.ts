@@ -2,7 +2,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 import type { StackChange } from '../rules/change'
 
 export function useChangeStack(stack: string) {
@@ -10,6 +10,6 @@ export function useChangeStack(stack: string) {
   return useMutation({
     mutationFn: ({ seen, ...body }: StackChange & { seen: number }) =>
       api.patch<Operation>(`stacks/${stack}/`, body, { seen }),
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

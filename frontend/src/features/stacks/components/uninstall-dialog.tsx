@@ -4,8 +4,8 @@ import { type ReactElement, useState } from 'react'
 import type { Stack } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'
 import { RemovalList } from '../../../components/removal-list'
+import { useBaseGeneration } from '../../../lib/base-generation'
 import { useFollow } from '../../../lib/follow'
-import { useSeen } from '../../../lib/seen'
 import { useUninstallStack } from '../api/uninstall-stack'
 import { stackTexts } from '../rules/texts'
 
@@ -23,7 +23,7 @@ export function UninstallStackDialog({
   const [deleteData, setDeleteData] = useState(false)
   const follow = useFollow(org)
   const uninstall = useUninstallStack(stack.id)
-  const [seen, setSeen] = useSeen(opened, stack.generation)
+  const [seen, setSeen] = useBaseGeneration(opened, stack.generation)
   const body = deleteData ? { delete_data: true, confirm: stack.name } : { delete_data: false }
   const close = () => {
     setDeleteData(false)
@@ -50,7 +50,7 @@ export function UninstallStackDialog({
       }}
       onConfirm={() => follow(uninstall.mutateAsync({ ...body, seen }))}
     >
-      <p>{names.length > 0 ? stackTexts.stopInOrder(names) : 'Nothing of it runs.'}</p>
+      <p>{names.length > 0 ? stackTexts.stopInOrder(names) : 'Nothing is running.'}</p>
       <fieldset className="pick gap-top">
         <legend className="vh">What happens to the data</legend>
         <label className="opt">
@@ -59,7 +59,7 @@ export function UninstallStackDialog({
             <b>Keep the data</b>
             <p>
               The volumes are kept in namespace {stack.namespace} on {stack.cluster.name}. Installing under the same
-              name finds them.
+              name reuses them.
             </p>
           </span>
         </label>

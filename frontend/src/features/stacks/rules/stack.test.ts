@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Operation, StackMember } from '../../../api/types'
 import { sharedTexts } from '../../../lib/texts'
-import { absence, boundTo, desiredText, seen } from './stack'
+import { absenceLabel, boundTo, desiredText, healthView } from './stack'
 import { stackTexts } from './texts'
 
 const member = (
@@ -34,12 +34,14 @@ test('the plan and the services that are wanted are what was asked for', () => {
 
 test('a stack is as well as the worst of its services, and says how many are well', () => {
   const health = { verdict: 'failed' as const, reason: 'data-b: The image was not found.' }
-  expect(seen({ state: 'present', members: [member('a'), member('b', 'failed')], health, operation: null })).toEqual({
+  expect(
+    healthView({ state: 'present', members: [member('a'), member('b', 'failed')], health, operation: null }),
+  ).toEqual({
     verdict: 'failed',
     text: sharedTexts.someHealthy(1, 2, 'data-b: The image was not found.'),
   })
   expect(
-    seen({
+    healthView({
       state: 'present',
       members: [member('a'), member('b')],
       health: { verdict: 'healthy', reason: '' },
@@ -47,7 +49,7 @@ test('a stack is as well as the worst of its services, and says how many are wel
     }),
   ).toEqual({ verdict: 'healthy', text: sharedTexts.allHealthy(2) })
   expect(
-    seen({
+    healthView({
       state: 'present',
       members: [member('a', 'unknown', 'planned')],
       health: { verdict: 'unknown', reason: '' },
@@ -55,7 +57,8 @@ test('a stack is as well as the worst of its services, and says how many are wel
     }).text,
   ).toBe(sharedTexts.nothingRunsYet)
   expect(
-    seen({ state: 'uninstalled', members: [], health: { verdict: 'unknown', reason: '' }, operation: null }).verdict,
+    healthView({ state: 'uninstalled', members: [], health: { verdict: 'unknown', reason: '' }, operation: null })
+      .verdict,
   ).toBe('suspended')
 })
 
@@ -63,7 +66,7 @@ test('while it is being installed, a service whose turn has not come is nothing 
   const operation = { state: 'running' } as Operation
   const members = [member('a'), member('b', 'unknown')]
   expect(
-    seen({
+    healthView({
       state: 'present',
       members,
       health: { verdict: 'unknown', reason: 'data-b: Nothing is installed yet.' },
@@ -71,14 +74,18 @@ test('while it is being installed, a service whose turn has not come is nothing 
     }),
   ).toEqual({ verdict: 'progressing', text: sharedTexts.someHealthy(1, 2) })
   expect(
-    seen({ state: 'present', members, health: { verdict: 'unknown', reason: 'data-b: Silent.' }, operation: null })
-      .verdict,
+    healthView({
+      state: 'present',
+      members,
+      health: { verdict: 'unknown', reason: 'data-b: Silent.' },
+      operation: null,
+    }).verdict,
   ).toBe('unknown')
 })
 
 test('a service that is not there says whether it comes or has gone', () => {
-  expect(absence(member('a', 'unknown', 'planned'))).toBe(stackTexts.planned)
-  expect(absence(member('a', 'unknown', 'uninstalled'))).toBe(stackTexts.memberUninstalled)
+  expect(absenceLabel(member('a', 'unknown', 'planned'))).toBe(stackTexts.planned)
+  expect(absenceLabel(member('a', 'unknown', 'uninstalled'))).toBe(stackTexts.memberUninstalled)
 })
 
 test('bindings lead to the services at their other end', () => {

@@ -14,7 +14,7 @@ export function desiredText(stack: Pick<Stack, 'plan' | 'members'>): string {
 }
 
 /** The worst of the services that are there, and how many are well. */
-export function seen(stack: Pick<Stack, 'state' | 'members' | 'health' | 'operation'>): {
+export function healthView(stack: Pick<Stack, 'state' | 'members' | 'health' | 'operation'>): {
   verdict: VerdictName
   text: string
 } {
@@ -33,7 +33,7 @@ export function seen(stack: Pick<Stack, 'state' | 'members' | 'health' | 'operat
 }
 
 /** What stands in the place of the health of a service that is not there. */
-export function absence(member: Pick<StackMember, 'state'>): string {
+export function absenceLabel(member: Pick<StackMember, 'state'>): string {
   return member.state === 'planned' ? stackTexts.planned : stackTexts.memberUninstalled
 }
 

@@ -1,10 +1,11 @@
 /** The sentences of the stack page. */
-import { agreeing, count, listed } from '../../../lib/format'
+import { count, formatList, pluralize } from '../../../lib/format'
 
 export const stackTexts = {
   uninstalled: 'This stack is uninstalled',
   stopInOrder: (names: string[]) =>
-    `${listed(names)} ${agreeing(names.length, 'stops', 'stop')} in this order, and clients lose their connection.`,
+    `${formatList(names)} ${pluralize(names.length, 'stops', 'stop')} in this order, ` +
+    'and clients lose their connection.',
   planned: 'Not installed yet',
   memberUninstalled: 'Uninstalled',
   desired: (plan: string, services: number) => `${plan}, ${count(services, 'service')}`,

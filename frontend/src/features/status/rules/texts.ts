@@ -1,7 +1,7 @@
 /** The sentences of the status page. */
 
 export const statusTexts = {
-  fine: 'The portal runs as it should.',
+  fine: 'The portal is healthy.',
   noClusters: 'No cluster is connected.',
   title: 'Portal status',
 }

@@ -4,7 +4,7 @@ import { type FormEvent, type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import type { SupportRequest } from '../../../api/types'
 import { Button } from '../../../components/button'
-import { Ago } from '../../../components/time'
+import { TimeAgo } from '../../../components/time'
 
 export function Conversation({
   request,
@@ -25,7 +25,7 @@ export function Conversation({
         {request.messages.map((message) => (
           <li key={message.at}>
             <span className="small dim">
-              {message.by} {message.is_from_provider && '(provider) '}· <Ago at={message.at} />
+              {message.by} {message.is_from_provider && '(provider) '}· <TimeAgo at={message.at} />
             </span>
             <p className="break" style={{ whiteSpace: 'pre-wrap' }}>
               {message.text}

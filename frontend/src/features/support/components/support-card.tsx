@@ -3,24 +3,24 @@ import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { SupportRequest } from '../../../api/types'
 import { Button } from '../../../components/button'
-import { Ago, Moment } from '../../../components/time'
+import { Moment, TimeAgo } from '../../../components/time'
 import { count } from '../../../lib/format'
 import { useMayChange } from '../../../lib/session'
 import { serviceSupportQuery, useMessage, useSupport } from '../api/support'
-import { AskDialog } from './ask-dialog'
 import { Conversation } from './conversation'
+import { SupportRequestDialog } from './support-request-dialog'
 
 function Views({ request }: { request: SupportRequest }): ReactElement {
-  if (request.views.length === 0) return <p className="small dim">Nobody has looked at the service yet.</p>
+  if (request.views.length === 0) return <p className="small dim">Nobody has viewed the service yet.</p>
   return (
     <details>
       <summary className="small">
-        {count(request.views.length, 'look')}, the last one <Ago at={request.views[0]?.at ?? request.created_at} />
+        {count(request.views.length, 'view')}, the last one <TimeAgo at={request.views[0]?.at ?? request.created_at} />
       </summary>
       <ul className="bound small">
         {request.views.map((view) => (
           <li key={view.at}>
-            {view.by} saw the {view.what} · <Moment at={view.at} />
+            {view.by} viewed the {view.what} · <Moment at={view.at} />
           </li>
         ))}
       </ul>
@@ -62,11 +62,11 @@ export function SupportCard({
             <p className="small dim">
               {newest.is_open ? (
                 <>
-                  {newest.provider_name} may look at status{newest.shows_logs && ', logs'} and events until{' '}
+                  {newest.provider_name} can view status{newest.shows_logs && ', logs'} and events until{' '}
                   <Moment at={newest.expires_at} />.
                 </>
               ) : (
-                `${newest.provider_name} sees nothing of the service any more.`
+                `${newest.provider_name} no longer has access to the service.`
               )}
             </p>
             <Conversation request={newest} send={send} />
@@ -77,7 +77,7 @@ export function SupportCard({
         )}
       </div>
       {isOpen && (
-        <AskDialog
+        <SupportRequestDialog
           service={service.id}
           name={service.name}
           provider={service.provider}

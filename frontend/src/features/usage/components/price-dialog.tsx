@@ -11,13 +11,13 @@ import { usePrices } from '../api/prices'
 import { draftOf } from '../rules/price-draft'
 
 const amounts = [
-  ['per_hour', 'An hour of the plan', ''],
-  ['per_cpu_hour', 'A CPU hour', 'For each core that its pods request.'],
-  ['per_memory_hour', 'A GiB of memory for an hour', 'For what its pods request.'],
+  ['per_hour', 'Per plan hour', ''],
+  ['per_cpu_hour', 'Per CPU hour', 'For each core that its pods request.'],
+  ['per_memory_hour', 'Per GiB-hour of memory', 'For the memory that its pods request.'],
   [
     'per_storage_month',
-    'A GiB of storage for a month',
-    'Of 730 hours; also for data that was kept after an uninstall.',
+    'Per GiB-month of storage',
+    'A month is 730 hours. Also charged for data that was kept after an uninstall.',
   ],
 ] as const
 
@@ -69,7 +69,7 @@ export function PriceDialog({
           label="From"
           name="since"
           type="datetime-local"
-          help="In your time zone; at once when empty. What was used already keeps its price."
+          help="In your time zone; immediately if empty. Past usage keeps its price."
           errors={fields.since}
         />
         {problem && Object.keys(fields).length === 0 && <ProblemPanel problem={problem} alert />}

@@ -15,9 +15,9 @@ import { usePrices } from '../api/prices'
 import { PriceDialog } from './price-dialog'
 
 function state(prices: Price[], price: Price, now: number): string {
-  if (Date.parse(price.since) > now) return 'to come'
+  if (Date.parse(price.since) > now) return 'upcoming'
   const own = prices.filter((each) => each.plan === price.plan)
-  return priceOf(own, price.plan, now)?.id === price.id ? 'holds' : 'ended'
+  return priceOf(own, price.plan, now)?.id === price.id ? 'current' : 'ended'
 }
 
 function Prices({ provider, name }: { provider: string; name: string }): ReactElement {
@@ -34,14 +34,14 @@ function Prices({ provider, name }: { provider: string; name: string }): ReactEl
         isEmpty={(prices) => prices.length === 0}
         empty={
           <Empty title={`${name} has no price`}>
-            Its use is counted all the same. A price holds from when you set it.
+            Its usage is still recorded. A price applies from when you set it.
           </Empty>
         }
       >
         {(prices) => (
           <table className="flat">
             <TableHead
-              columns={['Plan', 'An hour', 'A CPU hour', 'A GiB hour', 'A GiB of storage a month', 'Since', 'State']}
+              columns={['Plan', 'Per hour', 'Per CPU hour', 'Per GiB-hour', 'Per GiB-month stored', 'Since', 'State']}
             />
             <tbody>
               {prices.map((price) => {
@@ -50,16 +50,16 @@ function Prices({ provider, name }: { provider: string; name: string }): ReactEl
                 return (
                   <tr key={price.id}>
                     <td>{price.plan || 'all others'}</td>
-                    <td data-l="An hour">{of(price.per_hour)}</td>
-                    <td data-l="A CPU hour">{of(price.per_cpu_hour)}</td>
-                    <td data-l="A GiB hour">{of(price.per_memory_hour)}</td>
-                    <td data-l="A GiB of storage a month">{of(price.per_storage_month)}</td>
+                    <td data-l="Per hour">{of(price.per_hour)}</td>
+                    <td data-l="Per CPU hour">{of(price.per_cpu_hour)}</td>
+                    <td data-l="Per GiB-hour">{of(price.per_memory_hour)}</td>
+                    <td data-l="Per GiB-month stored">{of(price.per_storage_month)}</td>
                     <td data-l="Since">
                       <Moment at={price.since} />
                     </td>
                     <td data-l="State">{stage}</td>
                     <td>
-                      {stage === 'to come' && (
+                      {stage === 'upcoming' && (
                         <OwnersOnly>
                           <Button small busy={remove.isPending} onClick={() => remove.mutate(price.id)}>
                             Remove

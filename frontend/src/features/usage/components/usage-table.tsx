@@ -76,7 +76,7 @@ export function UsageTable<Line extends Amounts>({
         </tfoot>
       </table>
       {found.cut && (
-        <p className="pad dim small">These are the largest lines. The total counts all; the export has them.</p>
+        <p className="pad dim small">These are the largest items. The total and the export include all of them.</p>
       )}
     </section>
   )

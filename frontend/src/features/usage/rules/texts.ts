@@ -1,6 +1,6 @@
 /** The sentences of the usage page. */
 
 export const usageTexts = {
-  empty: (month: string) => `Nothing was used in ${month}`,
+  empty: (month: string) => `No usage in ${month}`,
   keptData: 'kept data',
 }

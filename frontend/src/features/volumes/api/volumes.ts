@@ -2,7 +2,7 @@
 import { infiniteQueryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api, nextPath } from '../../../api/client'
 import type { Operation, Page, Volume } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 
 export const volumesQuery = (org: string) =>
   infiniteQueryOptions({
@@ -16,6 +16,6 @@ export function useDeleteVolume(volume: string) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: (confirm: string) => api.post<Operation>(`volumes/${volume}/delete/`, { confirm }),
-    onSuccess: (operation) => refreshAround(queryClient, operation),
+    onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

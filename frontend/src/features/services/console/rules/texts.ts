@@ -2,31 +2,31 @@
 import type { ProblemDetails } from '../../../../api/types'
 
 export const consoleTexts = {
-  ended: 'The program has ended',
+  ended: 'The process has exited',
   lost: 'The connection was lost',
   connected: (where: string) => `Connected to ${where}. Press Esc, then Tab to leave the terminal.`,
-  notRunning: 'The container is not running; its logs tell why.',
+  notRunning: 'The container is not running; see its logs for the reason.',
   closed: 'The console is closed',
   exitCode: (code: number) => `Its exit code is ${code}.`,
 }
 
-export interface Ended {
+export interface ConsoleEnd {
   why: string
   exitCode?: number | null
   problem?: ProblemDetails | null
 }
 
 const reasons: Record<string, [title: string, detail: string]> = {
-  closed: [consoleTexts.closed, 'Nothing of it runs any more.'],
-  idle: ['The console was closed', 'Nothing was typed for long.'],
-  longest: ['The console was closed', 'It had been open as long as a console may be.'],
-  left: [consoleTexts.lost, 'The portal did not hear from this page. What ran in the console has ended.'],
-  cut: [consoleTexts.lost, 'What ran in the console has ended.'],
+  closed: [consoleTexts.closed, 'Nothing is running any more.'],
+  idle: ['The console was closed', 'It was idle for too long.'],
+  longest: ['The console was closed', 'It reached the maximum session duration.'],
+  left: [consoleTexts.lost, 'The portal lost contact with this page. The console’s process has ended.'],
+  cut: [consoleTexts.lost, 'The console’s process has ended.'],
 }
 
 /** Title and detail of what is shown in place of a silent terminal. */
-export function endTexts({ why, exitCode, problem }: Ended): [title: string, detail: string] {
+export function endTexts({ why, exitCode, problem }: ConsoleEnd): [title: string, detail: string] {
   if (problem) return [problem.title, problem.detail]
-  if (why !== 'exited') return reasons[why] ?? [consoleTexts.lost, 'What ran in the console has ended.']
+  if (why !== 'exited') return reasons[why] ?? [consoleTexts.lost, 'The console’s process has ended.']
   return exitCode ? [consoleTexts.ended, consoleTexts.exitCode(exitCode)] : [consoleTexts.ended, '']
 }

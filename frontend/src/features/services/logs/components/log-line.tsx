@@ -2,7 +2,7 @@
 import { memo, type ReactElement } from 'react'
 import { fullTime } from '../../../../lib/format'
 import type { LogRow } from '../rules/buffer'
-import { pieces } from '../rules/search'
+import { splitByMatch } from '../rules/search'
 
 const colours = ['stream', 'database', 'cache', 'compute', 'ml', 'observe']
 
@@ -56,7 +56,7 @@ export const LogLineRow = memo(function LogLineRow({
         </span>
       )}
       <span className="log-text">
-        {pieces(text, lineView.search).map((piece, index) =>
+        {splitByMatch(text, lineView.search).map((piece, index) =>
           piece.isMatch ? <mark key={index}>{piece.text}</mark> : piece.text,
         )}
       </span>

@@ -39,7 +39,7 @@ export function NoLines({
   if (problem)
     return (
       <Empty title={problem.title} action={line === 'ended' ? <Button onClick={onRetry}>Retry</Button> : undefined}>
-        {problem.detail} {line !== 'ended' && 'Trying again.'}
+        {problem.detail} {line !== 'ended' && 'Retrying.'}
       </Empty>
     )
   if (!isQuiet && line !== 'ended') {
@@ -83,7 +83,7 @@ export function LogNotes({
       <div className="note v-degraded" role="status">
         <VerdictIcon verdict="degraded" />
         <p className="grow break">
-          <b>{reason.title}.</b> {reason.detail} {line !== 'ended' && 'Trying again.'}
+          <b>{reason.title}.</b> {reason.detail} {line !== 'ended' && 'Retrying.'}
         </p>
         {line === 'ended' && (
           <Button small onClick={onRetry}>

@@ -68,7 +68,7 @@ export function LogStatus({
 }
 
 /** Counts what was written since the reader left the end; a page that did not begin there has nothing to count. */
-export function ToNewest({
+export function JumpToNewest({
   buffer,
   counts,
   onClick,

@@ -18,10 +18,10 @@ const ages = {
   '1h': 'Last hour',
   '6h': 'Last 6 hours',
   '1d': 'Last 24 hours',
-  '3650d': 'All that is kept',
+  '3650d': 'All available',
 }
 
-export type Choose = (change: LogView) => void
+export type SetLogView = (change: LogView) => void
 
 /** The search with the number of lines that match, and the way from one to the next. */
 export function LogSearch({
@@ -32,7 +32,7 @@ export function LogSearch({
   onStep,
 }: {
   view: LogView
-  choose: Choose
+  choose: SetLogView
   matches: number
   place: number
   onStep: (step: 1 | -1) => void
@@ -91,7 +91,7 @@ export function LogFilters({
   service,
 }: {
   view: LogView
-  choose: Choose
+  choose: SetLogView
   containers: LogContainer[]
   service: string
 }): ReactElement {
@@ -142,7 +142,7 @@ export function LogTime({
   onMoment,
 }: {
   view: LogView
-  choose: Choose
+  choose: SetLogView
   moment: string | undefined
   onMoment: (time: string | undefined) => void
 }): ReactElement {
@@ -199,7 +199,7 @@ export interface Switch {
 }
 
 /** Pause, how the lines look, copy, link, download. */
-export function LogActs({
+export function LogActions({
   isFollowing,
   onFollow,
   switches,
@@ -226,7 +226,7 @@ export function LogActs({
         </button>
       ))}
       <CopyButton icon label="Copy the lines of this page" text={() => Promise.resolve(text())} />
-      <CopyButton icon shape="link" label="Copy a link to this place" text={() => Promise.resolve(link())} />
+      <CopyButton icon shape="link" label="Copy a link to this position" text={() => Promise.resolve(link())} />
       <a
         className="icon-btn"
         href={download}

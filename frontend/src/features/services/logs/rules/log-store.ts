@@ -1,6 +1,6 @@
 /** The address of what is looked at in the cluster's log store. */
 
-export interface LogPlace {
+export interface LogLocation {
   namespace: string
   service: string
   pod: string
@@ -11,7 +11,7 @@ export interface LogPlace {
 
 const hour = 3_600_000
 
-export function logStoreUrl(template: string, { at, ...names }: LogPlace, now: number): string {
+export function logStoreUrl(template: string, { at, ...names }: LogLocation, now: number): string {
   const to = at ? Math.min(now, Date.parse(at) + hour / 2) : now
   const from = at ? Date.parse(at) - hour / 2 : now - hour
   const values: Record<string, string> = {

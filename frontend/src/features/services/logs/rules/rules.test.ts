@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { LogContainer } from '../../../../api/types'
 import { asText } from './buffer'
-import { matcher, nextMatch, pieces } from './search'
+import { matcher, nextMatch, splitByMatch } from './search'
 import { emptyTexts, lineTime, logTexts, shortPod, sourceName } from './texts'
-import { firstLines, logQuery, readLogView, shownContainers, startAt } from './view'
+import { initialLines, logQuery, readLogView, shownContainers, startAt } from './view'
 
 const container = (more: Partial<LogContainer>): LogContainer => ({
   pod: 'db-0',
@@ -26,14 +26,14 @@ test('a search takes its text as it is, in any case', () => {
 })
 
 test('a line is cut at its matches', () => {
-  expect(pieces('Error: no error', 'error')).toEqual([
+  expect(splitByMatch('Error: no error', 'error')).toEqual([
     { text: 'Error', isMatch: true },
     { text: ': no ', isMatch: false },
     { text: 'error', isMatch: true },
   ])
-  expect(pieces('<b>', '')).toEqual([{ text: '<b>', isMatch: false }])
-  expect(pieces('', 'x')).toEqual([{ text: '', isMatch: false }])
-  const long = pieces('a'.repeat(5000), 'a')
+  expect(splitByMatch('<b>', '')).toEqual([{ text: '<b>', isMatch: false }])
+  expect(splitByMatch('', 'x')).toEqual([{ text: '', isMatch: false }])
+  const long = splitByMatch('a'.repeat(5000), 'a')
   expect(long.length).toBeLessThan(500)
   expect(long.map((piece) => piece.text).join('')).toHaveLength(5000)
 })
@@ -61,7 +61,7 @@ test('an address is read as far as it makes sense', () => {
 })
 
 test('the portal is asked for the newest lines, a time, or what came before a linked line', () => {
-  expect(logQuery({}, startAt(undefined))).toMatchObject({ limit: firstLines, since: undefined, q: undefined })
+  expect(logQuery({}, startAt(undefined))).toMatchObject({ limit: initialLines, since: undefined, q: undefined })
   expect(logQuery({ since: '1h', q: 'x' }, startAt(undefined))).toMatchObject({
     limit: 10_000,
     since: '1h',

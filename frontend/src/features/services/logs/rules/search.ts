@@ -15,15 +15,15 @@ export function matcher(text: string): (line: string) => boolean {
   }
 }
 
-export interface Piece {
+export interface Segment {
   text: string
   isMatch: boolean
 }
 
 /** A line cut at the places where the text is. */
-export function pieces(line: string, text: string): Piece[] {
+export function splitByMatch(line: string, text: string): Segment[] {
   if (text === '') return [{ text: line, isMatch: false }]
-  const found: Piece[] = []
+  const found: Segment[] = []
   let end = 0
   for (const match of line.matchAll(pattern(text))) {
     if (match.index > end) found.push({ text: line.slice(end, match.index), isMatch: false })

@@ -1,26 +1,26 @@
 /** Names and texts of a log for people. */
 
 import type { LogContainer } from '../../../../api/types'
-import { agreeing, clock, moment } from '../../../../lib/format'
+import { clock, moment, pluralize } from '../../../../lib/format'
 
 export const logTexts = {
   nothingStarted: 'Nothing has started yet',
   notStarted: 'The container has not started yet',
   noLines: 'No lines yet',
   skipped: (skipped: number) =>
-    `${skipped.toLocaleString('en-GB')} ${agreeing(skipped, 'line', 'lines')} left out here: ` +
+    `${skipped.toLocaleString('en-GB')} ${pluralize(skipped, 'line', 'lines')} skipped here: ` +
     'the log was written faster than it can be sent.',
   rotated: (gaps: string[]) => `Lines of ${gaps.join(', ')} may be missing here: the node rotated the log.`,
   live: 'Live',
   paused: 'Paused',
   notLive: 'Not live',
-  retrying: 'Not live, trying again',
+  retrying: 'Not live, retrying',
   complete: 'Complete',
   connecting: 'Connecting',
   toNewest: 'Jump to newest',
   newLines: (lines: number, figure: string, orMore = false) =>
-    `${figure}${orMore ? ' or more' : ''} new ${agreeing(lines, 'line', 'lines')} – jump to newest`,
-  matches: (matches: number) => agreeing(matches, 'match', 'matches'),
+    `${figure}${orMore ? ' or more' : ''} new ${pluralize(lines, 'line', 'lines')} – jump to newest`,
+  matches: (matches: number) => pluralize(matches, 'match', 'matches'),
 }
 
 /** "orders-broker-1" of the service orders is "broker-1"; a name that would be a number alone stays. */
@@ -69,6 +69,7 @@ export function emptyTexts(containers: readonly LogContainer[]): { title: string
   return {
     title: logTexts.noLines,
     text:
-      containers.find((one) => one.message)?.message ?? 'What runs has written nothing so far. New lines appear here.',
+      containers.find((one) => one.message)?.message ??
+      'The running containers have logged nothing so far. New lines appear here.',
   }
 }

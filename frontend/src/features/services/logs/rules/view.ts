@@ -40,8 +40,8 @@ export function readLogView(search: Record<string, unknown>): LogView {
 }
 
 /** How many lines there are at first, unless a time is chosen. */
-export const firstLines = 2000
-export const mostFirstLines = 10_000
+export const initialLines = 2000
+export const maxInitialLines = 10_000
 /** A linked line is shown with what was written in so many milliseconds before it. */
 const before = 60_000
 
@@ -56,7 +56,7 @@ export interface Start {
 }
 
 /** The start at a moment, or at the newest lines. */
-export const startAt = (at: string | undefined): Start => ({ at, lines: firstLines, show: at })
+export const startAt = (at: string | undefined): Start => ({ at, lines: initialLines, show: at })
 
 /** What the portal is asked for. */
 export function logQuery(
@@ -71,7 +71,7 @@ export function logQuery(
     previous: view.previous,
     q: view.only ? view.q : undefined,
     since: begin ?? view.since,
-    limit: begin ? undefined : view.since ? mostFirstLines : start.lines,
+    limit: begin ? undefined : view.since ? maxInitialLines : start.lines,
   }
 }
 

@@ -14,11 +14,11 @@ export function HintNote({ hint, org, id }: { hint: Metrics['hint']; org: string
         {hint.setting && mayChange && (
           <p>
             <Link to="/o/$org/services/$id/values" params={{ org, id }} search={{ do: 'change' }}>
-              Switch on {hint.setting} in its values
+              Enable {hint.setting} in its values
             </Link>
           </p>
         )}
-        {hint.setting && !mayChange && <p className="dim">Owners and members can switch on {hint.setting}.</p>}
+        {hint.setting && !mayChange && <p className="dim">Owners and members can enable {hint.setting}.</p>}
       </div>
     </div>
   )

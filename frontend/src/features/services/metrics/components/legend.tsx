@@ -1,7 +1,7 @@
 /** The lines of a plot by name, with their values at the cursor, else the newest. */
 import type { ReactElement } from 'react'
 import type { MetricPanel } from '../../../../api/types'
-import { Middle } from '../../../../components/middle'
+import { MiddleEllipsis } from '../../../../components/middle-ellipsis'
 import { type SharedCursor, useCursorAt } from '../../../../lib/cursor'
 import type { PlotLine } from '../rules/lines'
 import { timeText } from '../rules/summary'
@@ -32,7 +32,7 @@ export function Legend({
             <svg viewBox="0 0 22 4" aria-hidden="true" className={`hue-${line.hue}`}>
               <path d="M0 2H22" strokeDasharray={line.dash.join(' ')} />
             </svg>
-            <Middle text={line.label} />
+            <MiddleEllipsis text={line.label} />
             <b className="num">{formatValue(line.values[place], unit)}</b>
             {isFar(line) && <span className="faint">above the plot</span>}
           </li>

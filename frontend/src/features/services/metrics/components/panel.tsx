@@ -3,22 +3,22 @@ import { type ReactElement, useId, useMemo, useState } from 'react'
 import type { MetricMark, MetricPanel } from '../../../../api/types'
 import type { SharedCursor } from '../../../../lib/cursor'
 import type { Palette } from '../palette'
-import { isFolded, linesOf, type PlotLine } from '../rules/lines'
-import { isFar, type Scale, scaleOf } from '../rules/scale'
+import { hasGroupedSeries, linesOf, type PlotLine } from '../rules/lines'
+import { isOffScale, type Scale, scaleOf } from '../rules/scale'
 import { type Sentence, sentence, summaryOf } from '../rules/summary'
 import { formatValue } from '../rules/units'
 import { Legend } from './legend'
 import { PanelTable } from './panel-table'
-import { Plot, type PlotActs } from './plot'
+import { Plot, type PlotActions } from './plot'
 
 /** What all panels of a page have in common. */
-export interface Common {
+export interface SharedPanelProps {
   times: number[]
   ends: [number, number]
   marks: MetricMark[]
   palette: Palette
   cursor: SharedCursor
-  acts: PlotActs
+  acts: PlotActions
 }
 
 /** The scale of a plot: while the same length of time is shown it only grows. */
@@ -30,7 +30,15 @@ function useScale(lines: PlotLine[], unit: MetricPanel['unit'], span: number): S
   return scale
 }
 
-function Body({ panel, common, sentenceId }: { panel: MetricPanel; common: Common; sentenceId: string }): ReactElement {
+function Body({
+  panel,
+  common,
+  sentenceId,
+}: {
+  panel: MetricPanel
+  common: SharedPanelProps
+  sentenceId: string
+}): ReactElement {
   const { times, ends, marks, palette, cursor, acts } = common
   const lines = useMemo(() => linesOf(panel), [panel])
   const scale = useScale(lines, panel.unit, Math.round(ends[1] - ends[0]))
@@ -50,7 +58,7 @@ function Body({ panel, common, sentenceId }: { panel: MetricPanel; common: Commo
         times={times}
         newest={newest}
         cursor={cursor}
-        isFar={(line) => isFar(line, lines)}
+        isFar={(line) => isOffScale(line, lines)}
       />
     </>
   )
@@ -66,7 +74,7 @@ function Summary({ id, parts }: { id: string; parts: Sentence }): ReactElement {
   )
 }
 
-export function Panel({ panel, common }: { panel: MetricPanel; common: Common }): ReactElement {
+export function Panel({ panel, common }: { panel: MetricPanel; common: SharedPanelProps }): ReactElement {
   const [isTable, setTable] = useState(false)
   const id = useId()
   const summary = useMemo(() => summaryOf(panel), [panel])
@@ -83,7 +91,7 @@ export function Panel({ panel, common }: { panel: MetricPanel; common: Common })
         )}
       </div>
       {panel.help && <p className="small dim">{panel.help}</p>}
-      {!summary && <p className="no-values dim">{panel.problem || 'No values in this time.'}</p>}
+      {!summary && <p className="no-values dim">{panel.problem || 'No data in this time range.'}</p>}
       {summary && isTable && <PanelTable panel={panel} times={times} />}
       {summary && !isTable && <Body panel={panel} common={common} sentenceId={`${id}-summary`} />}
       {summary && (
@@ -91,7 +99,7 @@ export function Panel({ panel, common }: { panel: MetricPanel; common: Common })
           <Summary id={`${id}-summary`} parts={sentence(summary, panel, times, Date.now())} />
           <button type="button" className="link-btn nowrap" aria-describedby={id} onClick={() => setTable(!isTable)}>
             Show as {isTable ? 'plot' : 'table'}
-            {!isTable && isFolded(panel) && `, all ${panel.series.filter((one) => !one.limit).length}`}
+            {!isTable && hasGroupedSeries(panel) && `, all ${panel.series.filter((one) => !one.limit).length}`}
           </button>
         </div>
       )}

@@ -4,8 +4,8 @@ import { type KeyboardEvent, type ReactElement, useEffect, useLayoutEffect, useR
 import uPlot from 'uplot'
 import type { MetricMark } from '../../../../api/types'
 import { type SharedCursor, useCursorAt } from '../../../../lib/cursor'
-import { columns, type Drawn, plotOptions } from '../plot-options'
-import { markAt, spoken } from '../rules/summary'
+import { columns, type PlotState, plotOptions } from '../plot-options'
+import { markAt, screenReaderText } from '../rules/summary'
 
 const height = 140
 /** How near the pointer has to be to a mark to open it, in pixels. */
@@ -21,7 +21,7 @@ const leaps: Record<string, (at: number, last: number) => number> = {
   End: (_, last) => last,
 }
 
-export interface PlotActs {
+export interface PlotActions {
   /** A part of the time axis was marked. */
   onPart: (from: number, to: number) => void
   /** The whole range is wanted again. */
@@ -30,7 +30,7 @@ export interface PlotActs {
 }
 
 /** The uPlot of a panel: made again when other lines are shown, else only given the new values. */
-function useUPlot(drawn: Drawn, cursor: SharedCursor, acts: PlotActs) {
+function useUPlot(drawn: PlotState, cursor: SharedCursor, acts: PlotActions) {
   const host = useRef<HTMLDivElement>(null)
   const plot = useRef<uPlot | null>(null)
   const latest = useRef({ drawn, acts })
@@ -96,9 +96,9 @@ export function Plot({
 }: {
   title: string
   describedBy: string
-  drawn: Drawn
+  drawn: PlotState
   cursor: SharedCursor
-  acts: PlotActs
+  acts: PlotActions
 }): ReactElement {
   const { host, plot } = useUPlot(drawn, cursor, acts)
   const at = useCursorAt(cursor)
@@ -133,7 +133,7 @@ export function Plot({
       aria-valuemin={0}
       aria-valuemax={last}
       aria-valuenow={place}
-      aria-valuetext={`${spoken(lines, drawn, time, place, Date.now())}${mark ? `. ${mark.title}` : ''}`}
+      aria-valuetext={`${screenReaderText(lines, drawn, time, place, Date.now())}${mark ? `. ${mark.title}` : ''}`}
       onKeyDown={onKeyDown}
       onBlur={() => cursor.move(null)}
     />

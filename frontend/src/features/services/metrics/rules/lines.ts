@@ -66,5 +66,5 @@ export function linesOf({ series }: Pick<MetricPanel, 'series'>): PlotLine[] {
 }
 
 /** Whether some series are not drawn one by one. */
-export const isFolded = ({ series }: Pick<MetricPanel, 'series'>): boolean =>
+export const hasGroupedSeries = ({ series }: Pick<MetricPanel, 'series'>): boolean =>
   series.filter((one) => !one.limit).length > most

@@ -1,12 +1,12 @@
 import type { MetricPanel, MetricSeries } from '../../../../api/types'
-import { partOf, readTimeSpan, spanQuery } from '../../../../lib/time-span'
+import { readTimeSpan, selectedSpan, spanQuery } from '../../../../lib/time-span'
 import { linesOf } from './lines'
-import { isFar, scaleOf } from './scale'
-import { markAt, sentence, spoken, summaryOf } from './summary'
+import { isOffScale, scaleOf } from './scale'
+import { markAt, screenReaderText, sentence, summaryOf } from './summary'
 import { metricTexts } from './texts'
-import { formatValue, onAxis } from './units'
+import { axisLabel, formatValue } from './units'
 import { fullVolumes, usageLines } from './usage'
-import { pause } from './view'
+import { pollInterval } from './view'
 
 const GiB = 1024 ** 3
 const series = (label: string, values: (number | null)[], limit = false): MetricSeries => ({ label, values, limit })
@@ -46,7 +46,7 @@ test.each([
   [50, 'percent', '50 %'],
   [8200, 'perSecond', '8200'],
 ] as const)('%s %s beside an axis is "%s"', (value, unit, words) => {
-  expect(onAxis(value, unit)).toBe(words)
+  expect(axisLabel(value, unit)).toBe(words)
 })
 
 test('more than four series are drawn as highest, median and lowest, and a gap stays a gap', () => {
@@ -93,7 +93,7 @@ test('a scale grows at once and does not shrink; a limit far above the values is
   const lines = linesOf(
     panel('cores', series('a', [0.1]), series('Requested', [0.2], true), series('Limit', [8], true)),
   )
-  expect(lines.map((line) => isFar(line, lines))).toEqual([false, false, true])
+  expect(lines.map((line) => isOffScale(line, lines))).toEqual([false, false, true])
   expect(scaleOf(lines, 'cores')).toEqual({ from: 0, to: 0.2 })
   expect(scaleOf(lines, 'cores', { from: 0, to: 1 })).toEqual({ from: 0, to: 1 })
 })
@@ -114,7 +114,9 @@ test('one sentence says the newest value, the least and the most', () => {
   })
   expect(summary && sentence(summary, two, times, 9_000_000)).toMatchObject({ isNow: false })
   expect(summaryOf(panel('cores', series('a', [null, null])))).toBeNull()
-  expect(spoken(linesOf(two), two, 660, 2, 661_000)).toMatch(/^\d\d:11: a 0.3 cores, b no value, Limit 9 cores$/)
+  expect(screenReaderText(linesOf(two), two, 660, 2, 661_000)).toMatch(
+    /^\d\d:11: a 0.3 cores, b no value, Limit 9 cores$/,
+  )
 })
 
 test('a mark is found near its time only', () => {
@@ -134,19 +136,19 @@ test('an address specifies a range or a part of the past', () => {
     { range: '7d' },
     part,
   ])
-  expect(partOf({ range: '6h' }, 1_798_000_000.4, 1_798_000_600)).toEqual({
+  expect(selectedSpan({ range: '6h' }, 1_798_000_000.4, 1_798_000_600)).toEqual({
     range: '6h',
     from: '2026-12-23T04:26:40Z',
     to: '2026-12-23T04:36:40Z',
   })
-  expect(partOf({}, 100, 130)).toBeNull()
+  expect(selectedSpan({}, 100, 130)).toBeNull()
 })
 
 test('the page looks again as often as there are new values, and not at the past', () => {
-  expect(pause({}, 'ready', 30)).toBe(30_000)
-  expect(pause({ range: '30d' }, 'ready', 10_800)).toBe(300_000)
-  expect(pause({}, 'no_data', 30)).toBe(15_000)
-  expect(pause({ from: 'a', to: 'b' }, 'ready', 30)).toBe(false)
+  expect(pollInterval({}, 'ready', 30)).toBe(30_000)
+  expect(pollInterval({ range: '30d' }, 'ready', 10_800)).toBe(300_000)
+  expect(pollInterval({}, 'no_data', 30)).toBe(15_000)
+  expect(pollInterval({ from: 'a', to: 'b' }, 'ready', 30)).toBe(false)
 })
 
 test('usage has a bar where something limits it', () => {

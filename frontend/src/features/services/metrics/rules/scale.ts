@@ -33,14 +33,14 @@ function roundUp(value: number, unit: MetricUnit): number {
 }
 
 /** Whether a request or limit is too far above the values to be drawn with them. */
-export function isFar(line: PlotLine, lines: PlotLine[]): boolean {
+export function isOffScale(line: PlotLine, lines: PlotLine[]): boolean {
   const top = highest(lines.filter((each) => each.hue > 0))
   return line.hue === 0 && top > 0 && highest([line]) > top * farAway
 }
 
 /** The scale of some lines; it grows at once with them and does not shrink below `before`. */
 export function scaleOf(lines: PlotLine[], unit: MetricUnit, before?: Scale): Scale {
-  const drawn = lines.filter((line) => !isFar(line, lines))
+  const drawn = lines.filter((line) => !isOffScale(line, lines))
   const top = highest(drawn)
   if (unit === 'percent' && top <= 100) {
     const lowest = drawn.reduce((least, { values }) => Math.min(least, ...values.map((value) => value ?? 100)), 100)

@@ -73,7 +73,7 @@ export function sentence(
 }
 
 /** What all lines show at one time: "14:02: cache-0 0.2 cores, limit 1 core". */
-export function spoken(
+export function screenReaderText(
   lines: PlotLine[],
   panel: Pick<MetricPanel, 'unit'>,
   time: number,

@@ -1,15 +1,15 @@
 /** The sentences of the metrics page. */
-import { listed } from '../../../../lib/format'
+import { formatList } from '../../../../lib/format'
 
 export const metricTexts = {
-  unreachable: 'The monitoring does not answer',
+  unreachable: 'Monitoring is unreachable',
   notInstalled: 'No history yet',
-  noData: 'No values yet',
-  retrying: 'The monitoring does not answer, trying again.',
+  noData: 'No data yet',
+  retrying: 'Monitoring is unreachable. Retrying.',
   volumeFull: (name: string, percent: number) => `${name} is ${percent} % full`,
   volumesFull: (names: string[], fullest: string, percent: number) =>
-    `${listed(names)} are nearly full, ${fullest} by ${percent} %`,
-  range: (least: string, most: string) => `Least ${least}, most ${most}`,
+    `${formatList(names)} are nearly full, ${fullest} by ${percent} %`,
+  range: (least: string, most: string) => `Min ${least}, max ${most}`,
   now: 'Now',
   cpu: 'CPU',
   memory: 'Memory',

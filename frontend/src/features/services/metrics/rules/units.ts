@@ -43,7 +43,7 @@ export function formatValue(value: number | null | undefined, unit: MetricUnit):
 }
 
 /** A value beside an axis, where the title gives the rest: "0.25", "512 MiB", "50 %". */
-export function onAxis(value: number, unit: MetricUnit): string {
+export function axisLabel(value: number, unit: MetricUnit): string {
   if (unit === 'cores') return String(three(value))
   if (unit === 'bytesPerSecond') return bytes(value)
   return unit === 'perSecond' ? short(value) : formats[unit](value)

@@ -14,7 +14,7 @@ export interface UsageLine {
 
 function line(title: string, { used, requested, limit }: Usage, format: (amount: number) => string): UsageLine {
   const requestedText = requested === null ? '' : metricTexts.requested(format(requested))
-  if (used === null) return { title, text: requestedText || 'not known', part: null }
+  if (used === null) return { title, text: requestedText || 'unknown', part: null }
   const of = limit ?? requested
   const text =
     limit === null ? [format(used), requestedText].filter(Boolean).join(', ') : `${format(used)} of ${format(limit)}`
@@ -22,7 +22,7 @@ function line(title: string, { used, requested, limit }: Usage, format: (amount:
 }
 
 /** From here on a volume is worth a word, before it is a problem. */
-export const tight = 0.8
+export const volumeWarningRatio = 0.8
 const mostVolumes = 4
 
 const shareOf = ({ used, capacity }: VolumeUsage): number => (used !== null && capacity ? used / capacity : 0)
@@ -43,7 +43,7 @@ export function usageLines({ cpu, memory, volumes }: MetricsNow): UsageLine[] {
 
 /** "data-orders-0 is 91 % full"; null while every volume has room. Never rounded up. */
 export function fullVolumes(volumes: VolumeUsage[]): string | null {
-  const full = byShare(volumes).filter((volume) => shareOf(volume) >= tight)
+  const full = byShare(volumes).filter((volume) => shareOf(volume) >= volumeWarningRatio)
   const [first] = full
   if (!first) return null
   const percent = Math.floor(shareOf(first) * 100)

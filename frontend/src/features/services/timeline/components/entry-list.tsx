@@ -66,7 +66,7 @@ function Row({
         type="button"
         className="link-btn num"
         aria-pressed={isSelected}
-        title="Show what held at this moment"
+        title="Show the state at this moment"
         onClick={() => onMoment(Date.parse(entry.at))}
       >
         <Instant at={entry.at} />
@@ -132,7 +132,7 @@ export function EntryList({
         </div>
         {chosen.length === 0 && (
           <Empty title={timelineTexts.empty}>
-            {kind ? 'There may be something of another kind.' : 'Choose a longer time to see what happened before.'}
+            {kind ? 'There may be entries of other kinds.' : 'Choose a longer time range to see earlier entries.'}
           </Empty>
         )}
         <ol className="time exact entries">

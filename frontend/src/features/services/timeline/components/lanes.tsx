@@ -5,7 +5,7 @@ import { VerdictIcon } from '../../../../components/icon'
 import { type SharedCursor, useCursorAt, useSharedCursor } from '../../../../lib/cursor'
 import { dayAndTime, twoDigits } from '../../../../lib/format'
 import { severityVerdict } from '../../../../lib/severities'
-import { type Ends, holding, type Mark, marksOf, snapped, stopAfter, stopsOf } from '../rules/lanes'
+import { type AxisBounds, activeAt, type Mark, marksOf, snapped, stopAfter, stopsOf } from '../rules/lanes'
 import { timelineTexts } from '../rules/texts'
 import { type EntryKind, kinds, zoomed } from '../rules/view'
 import { LogLane } from './log-lane'
@@ -28,10 +28,10 @@ function Piece({ mark: { entry, left, width } }: { mark: Mark }): ReactElement {
   )
 }
 
-const placeOf = (at: number, [from, to]: Ends) => `${((at - from) / (to - from)) * 100}%`
+const placeOf = (at: number, [from, to]: AxisBounds) => `${((at - from) / (to - from)) * 100}%`
 
 /** The line at the pointer or the key's stop, with its time. */
-function CursorLine({ cursor, ends }: { cursor: SharedCursor; ends: Ends }): ReactElement | null {
+function CursorLine({ cursor, ends }: { cursor: SharedCursor; ends: AxisBounds }): ReactElement | null {
   const at = useCursorAt(cursor)
   if (at === null) return null
   const isLate = at - ends[0] > (ends[1] - ends[0]) / 2
@@ -43,7 +43,7 @@ function CursorLine({ cursor, ends }: { cursor: SharedCursor; ends: Ends }): Rea
 }
 
 /** Round times under the lanes. */
-function Axis({ ends: [from, to] }: { ends: Ends }): ReactElement {
+function Axis({ ends: [from, to] }: { ends: AxisBounds }): ReactElement {
   const shares = [0, 0.25, 0.5, 0.75, 1]
   const isShort = to - from < shares.length * 60_000 // minutes alone would repeat
   const label = (at: Date) => dayAndTime(at, Date.now()) + (isShort ? `:${twoDigits(at.getSeconds())}` : '')
@@ -56,15 +56,15 @@ function Axis({ ends: [from, to] }: { ends: Ends }): ReactElement {
   )
 }
 
-const spoken = (entries: TimelineEntry[], at: number, ends: Ends): string => {
+const spoken = (entries: TimelineEntry[], at: number, ends: AxisBounds): string => {
   const here = entries.filter((entry) => Math.max(Date.parse(entry.at), ends[0]) === at)
-  const descriptions = (here.length > 0 ? here : holding(entries, at, ends)).map(
+  const descriptions = (here.length > 0 ? here : activeAt(entries, at, ends)).map(
     (entry) => `${kinds[entry.kind]}: ${entry.title}`,
   )
-  return `${dayAndTime(new Date(at), Date.now())}. ${descriptions.join('. ') || 'Nothing is known.'}`
+  return `${dayAndTime(new Date(at), Date.now())}. ${descriptions.join('. ') || 'No data.'}`
 }
 
-export interface LaneActs {
+export interface LaneActions {
   /** A moment was selected, or none. */
   onMoment: (at: number | null) => void
   /** A part of the axis was marked, in seconds. */
@@ -72,17 +72,17 @@ export interface LaneActs {
   onWhole: () => void
 }
 
-function useAxis(entries: TimelineEntry[], ends: Ends, selected: number | null, acts: LaneActs) {
+function useAxis(entries: TimelineEntry[], ends: AxisBounds, selected: number | null, acts: LaneActions) {
   const host = useRef<HTMLDivElement>(null)
   const cursor = useSharedCursor()
-  const [drag, setDrag] = useState<Ends | null>(null)
+  const [drag, setDrag] = useState<AxisBounds | null>(null)
   const stops = stopsOf(entries, ends)
   const perPixel = () => (ends[1] - ends[0]) / (host.current?.clientWidth || 600)
   const timeAt = (event: PointerEvent) => {
     const left = host.current?.getBoundingClientRect().left ?? 0
     return Math.min(Math.max(ends[0] + (event.clientX - left) * perPixel(), ends[0]), ends[1])
   }
-  const isDrag = (span: Ends) => Math.abs(span[1] - span[0]) > reach * perPixel()
+  const isDrag = (span: AxisBounds) => Math.abs(span[1] - span[0]) > reach * perPixel()
   const on = {
     onPointerDown: (event: PointerEvent) => {
       if (event.button === 0 && event.pointerType === 'mouse') setDrag([timeAt(event), timeAt(event)])
@@ -120,7 +120,7 @@ function useAxis(entries: TimelineEntry[], ends: Ends, selected: number | null, 
 const drawn: EntryKind[] = ['health', 'operation', 'alert', 'event', 'restart']
 
 /** Drawn again only with other entries, not as the cursor moves. */
-const Tracks = memo(function Tracks({ entries, ends }: { entries: TimelineEntry[]; ends: Ends }): ReactElement {
+const Tracks = memo(function Tracks({ entries, ends }: { entries: TimelineEntry[]; ends: AxisBounds }): ReactElement {
   return (
     <>
       {drawn.map((kind) => (
@@ -142,11 +142,11 @@ export function Lanes({
   acts,
 }: {
   entries: TimelineEntry[]
-  ends: Ends
+  ends: AxisBounds
   /** The selected moment, in milliseconds. */
   selected: number | null
   logs: LogCounts | null | 'failed'
-  acts: LaneActs
+  acts: LaneActions
 }): ReactElement {
   const { host, cursor, drag, on } = useAxis(entries, ends, selected, acts)
   const at = useCursorAt(cursor) ?? selected ?? ends[1]
@@ -163,7 +163,7 @@ export function Lanes({
         role="slider"
         tabIndex={0}
         aria-label="Moment"
-        aria-description="Arrow keys go to what happened before and after, Enter selects it, plus and minus zoom."
+        aria-description="Arrow keys move to the previous or next entry, Enter selects it, plus and minus zoom."
         aria-valuemin={ends[0]}
         aria-valuemax={ends[1]}
         aria-valuenow={Math.round(at)}

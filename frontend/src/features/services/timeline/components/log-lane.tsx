@@ -1,13 +1,19 @@
 /** Lines and errors of the logs by time; hatched where nobody knows how many there were. */
 import type { ReactElement } from 'react'
 import type { LogCounts } from '../../../../api/types'
-import type { Ends } from '../rules/lanes'
+import type { AxisBounds } from '../rules/lanes'
 
 const height = 28
 
-export function LogLane({ logs, ends: [from, to] }: { logs: LogCounts | null | 'failed'; ends: Ends }): ReactElement {
+export function LogLane({
+  logs,
+  ends: [from, to],
+}: {
+  logs: LogCounts | null | 'failed'
+  ends: AxisBounds
+}): ReactElement {
   if (logs === null) return <div className="lane logged waiting">Counting lines…</div>
-  if (logs === 'failed' || logs.state === 'unreachable') return <div className="lane logged unread">Not read</div>
+  if (logs === 'failed' || logs.state === 'unreachable') return <div className="lane logged unread">Unavailable</div>
   if (logs.state === 'no_lines') return <div className="lane logged unread">No lines kept</div>
   const most = Math.max(...logs.lines.map((count) => count ?? 0), 1)
   const seconds = (to - from) / 1000 // browsers cut off coordinates beyond 33 million, so milliseconds do not do
@@ -23,7 +29,11 @@ export function LogLane({ logs, ends: [from, to] }: { logs: LogCounts | null | '
   return (
     <div className="lane logged">
       {unknown > 0 && (
-        <i className="unknown" style={{ width: `${unknown * 100}%` }} title="No lines of this time could be counted" />
+        <i
+          className="unknown"
+          style={{ width: `${unknown * 100}%` }}
+          title="No lines in this time range could be counted"
+        />
       )}
       <svg viewBox={`0 0 ${seconds} ${height}`} preserveAspectRatio="none" aria-hidden="true">
         {bar(logs.lines, 'lines')}

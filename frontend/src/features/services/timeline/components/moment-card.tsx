@@ -6,7 +6,7 @@ import { CopyButton } from '../../../../components/copy-button'
 import { Icon, VerdictIcon } from '../../../../components/icon'
 import { Instant, TextWithTimes } from '../../../../components/time'
 import { severityVerdict } from '../../../../lib/severities'
-import { type Ends, holding } from '../rules/lanes'
+import { type AxisBounds, activeAt } from '../rules/lanes'
 import { kinds, timeText } from '../rules/view'
 
 /** How much time the metrics show on each side of the moment, in milliseconds. */
@@ -24,13 +24,13 @@ export function MomentCard({
   /** In milliseconds. */
   at: number
   entries: TimelineEntry[]
-  ends: Ends
+  ends: AxisBounds
   org: string
   service: string
   link: string
   onClose: () => void
 }): ReactElement {
-  const held = holding(entries, at, ends)
+  const held = activeAt(entries, at, ends)
   const operation = held.find((entry) => entry.operation)?.operation
   const params = { org, id: service }
   const time = timeText(at)
@@ -45,7 +45,7 @@ export function MomentCard({
         </button>
       </header>
       <div className="pad stack">
-        {held.length === 0 && <p className="dim">Nothing is known of this moment.</p>}
+        {held.length === 0 && <p className="dim">No data for this moment.</p>}
         <ul className="held">
           {held.map((entry) => {
             const verdict = entry.verdict ?? severityVerdict[entry.severity]

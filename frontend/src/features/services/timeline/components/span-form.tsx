@@ -31,7 +31,7 @@ export function SpanForm({
     if (!wrong) onSpan(timeText(begin), timeText(end))
   }
   return (
-    <form className="row span-form" onSubmit={submit} noValidate aria-label="Free span">
+    <form className="row span-form" onSubmit={submit} noValidate aria-label="Custom time range">
       <input
         className="in auto"
         type="datetime-local"

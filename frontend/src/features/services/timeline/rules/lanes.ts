@@ -3,7 +3,7 @@ import type { TimelineEntry } from '../../../../api/types'
 import type { EntryKind } from './view'
 
 /** The ends of the time axis, in milliseconds. */
-export type Ends = [number, number]
+export type AxisBounds = [number, number]
 
 export interface Mark {
   entry: TimelineEntry
@@ -12,10 +12,10 @@ export interface Mark {
   width: number
 }
 
-export const endOf = ({ until }: TimelineEntry, ends: Ends): number => (until ? Date.parse(until) : ends[1])
+export const endOf = ({ until }: TimelineEntry, ends: AxisBounds): number => (until ? Date.parse(until) : ends[1])
 
 /** The marks of a lane, oldest first; what began before the axis begins with it. */
-export function marksOf(entries: TimelineEntry[], kind: EntryKind, ends: Ends): Mark[] {
+export function marksOf(entries: TimelineEntry[], kind: EntryKind, ends: AxisBounds): Mark[] {
   const share = (at: number) => ((Math.min(Math.max(at, ends[0]), ends[1]) - ends[0]) / (ends[1] - ends[0])) * 100
   return entries
     .filter((entry) => entry.kind === kind && Date.parse(entry.at) <= ends[1] && endOf(entry, ends) >= ends[0])
@@ -27,7 +27,7 @@ export function marksOf(entries: TimelineEntry[], kind: EntryKind, ends: Ends): 
 }
 
 /** What went on at a moment: the health, operations that ran and alerts that were open. */
-export function holding(entries: TimelineEntry[], at: number, ends: Ends): TimelineEntry[] {
+export function activeAt(entries: TimelineEntry[], at: number, ends: AxisBounds): TimelineEntry[] {
   const lasting: EntryKind[] = ['health', 'operation', 'alert']
   return entries.filter(
     (entry) =>
@@ -36,7 +36,7 @@ export function holding(entries: TimelineEntry[], at: number, ends: Ends): Timel
 }
 
 /** The moments where something began, each once, oldest first: the stops of the keyboard. */
-export const stopsOf = (entries: TimelineEntry[], ends: Ends): number[] =>
+export const stopsOf = (entries: TimelineEntry[], ends: AxisBounds): number[] =>
   [...new Set(entries.map((entry) => Math.max(Date.parse(entry.at), ends[0])))].sort((a, b) => a - b)
 
 /** The stop that a key goes to, from a moment or the end of the axis. */

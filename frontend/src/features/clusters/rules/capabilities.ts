@@ -3,25 +3,25 @@
 import type { ClusterInventory } from '../../../api/types'
 import { clusterTexts } from './texts'
 
-export interface Ability {
+export interface Capability {
   able: boolean
   text: string
   detail: string
 }
 
 /** Storage, load balancers, ingress, zones, snapshots, GPU; the ones missing say what follows. */
-export function abilities(inventory: ClusterInventory): Ability[] {
+export function capabilities(inventory: ClusterInventory): Capability[] {
   const classes = inventory.storage_classes
   const names = (list: { name: string; is_default: boolean }[]) =>
     list.map((item) => (item.is_default ? clusterTexts.defaultClass(item.name) : item.name)).join(', ')
   const growing = classes.filter((item) => item.expandable)
   const zones = new Set(inventory.nodes.map((node) => node.zone).filter(Boolean))
   const gpus = inventory.totals?.allocatable.gpu ?? 0
-  const list: Ability[] = []
+  const list: Capability[] = []
   if (classes.length === 0)
-    list.push({ able: false, text: clusterTexts.noStorage, detail: 'Services that keep data do not fit here' })
-  else if (growing.length > 0) list.push({ able: true, text: clusterTexts.growingVolumes, detail: names(growing) })
-  else list.push({ able: true, text: 'Volumes of a fixed size', detail: `${names(classes)}; they cannot grow later` })
+    list.push({ able: false, text: clusterTexts.noStorage, detail: 'Stateful services do not fit here' })
+  else if (growing.length > 0) list.push({ able: true, text: clusterTexts.volumeExpansion, detail: names(growing) })
+  else list.push({ able: true, text: 'Fixed-size volumes', detail: `${names(classes)}; they cannot be expanded` })
   const balancer = inventory.load_balancer
   if (balancer.supported === true) list.push({ able: true, text: 'Load balancers', detail: balancer.evidence })
   else if (balancer.supported === false)
@@ -29,8 +29,8 @@ export function abilities(inventory: ClusterInventory): Ability[] {
   else
     list.push({
       able: false,
-      text: clusterTexts.balancersNotSeen,
-      detail: balancer.evidence || clusterTexts.balancerNotAsked,
+      text: clusterTexts.balancersUnknown,
+      detail: balancer.evidence || clusterTexts.noBalancerRequested,
     })
   list.push(
     inventory.ingress_classes.length > 0
@@ -50,7 +50,7 @@ export function abilities(inventory: ClusterInventory): Ability[] {
   list.push(
     inventory.metrics_api
       ? { able: true, text: clusterTexts.measured, detail: '' }
-      : { able: false, text: 'No metrics', detail: 'Use of CPU and memory is not measured here' },
+      : { able: false, text: 'No metrics', detail: 'CPU and memory usage is not measured here' },
   )
   list.push(
     gpus > 0

@@ -2,15 +2,15 @@
 import type { PackageCard, PackageList } from '../../../api/types'
 import { catalogTexts } from './texts'
 
-export interface Shelf {
+export interface CatalogSection {
   name: string
   title: string
   packages: PackageCard[]
 }
 
 /** One shelf a category; packages of a category without a facet come last. */
-export function shelvesOf(list: Pick<PackageList, 'results' | 'facets'>): Shelf[] {
-  const shelves: Shelf[] = list.facets.categories.map(({ name, title }) => ({
+export function sectionsOf(list: Pick<PackageList, 'results' | 'facets'>): CatalogSection[] {
+  const shelves: CatalogSection[] = list.facets.categories.map(({ name, title }) => ({
     name,
     title,
     packages: list.results.filter((each) => each.category === name),

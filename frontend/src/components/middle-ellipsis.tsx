@@ -3,7 +3,7 @@ import type { ReactElement } from 'react'
 
 const tail = 6
 
-export function Middle({ text }: { text: string }): ReactElement {
+export function MiddleEllipsis({ text }: { text: string }): ReactElement {
   if (text.length <= 2 * tail) return <span className="clip">{text}</span>
   return (
     <span className="middle">

@@ -6,7 +6,7 @@ import { api } from '../../api/client'
 import type { Cluster, PackageList, Page, ServiceSummary, Stack } from '../../api/types'
 import { membersQuery } from '../../lib/members'
 import { useMayChange } from '../../lib/session'
-import { type Command, closeness } from './command'
+import { type Command, matchRank } from './command'
 import { serviceCommands } from './service-commands'
 
 /**
@@ -26,7 +26,7 @@ export function parseQuery(text: string): { name: string; acts: boolean } {
 }
 
 /** Commands for what has the text in its name; empty while it is shorter than two letters. */
-export function useFound(org: string, text: string): Command[] {
+export function useSearchResults(org: string, text: string): Command[] {
   const [{ name: q, acts }] = useDebouncedValue(parseQuery(text), 150)
   const mayChange = useMayChange()
   const enabled = q.length > 1 && org !== ''
@@ -66,7 +66,7 @@ export function useFound(org: string, text: string): Command[] {
           link: { to: '/o/$org/services/$id', params: { org, id: each.id } },
         },
         ...(acts
-          ? can.filter((command) => closeness(command, text) !== null)
+          ? can.filter((command) => matchRank(command, text) !== null)
           : can.filter((command) => command.id === `${each.id}-connect`)),
       ]
     }),
@@ -96,7 +96,7 @@ export function useFound(org: string, text: string): Command[] {
         icon: 'user',
         link: { to: '/o/$org/people', params: { org } },
       }
-      return closeness(command, q) === null ? [] : [command]
+      return matchRank(command, q) === null ? [] : [command]
     }),
     ...(packages.data?.results ?? []).flatMap((each): Command[] => [
       {

@@ -2,14 +2,14 @@
 import type { ReactElement, ReactNode } from 'react'
 import type { MetricsNow } from '../../../../api/types'
 import { Meter } from '../../../../components/meter'
-import { tight, usageLines } from '../rules/usage'
+import { usageLines, volumeWarningRatio } from '../rules/usage'
 
-export function Usages({ now }: { now: MetricsNow }): ReactElement {
+export function UsageMeters({ now }: { now: MetricsNow }): ReactElement {
   return (
     <div>
       {usageLines(now).map(({ title, text, part }) =>
         part ? (
-          <Meter key={title} label={title} text={text} part={part.used} of={part.of} warnAt={tight} />
+          <Meter key={title} label={title} text={text} part={part.used} of={part.of} warnAt={volumeWarningRatio} />
         ) : (
           <div key={title} className="meter">
             <span>{title}</span>
@@ -27,7 +27,7 @@ export function Usages({ now }: { now: MetricsNow }): ReactElement {
   )
 }
 
-export function NowCard({ now, children }: { now: MetricsNow; children?: ReactNode }): ReactElement {
+export function CurrentUsageCard({ now, children }: { now: MetricsNow; children?: ReactNode }): ReactElement {
   return (
     <section className="card" aria-labelledby="usage">
       <header>
@@ -35,7 +35,7 @@ export function NowCard({ now, children }: { now: MetricsNow; children?: ReactNo
         {children}
       </header>
       <div className="pad">
-        <Usages now={now} />
+        <UsageMeters now={now} />
       </div>
     </section>
   )

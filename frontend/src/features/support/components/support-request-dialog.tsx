@@ -6,7 +6,7 @@ import { Dialog } from '../../../components/dialog'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { useSupport } from '../api/support'
 
-export function AskDialog({
+export function SupportRequestDialog({
   service,
   name,
   provider,
@@ -34,8 +34,8 @@ export function AskDialog({
     <Dialog title={`Ask ${provider} for support`} opened onClose={onClose} size="34rem">
       <form className="stack" onSubmit={submit}>
         <p>
-          {provider} sees the status, pods and events of {name}, and no values, passwords and other services. You see
-          each look, and can end it at any time.
+          {provider} sees the status, pods and events of {name}, but no values, passwords or other services. You see
+          each access and can revoke access at any time.
         </p>
         <div className={`field${problem?.fields.text ? ' err' : ''}`}>
           <label htmlFor={`${id}-text`}>What is wrong?</label>
@@ -43,7 +43,7 @@ export function AskDialog({
           <span className="help">{problem?.fields.text?.join(' ')}</span>
         </div>
         <div className="field">
-          <label htmlFor={`${id}-hours`}>Show the service for</label>
+          <label htmlFor={`${id}-hours`}>Grant access for</label>
           <select className="in" id={`${id}-hours`} name="hours" defaultValue="24">
             <option value="1">1 hour</option>
             <option value="24">1 day</option>

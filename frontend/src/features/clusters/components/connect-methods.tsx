@@ -1,9 +1,9 @@
 /** The ways to connect a cluster, as a choice. */
 import type { ReactElement, ReactNode } from 'react'
 
-export type Way = 'command' | 'kubeconfig' | 'practice'
+export type ConnectMethod = 'command' | 'kubeconfig' | 'practice'
 
-const descriptions: Record<Way, { title: string; what: ReactNode }> = {
+const descriptions: Record<ConnectMethod, { title: string; what: ReactNode }> = {
   command: {
     title: 'Run one command where kubectl works',
     what: 'For every cluster that your kubectl signs in to: EKS, GKE, AKS, OKE and others.',
@@ -11,18 +11,18 @@ const descriptions: Record<Way, { title: string; what: ReactNode }> = {
   kubeconfig: { title: 'Upload a kubeconfig', what: 'With a token or a certificate. It is used once and not stored.' },
   practice: {
     title: 'A practice cluster',
-    what: 'Simulated inside Anywhere: nothing really runs, everything can be tried, failures too.',
+    what: 'Simulated inside Anywhere: no real workloads run, and you can try everything, including failures.',
   },
 }
 
-export function Ways({
+export function ConnectMethods({
   ways,
   chosen,
   onChoose,
 }: {
-  ways: Way[]
-  chosen: Way
-  onChoose: (way: Way) => void
+  ways: ConnectMethod[]
+  chosen: ConnectMethod
+  onChoose: (way: ConnectMethod) => void
 }): ReactElement {
   return (
     <fieldset className="pick" aria-label="How do you want to connect?">

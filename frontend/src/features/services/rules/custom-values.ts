@@ -7,14 +7,14 @@ import { isTree } from '../../../lib/form/values'
 const part = (node: unknown, key: string): Schema => (isTree(node) && isTree(node[key]) ? (node[key] as Schema) : {})
 
 /** The values without the mark of any secret that the package declares as generated, and without what is empty then. */
-export function ownValues(values: Values, root: Schema, node: Schema = root): Values {
+export function customValues(values: Values, root: Schema, node: Schema = root): Values {
   const own: Values = {}
   for (const [key, value] of Object.entries(values)) {
     const schema = resolveRef(part(node.properties, key), root)
     if (isMask(value)) {
       if (typeof part(schema, 'x-form').generate !== 'string') own[key] = value
     } else if (isTree(value) && Object.keys(value).length > 0) {
-      const inner = ownValues(value, root, schema)
+      const inner = customValues(value, root, schema)
       if (Object.keys(inner).length > 0) own[key] = inner
     } else own[key] = value
   }

@@ -22,7 +22,7 @@ function opener(): HTMLElement | null {
   return menuButton(focused) ?? focused
 }
 
-export function useGiveBack(opened: boolean): void {
+export function useRestoreFocus(opened: boolean): void {
   const before = useRef<HTMLElement | null>(null)
   const wasOpened = useRef(false)
   if (opened && !wasOpened.current) before.current = opener()

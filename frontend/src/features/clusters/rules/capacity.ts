@@ -15,7 +15,7 @@ export interface CapacityMeter {
 }
 
 /** Whole percents; never 100 unless full, never 0 unless empty. */
-export function share(used: number, all: number): number {
+export function percentOf(used: number, all: number): number {
   if (all <= 0) return 0
   const exact = (used / all) * 100
   if (exact > 0 && exact < 1) return 1
@@ -34,12 +34,12 @@ function meter(
   freeText: string,
   unit: string,
 ): CapacityMeter {
-  const percent = share(used, all)
+  const percent = percentOf(used, all)
   return { title, used: usedText, free: freeText, percent, tight: percent >= 80, label: `${title}: ${usedText}${unit}` }
 }
 
 /** CPU, memory, pods and GPU when there are any; none when what is asked for may not be seen. */
-export function roomMeters(totals: ClusterInventory['totals']): CapacityMeter[] {
+export function capacityMeters(totals: ClusterInventory['totals']): CapacityMeter[] {
   if (!totals?.requested) return []
   const { allocatable: all, requested: used } = totals
   const pods = { used: used.pods ?? 0, all: all.pods ?? 0 }
@@ -87,7 +87,7 @@ export function roomMeters(totals: ClusterInventory['totals']): CapacityMeter[] 
 }
 
 /** A short "31 of 48" for a table cell. */
-export function cell(
+export function capacityCell(
   kind: 'cpu' | 'memory' | 'gpu',
   totals: ClusterInventory['totals'],
 ): { text: string; percent: number } | null {
@@ -96,25 +96,25 @@ export function cell(
   const used = totals.requested[kind] ?? 0
   if (all <= 0) return null
   const show = kind === 'memory' ? gib : plainNumber
-  return { text: `${show(used)} of ${show(all)}`, percent: share(used, all) }
+  return { text: `${show(used)} of ${show(all)}`, percent: percentOf(used, all) }
 }
 
 /** "The largest single pod that fits now: 5.5 cores and 22 GiB." */
 export function largestPod(pod: ClusterInventory['largest_pod']): string {
-  if (!pod) return 'What is asked for may not be seen, so the largest pod that fits is not known.'
+  if (!pod) return 'Resource requests cannot be read, so the largest pod that fits is unknown.'
   if (pod.cpu <= 0 || pod.memory <= 0) return clusterTexts.noPodFits
   return clusterTexts.largestPod(cores(pod.cpu), bytes(pod.memory))
 }
 
 /** The bars of one node; null when what is asked of it may not be seen. */
-export function nodeShares(node: {
+export function nodePercentages(node: {
   allocatable: Amounts
   requested: Amounts | null
 }): { cpu: number; memory: number } | null {
   if (!node.requested) return null
   return {
-    cpu: share(node.requested.cpu, node.allocatable.cpu),
-    memory: share(node.requested.memory, node.allocatable.memory),
+    cpu: percentOf(node.requested.cpu, node.allocatable.cpu),
+    memory: percentOf(node.requested.memory, node.allocatable.memory),
   }
 }
 

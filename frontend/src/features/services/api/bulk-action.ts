@@ -3,7 +3,7 @@ import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { api, asProblem, type Problem } from '../../../api/client'
 import type { Operation, ServiceSummary } from '../../../api/types'
-import { refreshAround } from '../../../lib/subjects'
+import { invalidateSubject } from '../../../lib/subjects'
 import type { BulkVerb } from '../rules/bulk'
 
 export type Outcome = { operation: string } | { problem: Problem }
@@ -11,7 +11,7 @@ const bodies: Record<BulkVerb, unknown> = { retry: {}, uninstall: { delete_data:
 /** So many requests are under way at once. */
 const atOnce = 4
 
-export function useActOnServices(verb: BulkVerb): {
+export function useBulkAction(verb: BulkVerb): {
   outcomes: ReadonlyMap<string, Outcome>
   busy: boolean
   run: (services: ServiceSummary[]) => Promise<void>
@@ -22,7 +22,7 @@ export function useActOnServices(verb: BulkVerb): {
   const ask = async ({ id, desired }: ServiceSummary): Promise<Outcome> => {
     try {
       const operation = await api.post<Operation>(`services/${id}/${verb}/`, bodies[verb], { seen: desired.generation })
-      refreshAround(queryClient, operation)
+      invalidateSubject(queryClient, operation)
       return { operation: operation.id }
     } catch (error) {
       return { problem: asProblem(error) }

@@ -20,7 +20,7 @@ function Form({ cluster, onClose }: { cluster: string; onClose: () => void }): R
   }
   return (
     <form className="stack" onSubmit={submit} noValidate>
-      <p>Name its Kubernetes Service on this cluster. It must answer over HTTP without a login.</p>
+      <p>Enter its Kubernetes Service on this cluster. It must serve HTTP without authentication.</p>
       <Field label="Namespace" name="namespace" autoCapitalize="none" errors={fields['endpoint.namespace']} />
       <Field label="Service" name="service" autoCapitalize="none" errors={fields['endpoint.service']} />
       <Field label="Port" name="port" inputMode="numeric" defaultValue="9090" errors={fields['endpoint.port']} />
@@ -32,7 +32,7 @@ function Form({ cluster, onClose }: { cluster: string; onClose: () => void }): R
   )
 }
 
-export function NamePrometheus({ cluster }: { cluster: string }): ReactElement {
+export function PrometheusEndpointDialog({ cluster }: { cluster: string }): ReactElement {
   const [asking, setAsking] = useState(false)
   const close = () => setAsking(false)
   return (

@@ -3,20 +3,20 @@ import type { ReactElement } from 'react'
 import type { KubeconfigInspection } from '../../../api/types'
 import { CodeBlock } from '../../../components/code-block'
 import { Icon } from '../../../components/icon'
-import { rightsByReason } from '../rules/kubeconfig'
+import { permissionsByReason } from '../rules/kubeconfig'
 
-export function WillCreate({
+export function ResourcePreview({
   will,
   dim = false,
   when = 'nothing happens before you press Connect',
-  none = 'No administrator right and no agent',
+  none = 'No cluster-admin role and no agent',
 }: {
   will: NonNullable<KubeconfigInspection['will_create']>
   dim?: boolean
   when?: string
   none?: string
 }): ReactElement {
-  const rights = rightsByReason(will.rules)
+  const rights = permissionsByReason(will.rules)
   return (
     <section className={`card dashed${dim ? ' dimmed' : ''}`} aria-label="What will be created there">
       <header>
@@ -39,7 +39,7 @@ export function WillCreate({
           </li>
           <li>
             <Icon name="plus" />
-            <span>The rights it needs, {will.rules.length} in all</span>
+            <span>The permissions it needs, {will.rules.length} in all</span>
           </li>
           <li>
             <Icon name="x" />
@@ -49,7 +49,7 @@ export function WillCreate({
         <details className="more">
           <summary>
             <Icon name="right" className="chev" />
-            All {will.rules.length} rights<span className="end">what each is for</span>
+            All {will.rules.length} permissions<span className="end">what each is for</span>
           </summary>
           <div>
             <dl className="rights small">
@@ -70,7 +70,7 @@ export function WillCreate({
           <details className="more">
             <summary>
               <Icon name="right" className="chev" />
-              As a manifest<span className="end">to apply by hand or to review</span>
+              As a manifest<span className="end">to review or apply manually</span>
             </summary>
             <div>
               <CodeBlock text={will.manifest} label="the manifest" />

@@ -5,12 +5,12 @@
 import { useCallback, useEffect, useState } from 'react'
 
 /** Reports what is wrong at a place of the form, null when it is fixed. */
-export type ReportUnreadable = (place: string, problem: string | null) => void
+export type ReportParseError = (place: string, problem: string | null) => void
 
 /** What cannot be read now, null for nothing, and the way for the parts of the form to say it. */
-export function useUnreadable(): [string | null, ReportUnreadable] {
+export function useParseErrors(): [string | null, ReportParseError] {
   const [problems, setProblems] = useState<Record<string, string>>({})
-  const report = useCallback<ReportUnreadable>(
+  const report = useCallback<ReportParseError>(
     (place, problem) =>
       setProblems((before) => {
         if ((before[place] ?? null) === problem) return before
@@ -23,7 +23,7 @@ export function useUnreadable(): [string | null, ReportUnreadable] {
 }
 
 /** Reports it for as long as the part of the form is there. */
-export function useReport(report: ReportUnreadable, place: string, problem: string | null): void {
+export function useReportParseError(report: ReportParseError, place: string, problem: string | null): void {
   useEffect(() => {
     report(place, problem)
     return () => report(place, null)

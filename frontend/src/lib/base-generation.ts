@@ -2,7 +2,7 @@
 import { useState } from 'react'
 
 /** Gives that generation, and how to go by a newer one once its changes were shown. */
-export function useSeen(opened: boolean, generation: number): [number, (generation: number) => void] {
+export function useBaseGeneration(opened: boolean, generation: number): [number, (generation: number) => void] {
   const [seen, setSeen] = useState(generation)
   const [wasOpened, setWasOpened] = useState(opened)
   if (opened !== wasOpened) {

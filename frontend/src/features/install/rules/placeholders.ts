@@ -8,7 +8,7 @@ import { getPath, mergeValues } from '../../../lib/form/values'
 const standIn = 'StandsInForASecret0123456789abcd'
 
 /** The values with a fixed text for each typed secret that has no default, where the schema accepts that text. */
-export function withStandIns(schema: Schema, base: Values, values: Values, secrets: SecretValues): Values {
+export function withPlaceholders(schema: Schema, base: Values, values: Values, secrets: SecretValues): Values {
   if (schema['x-all-values'] !== true) return values
   const paths = Object.keys(secrets).filter((path) => secrets[path] && !getPath(base, path))
   if (paths.length === 0) return values

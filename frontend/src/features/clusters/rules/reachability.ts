@@ -5,14 +5,14 @@ import { age, moment } from '../../../lib/format'
 import { sharedTexts } from '../../../lib/texts'
 import { clusterTexts } from './texts'
 
-export interface Reach {
+export interface ReachabilityView {
   verdict: VerdictName
   word: string
   since: string
 }
 
 /** The shape, the word and since when. */
-export function reach(cluster: Pick<Cluster, 'state' | 'reachability'>, now: number): Reach {
+export function reachabilityView(cluster: Pick<Cluster, 'state' | 'reachability'>, now: number): ReachabilityView {
   const { reachable, since } = cluster.reachability
   if (cluster.state === 'registering') return { verdict: 'progressing', word: clusterTexts.connecting, since: '' }
   if (cluster.state === 'removing') return { verdict: 'progressing', word: 'Being removed', since: '' }
@@ -35,17 +35,17 @@ export function reach(cluster: Pick<Cluster, 'state' | 'reachability'>, now: num
 }
 
 /** "4 clusters, 3 of them answer." */
-export function reachSummary(clusters: Pick<Cluster, 'reachability' | 'state'>[]): string {
+export function reachabilitySummary(clusters: Pick<Cluster, 'reachability' | 'state'>[]): string {
   const total = clusters.length
   const answering = clusters.filter((c) => c.state === 'registered' && c.reachability.reachable === true).length
   const silent = clusters.some((c) => c.reachability.reachable === false)
   const first =
     answering === total
-      ? clusterTexts.allAnswer(total)
+      ? clusterTexts.allReachable(total)
       : answering === 0
-        ? clusterTexts.noneAnswers(total)
-        : clusterTexts.someAnswer(answering, total)
-  return silent ? `${first} ${clusterTexts.whileSilent}` : first
+        ? clusterTexts.noneReachable(total)
+        : clusterTexts.someReachable(answering, total)
+  return silent ? `${first} ${clusterTexts.whileUnreachable}` : first
 }
 
 /** The credential in words: how long it is good, which for a renewed one is how long the portal may be off. */
@@ -56,7 +56,7 @@ export function credentialLine(credential: Cluster['credential'], now: number): 
   if (credential.expires_at) {
     const left = (Date.parse(credential.expires_at) - now) / 1000
     const valid =
-      credential.kind === 'service-account' ? clusterTexts.mayBeOff(age(left)) : clusterTexts.goodFor(age(left))
+      credential.kind === 'service-account' ? clusterTexts.autoRenewed(age(left)) : clusterTexts.validFor(age(left))
     parts.push(left > 0 ? valid : 'expired')
   }
   return parts.join(', ') || clusterTexts.neverExpires

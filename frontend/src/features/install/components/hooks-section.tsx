@@ -5,7 +5,7 @@ import { Icon } from '../../../components/icon'
 import { formTexts } from '../../../lib/form/texts'
 import { hookTimeoutError } from '../../../lib/hook-timeout'
 
-export function HooksFold({
+export function HooksSection({
   timeout,
   onTimeout,
 }: {
@@ -25,7 +25,7 @@ export function HooksFold({
       <div className="fields">
         <HookTimeoutField
           value={timeout}
-          whenEmpty="Empty takes the package’s limit, or 30 minutes."
+          whenEmpty="Leave empty for the package’s limit, or 30 minutes."
           onChange={onTimeout}
         />
       </div>

@@ -7,7 +7,7 @@ import { ProblemPanel } from '../../../components/problem-panel'
 import { toast } from '../../../components/toasts'
 import { useChangeAccount } from '../../../lib/account'
 import { useMe } from '../../../lib/session'
-import { ownTimeZone, timeZones } from '../../../lib/time-zones'
+import { localTimeZone, timeZones } from '../../../lib/time-zones'
 import { useChangePassword } from '../api/account'
 
 function PasswordForm(): ReactElement {
@@ -59,14 +59,14 @@ function PasswordForm(): ReactElement {
   )
 }
 
-export function YouCard(): ReactElement {
+export function ProfileCard(): ReactElement {
   const me = useMe()
   const change = useChangeAccount()
   const zoneId = useId()
   const [openedName, setOpenedName] = useState(me.name)
   const [name, setName] = useState(openedName)
   const [chosenZone, setZone] = useState('')
-  const zone = chosenZone || me.time_zone || ownTimeZone()
+  const zone = chosenZone || me.time_zone || localTimeZone()
   const submit = (event: FormEvent) => {
     event.preventDefault()
     const form = { opened: { name: openedName, time_zone: me.time_zone }, body: { name: name.trim(), time_zone: zone } }
@@ -101,7 +101,7 @@ export function YouCard(): ReactElement {
                   <option key={each}>{each}</option>
                 ))}
               </select>
-              <span className="help">Your quiet hours follow it.</span>
+              <span className="help">Used for your quiet hours.</span>
             </div>
           </div>
           {change.error ? <ProblemPanel problem={change.error} alert /> : null}

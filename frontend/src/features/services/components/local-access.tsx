@@ -8,7 +8,7 @@ import { useMe } from '../../../lib/session'
 import { forwardingQuery } from '../api/get-forwarding'
 import { serviceTexts } from '../rules/texts'
 
-export function OwnMachine({ service }: { service: Service }): ReactElement {
+export function LocalAccess({ service }: { service: Service }): ReactElement {
   const { email } = useMe()
   const { data } = useQuery(forwardingQuery(service.id))
   const client = data?.clients[0]?.name
@@ -16,7 +16,7 @@ export function OwnMachine({ service }: { service: Service }): ReactElement {
   return (
     <section className="card" aria-labelledby="own-machine">
       <header>
-        <h2 id="own-machine">{serviceTexts.ownMachine}</h2>
+        <h2 id="own-machine">{serviceTexts.localAccess}</h2>
         <span className="faint small">no kubeconfig needed</span>
       </header>
       <div className="pad stack" style={{ '--gap': 'var(--aw-3)' }}>
@@ -24,7 +24,7 @@ export function OwnMachine({ service }: { service: Service }): ReactElement {
         <p className="dim">
           {ports.length > 0 ? (
             <>
-              It brings the service to{' '}
+              It forwards the service to{' '}
               <code className="break">{ports.map((port) => `127.0.0.1:${port.port}`).join(', ')}</code> while it runs.
             </>
           ) : (
@@ -37,14 +37,14 @@ export function OwnMachine({ service }: { service: Service }): ReactElement {
               text={`anywhere connect ${service.name} --exec ${client}`}
               label={`the command that starts ${client}`}
             />
-            <p className="dim">It starts your own {client}, signed in.</p>
+            <p className="dim">It starts your local {client}, signed in.</p>
           </>
         )}
         <p className="faint small">
           <a href="/docs/command-line" target="_blank" rel="noopener">
             Install the command
           </a>{' '}
-          and sign it in once:
+          and sign in once:
         </p>
         <CodeBlock
           text={`anywhere login --server ${window.location.origin} --email ${email}`}

@@ -1,28 +1,28 @@
 /** Room: requested by services, of what the nodes offer. */
 import type { ReactElement } from 'react'
 import type { Cluster } from '../../../api/types'
-import { Ago } from '../../../components/time'
-import { largestPod, roomMeters } from '../rules/room'
+import { TimeAgo } from '../../../components/time'
+import { capacityMeters, largestPod } from '../rules/capacity'
 
-export function RoomCard({ cluster }: { cluster: Cluster }): ReactElement {
+export function CapacityCard({ cluster }: { cluster: Cluster }): ReactElement {
   const inventory = cluster.inventory
   const stale = cluster.reachability.reachable === false
   return (
     <section className="card" aria-labelledby="room">
       <header>
-        <h2 id="room">Room</h2>
-        <span className="faint small">requested by services, of what the nodes offer</span>
+        <h2 id="room">Capacity</h2>
+        <span className="faint small">requested by services, of allocatable</span>
         {inventory && (
           <span className="end faint small">
             {stale ? 'last seen ' : 'seen '}
-            <Ago at={inventory.observed_at} />
+            <TimeAgo at={inventory.observed_at} />
           </span>
         )}
       </header>
       <div className="pad">
         {!inventory && <p className="dim">Not known yet. It appears after the first check of the cluster.</p>}
         {inventory &&
-          roomMeters(inventory.totals).map((meter) => (
+          capacityMeters(inventory.totals).map((meter) => (
             <div className={`meter${stale ? ' faint' : ''}`} key={meter.title}>
               <span>
                 {meter.title} <span className="dim">{meter.used}</span>

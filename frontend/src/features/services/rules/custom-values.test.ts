@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ownValues } from './own-values'
+import { customValues } from './custom-values'
 
 test('secrets that were generated are not values of the person, those they gave are', () => {
   const secret = { type: 'string', writeOnly: true }
@@ -16,7 +16,7 @@ test('secrets that were generated are not values of the person, those they gave 
   }
   const mask = { $secret: true }
   expect(
-    ownValues(
+    customValues(
       { auth: { password: mask, seed: mask }, store: { key: mask, bucket: 'a' }, labels: {}, replicas: 3 },
       schema,
     ),

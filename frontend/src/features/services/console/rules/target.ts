@@ -5,7 +5,7 @@ export interface ConsoleTarget {
   container?: string
 }
 
-export function readPlace(search: Record<string, unknown>): ConsoleTarget {
+export function readConsoleTarget(search: Record<string, unknown>): ConsoleTarget {
   const found: ConsoleTarget = {}
   for (const key of ['console', 'pod', 'container'] as const) {
     const value = search[key]
