@@ -4,18 +4,18 @@
 password:
   type: string
   title: Password
-  description: Generated when it is empty. Eight to 128 letters, digits and signs, without spaces, quotes and backslashes.
+  description: Generated if empty. 8 to 128 letters, digits and symbols, without spaces, quotes and backslashes.
   pattern: ^$|^[!#$%&()*+,./0-9:;<=>?@A-Z\[\]^_a-z{|}~-]{8,128}$
-  words: a password of eight to 128 letters, digits and signs, without spaces, quotes and backslashes
+  words: a password of eight to 128 letters, digits and symbols, without spaces, quotes and backslashes
   writeOnly: true
   form: {group: Security, widget: password, generate: password}
 
 seed:
   type: string
   title: Seed
-  description: Secrets that are not given are made from it, the same at each render. 32 to 128 letters, digits and signs, without spaces, quotes and backslashes.
+  description: Secrets that are not set are derived from it, so every render gives the same ones. 32 to 128 letters, digits and symbols, without spaces, quotes and backslashes.
   pattern: ^$|^[!#$%&()*+,./0-9:;<=>?@A-Z\[\]^_a-z{|}~-]{32,128}$
-  words: a text of 32 to 128 letters, digits and signs, without spaces, quotes and backslashes
+  words: a text of 32 to 128 letters, digits and symbols, without spaces, quotes and backslashes
   writeOnly: true
   form: {group: Security, generate: seed, hidden: true}
 
@@ -23,7 +23,7 @@ username:
   type: string
   title: User
   pattern: ^[a-z][a-z0-9_]{0,62}$
-  words: a name of at most 63 small letters, digits and underscores, with a letter first
+  words: a name of at most 63 lowercase letters, digits and underscores, starting with a letter
   form: {group: Basics, immutable: true}
 
 version:
@@ -33,8 +33,8 @@ version:
 
 settings:
   type: object
-  title: More settings
-  propertyNames: {pattern: "^[a-z][a-z0-9._-]*$", words: "the name of a setting in small letters"}
+  title: Additional settings
+  propertyNames: {pattern: "^[a-z][a-z0-9._-]*$", words: "the name of a setting in lowercase letters"}
   additionalProperties:
     type: [string, number, boolean]
     pattern: "^[^\\x00-\\x08\\x0a-\\x1f\\x7f\x85\u2028\u2029]*$"
@@ -48,21 +48,21 @@ resources:
     cpu:
       type: string
       title: CPU
-      description: Cores that are kept free for each pod.
+      description: CPU request of each pod, in cores.
       pattern: ^([1-9][0-9]{0,6}m|[0-9]{1,4}(\.[0-9]{1,3})?)$
       words: a number of cores, such as 2, 0.5 or 500m
       form: {group: Size, widget: quantity, unit: cores}
     memory:
       type: string
       title: Memory
-      description: Kept free for each pod, and the limit.
+      description: Memory request and limit of each pod.
       pattern: ^[1-9][0-9]{0,7}(\.[0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
       words: an amount with the unit Mi, Gi or Ti, such as 2Gi
       form: {group: Size, widget: quantity, unit: GiB}
     cpuLimit:
       type: string
       title: CPU limit
-      description: "More than this is never used. Empty: whatever the node has free."
+      description: "The most CPU that may be used. Empty: whatever the node has free."
       pattern: ^$|^([1-9][0-9]{0,6}m|[0-9]{1,4}(\.[0-9]{1,3})?)$
       words: a number of cores, such as 2, 0.5 or 500m
       form: {group: Size, widget: quantity, level: advanced, unit: cores}
@@ -74,7 +74,7 @@ persistence:
     size:
       type: string
       title: Volume size
-      description: For each pod. It can grow later, if the storage class allows it; it never shrinks.
+      description: For each pod. It can be expanded later if the storage class allows it; it cannot shrink.
       pattern: ^[1-9][0-9]{0,7}(Mi|Gi|Ti)$
       words: an amount with the unit Mi, Gi or Ti, such as 10Gi
       form: {group: Storage, widget: quantity, unit: GiB}
@@ -83,7 +83,7 @@ persistence:
       title: Storage class
       description: "Empty: the default of the cluster."
       pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
-      words: "the name of an object of Kubernetes: small letters, digits, hyphens and dots, such as my-object"
+      words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
       form: {group: Storage, widget: storageClass, immutable: true}
 
 service:
@@ -92,8 +92,8 @@ service:
   properties:
     type:
       type: string
-      title: Reachable from
-      description: "ClusterIP: inside the cluster. NodePort: a port of every node. LoadBalancer: an address of its own."
+      title: Service type
+      description: "ClusterIP: inside the cluster. NodePort: a port of every node. LoadBalancer: a dedicated address."
       enum: [ClusterIP, NodePort, LoadBalancer]
       form: {group: Network}
     nodePort:
@@ -105,7 +105,7 @@ service:
       form: {group: Network, level: advanced, showIf: {path: service.type, equals: NodePort}}
     annotations:
       type: object
-      title: Annotations of the Service
+      title: Service annotations
       additionalProperties: {type: string}
 
 ingress:
@@ -114,7 +114,7 @@ ingress:
   properties:
     enabled:
       type: boolean
-      title: Reachable by a name
+      title: Ingress
       description: Through the cluster's ingress controller.
       form: {group: Network}
     className:
@@ -122,14 +122,14 @@ ingress:
       title: Ingress class
       description: "Empty: the default of the cluster."
       pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
-      words: "the name of an object of Kubernetes: small letters, digits, hyphens and dots, such as my-object"
+      words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
       form: {group: Network, widget: ingressClass, showIf: {path: ingress.enabled, equals: true}}
     host:
       type: string
       title: Name
-      description: Such as notebook.example.org. It must lead to the ingress controller.
+      description: Such as notebook.example.org. It must resolve to the ingress controller.
       pattern: ^$|^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)*$
-      words: a host name in small letters, such as notebook.example.org
+      words: a host name in lowercase letters, such as notebook.example.org
       maxLength: 253
       form: {group: Network, showIf: {path: ingress.enabled, equals: true}}
     path:
@@ -141,18 +141,18 @@ ingress:
     tls:
       type: string
       title: TLS secret
-      description: "A Secret with the certificate for the name. Empty: no encryption."
+      description: "A Secret with the certificate for the host name. Empty: no encryption."
       pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
-      words: "the name of an object of Kubernetes: small letters, digits, hyphens and dots, such as my-object"
+      words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
       form: {group: Network, widget: secretRef, level: advanced, showIf: {path: ingress.enabled, equals: true}}
     annotations:
       type: object
-      title: Annotations of the Ingress
+      title: Ingress annotations
       additionalProperties: {type: string}
     gateway:
       type: string
       title: Gateway
-      description: "Of the Gateway API, as namespace/name. It leads the name here in place of an Ingress, with the certificate of its listener."
+      description: "A Gateway API Gateway, as namespace/name. It routes the host name instead of an Ingress, with the certificate of its listener."
       pattern: ^$|^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?/[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
       words: a namespace and a name with a slash between them, such as infra/web
       form: {group: Network, level: advanced, showIf: {path: ingress.enabled, equals: true}}
@@ -164,20 +164,20 @@ networkPolicy:
     enabled:
       type: boolean
       title: Network policy
-      description: Only those named below may connect, on clusters that enforce network policies.
+      description: Only the clients selected below may connect, on clusters that enforce network policies.
       form: {group: Network, level: advanced}
     clients:
       type: string
-      title: Who may connect
+      title: Allowed clients
       description: "namespace: pods of the same namespace and of those listed below. cluster: every pod of the cluster. anywhere: everybody. Choose anywhere for clients that come from outside the cluster."
       enum: [namespace, cluster, anywhere]
       form: {group: Network, level: advanced, showIf: {path: networkPolicy.enabled, equals: true}}
     namespaces:
       type: array
-      title: Further namespaces
+      title: Additional namespaces
       description: Their pods may connect too.
       uniqueItems: true
-      items: {type: string, pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", words: "the name of a namespace: small letters, digits and hyphens, such as my-shop"}
+      items: {type: string, pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", words: "the name of a namespace: lowercase letters, digits and hyphens, such as my-shop"}
       form: {group: Network, level: advanced, widget: list, showIf: {path: networkPolicy.clients, equals: namespace}}
 
 metrics:
@@ -187,60 +187,60 @@ metrics:
     enabled:
       type: boolean
       title: Metrics
-      description: Numbers for Prometheus at the port "metrics" of each pod.
+      description: Prometheus metrics on the port "metrics" of each pod.
       form: {group: Monitoring}
     operator:
       type: boolean
-      title: For the Prometheus Operator
-      description: A PodMonitor and the alerts, on clusters that know these kinds.
+      title: Prometheus Operator resources
+      description: A PodMonitor and the alert rules, on clusters that have these CRDs.
       form: {group: Monitoring, level: advanced, showIf: {path: metrics.enabled, equals: true}}
 
 autoscaling:
   type: object
-  title: Automatic scaling
+  title: Autoscaling
   properties:
     enabled:
       type: boolean
-      title: Scale by load
-      description: More copies while the CPU is in use, fewer when it is not. It wants a metrics server in the cluster.
+      title: Autoscaling
+      description: Adds replicas when CPU utilization is high and removes them when it is low. Requires a metrics server in the cluster.
       form: {group: Size}
     minimum:
       type: integer
-      title: At least
-      description: So many are kept when there is nothing to do.
+      title: Minimum replicas
+      description: The number kept when idle.
       minimum: 1
       maximum: 100
       form: {group: Size, showIf: {path: autoscaling.enabled, equals: true}}
     maximum:
       type: integer
-      title: At most
-      description: Never more than this, however much there is to do.
+      title: Maximum replicas
+      description: The upper limit under any load.
       minimum: 1
       maximum: 100
       form: {group: Size, showIf: {path: autoscaling.enabled, equals: true}}
     cpuPercent:
       type: integer
-      title: Use of CPU to aim at
-      description: In percent of what is kept free.
+      title: Target CPU utilization
+      description: As a percentage of the CPU request.
       minimum: 10
       maximum: 95
       form: {group: Size, level: advanced, unit: "%", showIf: {path: autoscaling.enabled, equals: true}}
 
 scaleIn:
   type: object
-  title: Fewer pods
+  title: Scale-in
   properties:
     confirmed:
       type: boolean
-      title: The data of the pods that leave have been moved off
-      description: Set by the portal when it has done so. By hand, see the read me.
+      title: Data has been moved off the pods being removed
+      description: Set by the portal after it has moved the data. For the manual steps, see the README.
 
 binding:
   type: string
   title: Bound service
   description: The binding Secret of a service.
   pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
-  words: "the name of an object of Kubernetes: small letters, digits, hyphens and dots, such as my-object"
+  words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
   form: {group: Basics, widget: bindingRef}
 
 image:
@@ -264,7 +264,7 @@ image:
     tag:
       type: string
       title: Tag
-      description: "Empty: the version."
+      description: "Empty: the server version."
       pattern: ^$|^[A-Za-z0-9_][A-Za-z0-9._-]{0,127}$
       words: "a tag such as 1.2.3: at most 128 letters, digits, dots, underscores and hyphens"
       form: {group: Advanced}
@@ -277,7 +277,7 @@ image:
       form: {group: Advanced}
     pullPolicy:
       type: string
-      title: When to pull
+      title: Image pull policy
       enum: [IfNotPresent, Always, Never]
 
 otherImage:
@@ -310,8 +310,8 @@ tolerations:
 
 terminationGracePeriodSeconds:
   type: integer
-  title: Time to stop
-  description: Seconds a pod gets to stop in order.
+  title: Termination grace period
+  description: Seconds a pod gets to shut down gracefully.
   minimum: 10
   maximum: 3600
   form: {group: Advanced, unit: seconds}
@@ -319,7 +319,7 @@ terminationGracePeriodSeconds:
 clusterDomain:
   type: string
   title: Cluster domain
-  description: The end of every Service name of the cluster.
+  description: The DNS suffix of the cluster's Service names.
   pattern: ^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$
   words: a domain, such as cluster.local
   form: {group: Advanced, immutable: true}
@@ -327,27 +327,27 @@ clusterDomain:
 fullnameOverride:
   type: string
   title: Name
-  description: "Of everything the release makes. Empty: the name of the release."
+  description: "Of all resources of the release. Empty: the release name."
   pattern: ^$|^[a-z]([a-z0-9-]{0,50}[a-z0-9])?$
-  words: a name of at most 52 small letters, digits and hyphens, with a letter first
+  words: a name of at most 52 lowercase letters, digits and hyphens, starting with a letter
 
 global:
   type: object
-  title: For all charts
+  title: Global values
   additionalProperties: true
   properties:
     imageRegistry:
       type: string
       title: Registry for all images
-      description: Takes the place of the registry of every image.
+      description: Overrides the registry of every image.
       pattern: ^$|^[a-z0-9][a-z0-9./:_-]*$
       words: "the address of a registry without https://, such as registry.example.org:5000/mirror"
     imagePullSecrets:
       type: array
       title: Pull secrets
-      description: Names of Secrets with the login of the registry.
-      items: {type: string, pattern: "^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$", words: "the name of an object of Kubernetes: small letters, digits, hyphens and dots, such as my-object"}
+      description: Names of Secrets with registry credentials.
+      items: {type: string, pattern: "^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$", words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"}
     openshift:
       type: boolean
-      title: The platform gives user ids
-      description: As OpenShift does. The pods ask for no user and no group of their own.
+      title: Platform-assigned user IDs
+      description: As on OpenShift. The pods request no specific user or group ID.

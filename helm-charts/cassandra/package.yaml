@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Apache Cassandra
-summary: The wide column store for many writes, with one server or a ring that has three copies of every row.
+summary: The wide column store for write-heavy workloads, as one server or a ring with three replicas of every row.
 category: databases
 keywords: [cassandra, cql, nosql, wide column, database, db, ring, high availability]
 license: Apache-2.0
@@ -17,10 +17,10 @@ plans:
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
   - 1 StatefulSet with a pod for each server
-  - 1 volume a pod, which stays when the service is uninstalled
-  - 2 Services, one for clients and one that names the pods
+  - 1 volume per pod, which is kept when the service is uninstalled
+  - 2 Services, one for clients and a headless one
   - 2 Secrets, one with the passwords and one for applications to bind to
-  - 1 Job that makes the roles and the keyspace
+  - 1 Job that creates the roles and the keyspace
   - 1 ConfigMap, 1 PodDisruptionBudget and 1 NetworkPolicy
 nodes:
   - component: server
@@ -40,11 +40,11 @@ scaling:
     confirm: scaleIn.confirmed
     deleteClaims: true
     beforeIn:
-      - {title: "Look whether {pod} has room", pods: staying, container: cassandra, command: [bash, /settings/ring.sh, room, "{leaving}"], timeoutSeconds: 120}
-      - {title: "Hand over what {pod} holds, and leave the ring", pods: leaving, container: cassandra, command: [bash, /settings/ring.sh, leave, "{replicas}"], timeoutSeconds: 86400}
+      - {title: "Check free disk space on {pod}", pods: staying, container: cassandra, command: [bash, /settings/ring.sh, room, "{leaving}"], timeoutSeconds: 120}
+      - {title: "Decommission {pod}", pods: leaving, container: cassandra, command: [bash, /settings/ring.sh, leave, "{replicas}"], timeoutSeconds: 86400}
     afterOut:
-      - {title: Copy the keyspaces to the new server, pods: one, container: cassandra, command: [bash, /settings/ring.sh, grow, "{replicas}"], timeoutSeconds: 86400}
-      - {title: "Remove from {pod} what the new server holds now", pods: staying, container: cassandra, command: [nodetool, cleanup], timeoutSeconds: 86400}
+      - {title: Replicate the keyspaces to the new server, pods: one, container: cassandra, command: [bash, /settings/ring.sh, grow, "{replicas}"], timeoutSeconds: 86400}
+      - {title: "Clean up data that {pod} no longer owns", pods: staying, container: cassandra, command: [nodetool, cleanup], timeoutSeconds: 86400}
 guards:
   - path: serverVersion
     rule: no-downgrade
@@ -56,35 +56,35 @@ guards:
     way: Upgrade to each major version in turn.
   - path: racks
     rule: no-change
-    reason: Each server has written its rack to its disk, and would not start in another one.
+    reason: Each server has stored its rack on disk and would not start in another one.
     way: Install with the other racks under another name and copy the tables.
   - path: datacenter
     rule: no-change
-    reason: Each server has written its datacenter to its disk, and would not start in another one.
+    reason: Each server has stored its datacenter on disk and would not start in another one.
     way: Leave the name as it is.
   - path: clusterName
     rule: no-change
-    reason: The name is written on every disk. A server does not start with another one.
+    reason: The name is stored on every disk. A server does not start with a different one.
     way: Leave the name as it is.
   - path: auth.username
     rule: no-change
-    reason: The former user would stay, with all its rights.
-    way: Make another role with the superuser.
+    reason: The previous user would remain, with all its permissions.
+    way: Create another role as the superuser.
   - path: auth.adminPassword
     rule: no-change
-    reason: The password of the superuser is in the data.
+    reason: The superuser password is stored in the database.
     way: Change it with ALTER ROLE, and in the Secret NAME-auth.
   - path: keyspace
     rule: no-change
     reason: The tables would stay in the former keyspace.
-    way: Make another keyspace with the superuser.
+    way: Create another keyspace as the superuser.
   - path: persistence.size
     rule: no-decrease
     reason: A volume can grow but not shrink.
     way: Install with smaller volumes under another name and copy the tables.
   - path: persistence.storageClass
     rule: no-change
-    reason: A volume stays in the storage class in which it was made.
+    reason: The storage class of an existing volume cannot be changed.
     way: Install with the other storage class under another name and copy the tables.
   - path: fullnameOverride
     rule: no-change
@@ -92,7 +92,7 @@ guards:
     way: Install under the other name and copy the tables.
   - path: clusterDomain
     rule: no-change
-    reason: The servers know each other under their present addresses.
+    reason: The servers know each other by their current addresses.
     way: Install again with the other domain and copy the tables.
 volumes:
   - {path: persistence.size, template: data}
@@ -101,34 +101,34 @@ upgrades:
     from: ">=5.0.0 <6.0.0"
     to: ">=5.0.0 <6.0.0"
     how: rolling
-    reason: The servers restart one by one, each after it has written to disk what it holds. Add and remove no servers, and repair none, meanwhile.
+    reason: The servers restart one at a time, each after flushing its data to disk. Do not add, remove or repair servers during the upgrade.
   - path: serverVersion
     from: "<5.0.0"
     to: ">=5.0.0"
     how: refused
-    reason: This chart begins with 5.0. Rings of 4.x were made with other settings than its own.
+    reason: This chart supports 5.0 and later. Rings of 4.x were created with different settings.
     way: Install 5.0 under another name and copy the tables.
 procedures:
   - name: repair
     title: Repair
-    summary: Compares the copies of every row, one server after the other, and makes them the same. Once a week is usual; after a server was unavailable for more than three hours it is needed.
+    summary: Compares and synchronizes the replicas of every row, one server at a time. Usually run weekly; required after a server was unavailable for more than three hours.
     steps:
-      - {title: "Repair what {pod} is first for", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, repair], timeoutSeconds: 86400}
+      - {title: "Repair the primary ranges of {pod}", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, repair], timeoutSeconds: 86400}
   - name: backup
     title: Take a snapshot
-    summary: Keeps the tables as they are now, on the volume of each server, in place of the snapshot before. It helps against mistakes, not against the loss of a disk.
+    summary: Saves the current tables on each server's volume, replacing the previous snapshot. It protects against mistakes, not against the loss of a disk.
     steps:
       - {title: "Take a snapshot of {pod}", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, snapshot], timeoutSeconds: 3600}
   - name: restore
-    title: Read the snapshot again
-    summary: Brings back the rows of the latest snapshot. Tables must be there; rows that were deleted one by one stay deleted.
-    danger: Rows of the snapshot come back beside those that were written since.
+    title: Restore the snapshot
+    summary: Restores the rows of the latest snapshot. The tables must exist; individually deleted rows stay deleted.
+    danger: Rows of the snapshot are merged with those written since.
     steps:
-      - {title: "Read the snapshot of {pod}", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, restore], timeoutSeconds: 86400}
+      - {title: "Restore the snapshot of {pod}", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, restore], timeoutSeconds: 86400}
 consoles:
   - name: cqlsh
     title: cqlsh
-    summary: CQL on one of the servers, as the user of the applications.
+    summary: CQL on one of the servers, as the application user.
     container: cassandra
     command:
       - bash
@@ -144,7 +144,7 @@ consoles:
       - "{values.auth.username}"
   - name: nodetool
     title: Ring
-    summary: The servers of the ring, their state and how much they hold.
+    summary: The servers of the ring, with their state and data size.
     container: cassandra
     command: [nodetool, status]
 clients:
@@ -217,5 +217,5 @@ snippets:
       volumes:
         - {name: cassandra, secret: {secretName: "{service}-binding"}}
 notes: >-
-  Clients connect to each server by the address of its pod, so they run inside the cluster or where these addresses can be reached.
-  Write and read with LOCAL_QUORUM to find what was written while a server is unavailable.
+  Clients connect to each server by its pod address, so they must run inside the cluster or where these addresses are reachable. Use
+  LOCAL_QUORUM for reads and writes to stay consistent while a server is unavailable.

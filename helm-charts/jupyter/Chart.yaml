@@ -1,8 +1,8 @@
 apiVersion: v2
 name: jupyter
-description: JupyterLab for one person, with a volume that stays and notebooks from a git repository or an archive.
+description: Single-user JupyterLab with a persistent volume and notebooks from a git repository or an archive.
 type: application
-version: 1.3.3
+version: 1.3.4
 appVersion: "2026-10-05"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -2,7 +2,7 @@ title: JupyterLab
 properties:
   serverVersion:
     use: version
-    description: The date of the image. Newer images bring newer packages; what lies in the home folder stays.
+    description: The date tag of the image. Newer images have newer packages; the home folder is kept.
     pattern: ^20[2-9][0-9]-[01][0-9]-[0-3][0-9]$
     words: the date of an image, such as 2026-03-02
     examples: ["2026-10-05"]
@@ -19,9 +19,9 @@ properties:
       token:
         use: password
         title: Token
-        description: With which the person signs in. Generated when it is empty. Sixteen to 128 letters, digits and the signs . _ ~ and -.
+        description: Used to sign in. Generated if empty. 16 to 128 letters, digits and the symbols . _ ~ and -.
         pattern: ^$|^[A-Za-z0-9._~-]{16,128}$
-        words: a token of 16 to 128 letters, digits and the signs . _ ~ and -
+        words: a token of 16 to 128 letters, digits and the symbols . _ ~ and -
       seed: {use: seed}
   source:
     type: object
@@ -30,7 +30,7 @@ properties:
       directory:
         type: string
         title: Folder
-        description: Below the home folder. Filled at the first start; what is there already is never touched.
+        description: Inside the home folder. Populated at the first start; existing content is never changed.
         pattern: ^[A-Za-z0-9_][A-Za-z0-9._-]*(/[A-Za-z0-9_][A-Za-z0-9._-]*)*$
         words: a folder below the home folder, such as work/notebooks
         maxLength: 120
@@ -55,17 +55,17 @@ properties:
             form: {group: Basics}
           depth:
             type: integer
-            title: History
-            description: "How many commits back. 0: all."
+            title: Clone depth
+            description: "Number of commits to fetch. 0: all."
             minimum: 0
             maximum: 100000
             form: {group: Basics, level: advanced}
           secret:
             type: string
-            title: Login of the repository
-            description: A Secret with the entries username and password.
+            title: Repository credentials
+            description: A Secret with the keys username and password.
             pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
-            words: "the name of an object of Kubernetes: small letters, digits, hyphens and dots, such as my-object"
+            words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
             form: {group: Basics, widget: secretRef, level: advanced}
       archive:
         type: object
@@ -74,14 +74,14 @@ properties:
           url:
             type: string
             title: Archive
-            description: The address of a .zip or .tar.gz file, in place of a repository. Unpacked once.
+            description: The address of a .zip or .tar.gz file, instead of a repository. Unpacked once.
             pattern: ^$|^https?://[^@\s]+$
             words: "an address without a password, such as https://example.org/notebooks.git"
             form: {group: Basics, level: advanced}
           maxMegabytes:
             type: integer
-            title: Largest archive
-            description: Packed, and five times as much unpacked. A larger one is refused.
+            title: Maximum archive size
+            description: Compressed size; the unpacked files may be five times as large. A larger archive is rejected.
             minimum: 1
             maximum: 100000
             form: {group: Basics, level: advanced, unit: MB}
@@ -106,44 +106,44 @@ properties:
       enabled:
         type: boolean
         title: Backups
-        description: Copies of the home folder in the bound object store, whenever you ask for one.
+        description: On-demand backups of the home folder to the bound object store.
         form: {group: Storage}
       folder:
         type: string
         title: Folder in the bucket
-        description: "For the copies of this notebook alone. Empty: NAMESPACE/NAME."
+        description: "Used only for the backups of this notebook. Empty: NAMESPACE/NAME."
         pattern: ^$|^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$
         words: a folder of the bucket without a slash at either end, such as backups/orders
         form: {group: Storage, level: advanced, showIf: {path: backup.enabled, equals: true}}
       from:
         type: string
-        title: Bring copies back from
-        description: "The folder of another notebook. It is read alone. Empty: the folder of this one."
+        title: Restore from
+        description: "The backup folder of another notebook; it is only read. Empty: this notebook's folder."
         pattern: ^$|^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$
         words: a folder of the bucket without a slash at either end, such as backups/orders
         form: {group: Storage, level: advanced, showIf: {path: backup.enabled, equals: true}}
       keep:
         type: integer
-        title: Copies to keep
-        description: When a copy is stored, the oldest beyond these are deleted.
+        title: Backups to keep
+        description: After each backup, the oldest ones beyond this number are deleted.
         minimum: 1
         maximum: 365
         form: {group: Storage, showIf: {path: backup.enabled, equals: true}}
   idle:
     type: object
-    title: Idle
+    title: Idle timeouts
     properties:
       kernelSeconds:
         type: integer
         title: Stop idle kernels
-        description: "A kernel that did nothing for so long is stopped, and its memory is free. 0: never."
+        description: "A kernel that is idle for this long is stopped, which frees its memory. 0: never."
         minimum: 0
         maximum: 2592000
         form: {group: Size, unit: seconds}
       connected:
         type: boolean
-        title: Also with an open notebook
-        description: "False: a kernel lives as long as a browser shows its notebook."
+        title: Include connected kernels
+        description: "False: a kernel keeps running while its notebook is open in a browser."
         form: {group: Size, level: advanced}
       terminalSeconds:
         type: integer
@@ -154,31 +154,31 @@ properties:
         form: {group: Size, level: advanced, unit: seconds}
       checkSeconds:
         type: integer
-        title: Look every
-        description: How often it is seen whether something is idle.
+        title: Check interval
+        description: How often to check for idle kernels and terminals.
         minimum: 1
         maximum: 3600
         form: {group: Size, level: advanced, unit: seconds}
   terminals:
     type: boolean
     title: Terminals
-    description: The person may open a shell in the browser.
+    description: Allows opening a shell in the browser.
     form: {group: Security}
   resources:
     use: resources
     properties:
-      cpu: {description: Cores that are kept free.}
-      memory: {description: "For the server and all kernels together, and the limit. At least 320Mi."}
+      cpu: {description: "CPU request, in cores."}
+      memory: {description: "Request and limit for the server and all kernels together. At least 320Mi."}
   persistence:
     use: persistence
     properties:
-      size: {description: "Of the home folder. It can grow later, if the storage class allows it; it never shrinks."}
+      size: {description: "Of the home folder. It can be expanded later if the storage class allows it; it cannot shrink."}
   service:
     use: service
   ingress:
     use: ingress
     properties:
-      path: {description: "Under which the notebook is found, such as /user/ada."}
+      path: {description: "The base path of the notebook, such as /user/ada."}
   metrics:
     use: metrics
   networkPolicy:

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: JupyterLab
-summary: Notebooks in the browser for one person, with files that stay, from a git repository or an archive if you like.
+summary: Single-user notebooks in the browser, with persistent files, optionally from a git repository or an archive.
 category: compute
 keywords: [jupyter, notebook, python, pyspark, lab, data science, machine learning, ml, ai]
 license: BSD-3-Clause
@@ -16,10 +16,10 @@ plans:
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
   - 1 StatefulSet with one pod
-  - 1 volume with the home folder, which stays when the service is uninstalled
-  - 2 Services, one for browsers and one that names the pod
+  - 1 volume with the home folder, which is kept when the service is uninstalled
+  - 2 Services, one for browsers and a headless one
   - 2 Secrets, one with the token and one for applications to bind to
-  - 1 ConfigMap, 1 PodDisruptionBudget, 1 NetworkPolicy and, if it is asked for, 1 Ingress
+  - 1 ConfigMap, 1 PodDisruptionBudget, 1 NetworkPolicy and, if enabled, 1 Ingress
 scaling:
   - component: server
     title: Running
@@ -33,7 +33,7 @@ scaling:
 guards:
   - path: serverVersion
     rule: no-downgrade
-    reason: Settings, packages and notebooks that a later image has written into the home folder may not work with an earlier one.
+    reason: Settings, packages and notebooks that a newer image has written to the home folder may not work with an older one.
     way: Stay with this image, or install the earlier one under another name and copy the files.
   - path: persistence.size
     rule: no-decrease
@@ -41,7 +41,7 @@ guards:
     way: Install with a smaller volume under another name and copy the files.
   - path: persistence.storageClass
     rule: no-change
-    reason: A volume stays in the storage class in which it was made.
+    reason: The storage class of an existing volume cannot be changed.
     way: Install with the other storage class under another name and copy the files.
   - path: fullnameOverride
     rule: no-change
@@ -49,12 +49,12 @@ guards:
     way: Install under the other name and copy the files.
   - path: clusterDomain
     rule: no-change
-    reason: Clients know the server under its present address.
+    reason: Clients know the server by its current address.
     way: Install again with the other domain and copy the files.
 nodes:
   - {component: server, title: Notebook server, workload: "{fullname}", container: jupyter, role: {command: [python, /etc/anywhere/role.py]}}
 upgrades:
-  - {path: serverVersion, from: "*", to: "*", how: restart, reason: The image is replaced as a whole. Running kernels end; files and what pip installed for the user stay.}
+  - {path: serverVersion, from: "*", to: "*", how: restart, reason: The whole image is replaced. Running kernels stop; files and packages that pip installed for the user are kept.}
 volumes:
   - {path: persistence.size, template: home}
 costs:
@@ -64,16 +64,16 @@ costs:
 procedures:
   - name: backup
     title: Back up now
-    summary: Stores a copy of the home folder in the bound object store. Work goes on.
+    summary: Backs up the home folder to the bound object store without interrupting work.
     showIf: {path: backup.enabled, equals: true}
     steps:
-      - {title: Store the home folder, pods: one, component: server, container: jupyter, command: [python, /etc/anywhere/backup.py, store], timeoutSeconds: 86400}
+      - {title: Back up the home folder, pods: one, component: server, container: jupyter, command: [python, /etc/anywhere/backup.py, store], timeoutSeconds: 86400}
   - name: restore
-    title: Bring the newest copy back
-    summary: Unpacks it into a folder of its own beside your files, of which none is touched. Its name is in the log.
+    title: Restore the latest backup
+    summary: Unpacks the backup into a new folder and leaves your files unchanged. The log shows the folder's name.
     showIf: {path: backup.enabled, equals: true}
     steps:
-      - {title: Bring the newest copy back, pods: one, component: server, container: jupyter, command: [python, /etc/anywhere/backup.py, restore], timeoutSeconds: 86400}
+      - {title: Restore the latest backup, pods: one, component: server, container: jupyter, command: [python, /etc/anywhere/backup.py, restore], timeoutSeconds: 86400}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
 binding: {secret: "{fullname}-binding", type: jupyter}
 fullname: "{release}"
@@ -96,7 +96,7 @@ pages:
 domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotations: ingress.annotations, gateway: ingress.gateway}
 snippets:
   - {id: port-forward, title: Port forward, language: shell, text: "kubectl -n {namespace} port-forward service/{service} 8888:8888"}
-  - {id: files, title: Copy a file out, language: shell, text: "kubectl -n {namespace} cp {service}-0:/home/jovyan/project/report.ipynb report.ipynb"}
+  - {id: files, title: Download a file, language: shell, text: "kubectl -n {namespace} cp {service}-0:/home/jovyan/project/report.ipynb report.ipynb"}
   - id: spark
     title: Spark in a notebook
     language: python
@@ -117,5 +117,5 @@ snippets:
 
       boto3.client("s3").upload_file("report.csv", os.environ["S3_BUCKET"], "report.csv")
 notes: >-
-  One server for one person: whoever has the token may run any code in the pod. An idle kernel is stopped to free its memory; the pod
+  A single-user server: anyone with the token can run any code in the pod. An idle kernel is stopped to free its memory; the pod
   itself runs until replicas is set to 0.

@@ -15,11 +15,11 @@ plans:
   - {name: large, title: Large, summary: "Six brokers, each 2 cores, 8 GiB of memory, 500 GiB of disk, and five controllers. Survives the loss of one broker and two controllers.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
-  - 1 StatefulSet of brokers, and one of controllers if they are apart
-  - 1 volume a pod, which stays when the service is uninstalled
-  - 2 Services, one for clients and one that names the pods, which stays when the service is uninstalled
+  - 1 StatefulSet of brokers, and one of controllers if they are dedicated
+  - 1 volume per pod, which is kept when the service is uninstalled
+  - 2 Services, one for clients and a headless one, which is kept when the service is uninstalled
   - 2 Secrets, one with the passwords and one for applications to bind to, and one for each user you declare
-  - 1 Job that makes the topics and users you declare
+  - 1 Job that creates the topics and users you declare
   - 1 ConfigMap, and a PodDisruptionBudget and a NetworkPolicy for each kind of pod
 nodes:
   - component: server
@@ -44,7 +44,7 @@ scaling:
     allowed: [1, 3]
     out: free
     in: refused
-    reason: Kafka keeps replicas of its data on every broker, and brokers that are controllers too need a majority. What lies on the brokers taken away would be lost.
+    reason: Kafka stores replicas on every broker, and brokers that are also controllers need a majority. The data on the removed brokers would be lost.
   - component: server
     title: Brokers
     path: replicas
@@ -55,27 +55,27 @@ scaling:
     confirm: scaleIn.confirmed
     deleteClaims: true
     beforeIn:
-      - {title: Move the records off the brokers that leave, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, "off", "{replicas}"], timeoutSeconds: 86400}
+      - {title: Move partitions off the brokers being removed, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, "off", "{replicas}"], timeoutSeconds: 86400}
     afterIn:
-      - {title: Move what came to the brokers in the meantime, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, "off", "{replicas}"], timeoutSeconds: 3600}
-      - {title: Let the cluster forget the brokers, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, forget, "{leaving}"], timeoutSeconds: 300}
+      - {title: Move partitions assigned in the meantime, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, "off", "{replicas}"], timeoutSeconds: 3600}
+      - {title: Unregister the removed brokers, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, forget, "{leaving}"], timeoutSeconds: 300}
     afterOut:
-      - {title: Spread the records over all brokers, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
+      - {title: Rebalance partitions across all brokers, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
 guards:
   - path: replicas
     rule: no-decrease
     when: {path: controllers, equals: 0}
-    reason: Kafka keeps replicas of its data on every broker, and its controllers need a majority. What lies on the brokers taken away would be lost.
+    reason: Kafka stores replicas on every broker, and its controllers need a majority. The data on the removed brokers would be lost.
     way: Install with fewer brokers under another name and copy the topics.
   - path: controllers
     rule: no-change
     when: {path: controllers, equals: 0}
-    reason: The controllers hold the knowledge of all topics. They do not move from one kind of pod to another.
+    reason: The controllers hold the metadata of all topics. They cannot move between combined and dedicated pods.
     way: Install with the other controllers under another name and copy the topics.
   - path: controllers
     rule: no-decrease
     when: {path: controllers, above: 0}
-    reason: The controllers hold the knowledge of all topics, and those that leave would be missing in their majority.
+    reason: The controllers hold the metadata of all topics, and removed ones would be missing from the quorum.
     way: Stay with these, or install with fewer under another name and copy the topics.
   - path: controller.persistence.size
     rule: no-decrease
@@ -91,11 +91,11 @@ guards:
     way: Upgrade to each major version in turn.
   - path: clusterId
     rule: no-change
-    reason: The id is written on every volume. A broker does not start with another one.
-    way: Leave the id as it is.
+    reason: The ID is stored on every volume. A broker does not start with a different one.
+    way: Leave the ID as it is.
   - path: auth.internalPassword
     rule: no-change
-    reason: Brokers with the old and with the new password would not talk to each other while they restart.
+    reason: Brokers with the old and the new password could not communicate during the rolling restart.
     way: Leave the password as it is. It is used between the brokers only.
   - path: persistence.size
     rule: no-decrease
@@ -103,7 +103,7 @@ guards:
     way: Install with smaller volumes under another name and copy the topics.
   - path: persistence.storageClass
     rule: no-change
-    reason: A volume stays in the storage class in which it was made.
+    reason: The storage class of an existing volume cannot be changed.
     way: Install with the other storage class under another name and copy the topics.
   - path: fullnameOverride
     rule: no-change
@@ -111,7 +111,7 @@ guards:
     way: Install under the other name and copy the topics.
   - path: clusterDomain
     rule: no-change
-    reason: The brokers know each other under their present addresses.
+    reason: The brokers know each other by their current addresses.
     way: Install again with the other domain and copy the topics.
 volumes:
   - {path: persistence.size, template: data}
@@ -121,17 +121,17 @@ upgrades:
     from: ">=4.2.0 <5.0.0"
     to: ">=4.2.0 <5.0.0"
     how: rolling
-    reason: The brokers restart one by one. The format of the metadata stays until it is raised with kafka-features.sh.
+    reason: The brokers restart one at a time. The metadata version is unchanged until you upgrade it with kafka-features.sh.
 procedures:
   - name: rebalance
-    title: Spread the records evenly
-    summary: Moves as few replicas as can be, so that every broker keeps as many as the others.
+    title: Rebalance partitions
+    summary: Moves as few replicas as possible so that all brokers hold the same number.
     steps:
-      - {title: Spread the records over all brokers, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
+      - {title: Rebalance partitions across all brokers, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
 consoles:
   - name: kafka
-    title: Kafka's commands
-    summary: "A shell with the command kafka, which is signed in: kafka topics --list"
+    title: Kafka CLI
+    summary: "A shell with an authenticated kafka command: kafka topics --list"
     container: kafka
     command:
       - bash
@@ -208,7 +208,7 @@ snippets:
       sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="{username}" password="…";
   - id: properties-tls
     for: cluster
-    title: And with TLS
+    title: With TLS
     language: properties
     when: {path: tls.enabled, equals: true}
     text: |

@@ -2,20 +2,20 @@ title: Model server
 properties:
   serverVersion:
     use: version
-    description: Of MLServer. The pods of each version of the model are replaced one after the other.
+    description: Of MLServer. The pods of each version of the model are replaced one at a time.
     enum: ["1.7.1", "1.7.0"]
     examples: ["1.7.1", "1.7.0"]
   modelName:
     type: string
-    title: Name of the model
-    description: "Clients ask for it: /v2/models/NAME/infer."
+    title: Model name
+    description: "Used in the request path: /v2/models/NAME/infer."
     pattern: ^[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?$
-    words: a name of at most 63 small letters, digits, hyphens and underscores, with a letter or digit at both ends
+    words: a name of at most 63 lowercase letters, digits, hyphens and underscores, with a letter or digit at both ends
     form: {group: Basics, immutable: true}
   models:
     type: array
     title: Versions
-    description: Of the model, side by side. The weights together are 100.
+    description: Model versions that run side by side. The weights must add up to 100.
     examples: [[{version: "1", weight: 90, uri: "s3://models/iris/1/model.joblib"}, {version: "2", weight: 10, uri: "s3://models/iris/2/model.joblib"}]]
     maxItems: 20
     items:
@@ -27,11 +27,11 @@ properties:
           type: string
           title: Version
           pattern: ^[a-z0-9]([a-z0-9-]{0,18}[a-z0-9])?$
-          words: a name of at most 20 small letters, digits and hyphens, such as 2 or blue
+          words: a name of at most 20 lowercase letters, digits and hyphens, such as 2 or blue
         weight:
           type: integer
           title: Weight
-          description: Percent of the requests. A version of weight 0 answers at its own path alone.
+          description: Percentage of the requests. A version with weight 0 is served only at its own path.
           minimum: 0
           maximum: 100
         uri:
@@ -42,8 +42,8 @@ properties:
           words: "a file or folder of an object store, or a file at a web address without a password, such as s3://models/iris/1/model.joblib"
         sha256:
           type: string
-          title: Digest of the file
-          description: The pod does not start with another file.
+          title: File digest
+          description: The pod does not start if the file does not match.
           pattern: ^[0-9a-f]{64}$
           words: "the SHA-256 of the file: 64 hexadecimal digits"
         claim:
@@ -51,7 +51,7 @@ properties:
           title: Claim
           description: A PersistentVolumeClaim of the namespace, mounted read only.
           pattern: ^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
-          words: "the name of an object of Kubernetes: small letters, digits, hyphens and dots, such as my-object"
+          words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
         path:
           type: string
           title: Path
@@ -60,12 +60,12 @@ properties:
           words: a path without .. in it, such as iris/1/model.joblib
         image:
           use: otherImage
-          description: MLServer with what this version needs beside it, or with the model in it.
+          description: An MLServer image with the dependencies of this version, or with the model itself.
           required: [repository, tag]
         implementation:
           type: string
           title: Runtime
-          description: The class that loads the model. A class of your own lies as a file beside the model or in the image.
+          description: The class that loads the model. A custom class is a file next to the model or in the image.
           pattern: ^[A-Za-z_][A-Za-z0-9_]*(\.[A-Za-z_][A-Za-z0-9_]*)+$
           words: a class with its module, such as mlserver_sklearn.SKLearnModel
           default: mlserver_sklearn.SKLearnModel
@@ -77,7 +77,7 @@ properties:
           additionalProperties: true
         replicas:
           type: integer
-          title: Copies
+          title: Replicas
           description: "0: stopped; for a version of weight 0."
           minimum: 0
           maximum: 100
@@ -103,42 +103,42 @@ properties:
         form: {accepts: s3}
   replicas:
     type: integer
-    title: Copies of each version
-    description: Where a version does not say. Two or more, and a lost node takes no version away.
+    title: Replicas per version
+    description: The default for versions that do not set it. With two or more, a lost node takes no version down.
     minimum: 1
     maximum: 100
     form: {group: Size}
   autoscaling:
     use: autoscaling
-    title: Copies by load
+    title: Autoscaling
     properties:
-      enabled: {title: Copies by load, description: "Each version for itself, by its use of CPU."}
+      enabled: {title: Autoscaling, description: "Scales each version separately by its CPU utilization."}
   parallelWorkers:
     type: integer
     title: Worker processes
-    description: "Of each pod. 0: the server computes itself, which takes the least memory."
+    description: "Per pod. 0: inference runs in the server process, which uses the least memory."
     minimum: 0
     maximum: 64
     form: {group: Size, level: advanced}
   resources:
     use: resources
     properties:
-      cpu: {description: Cores that are kept free for each copy.}
-      memory: {description: "Kept free for each copy, and the limit. 256Mi, 128Mi for each worker process, and the model."}
+      cpu: {description: "CPU request of each replica, in cores."}
+      memory: {description: "Request and limit of each replica. 256Mi, 128Mi for each worker process, and the model."}
   download:
     type: object
     title: Download
     properties:
       size:
         type: string
-        title: Room for the model
-        description: Disk of the node, for a model that comes from an address.
+        title: Model storage
+        description: Space on the disk of the node for a downloaded model.
         pattern: ^[1-9][0-9]{0,7}(Mi|Gi|Ti)$
         words: an amount with the unit Mi, Gi or Ti, such as 10Gi
         form: {group: Storage, widget: quantity, level: advanced, unit: GiB}
   example:
     type: object
-    title: Example of a request
+    title: Example request
     description: In the V2 protocol. helm test sends it to each version.
     additionalProperties: true
     form: {group: Advanced, widget: code}
@@ -149,42 +149,42 @@ properties:
       replicas:
         type: integer
         title: Routers
-        description: Take the requests and share them out.
+        description: They receive the requests and distribute them.
         minimum: 1
         maximum: 20
         form: {group: Size, level: advanced}
       stickyHeader:
         type: string
-        title: Header that decides
-        description: "Such as X-User: requests with the same value get the same version. Empty: each request for itself."
+        title: Routing header
+        description: "Such as X-User: requests with the same value go to the same version. Empty: each request is routed independently."
         pattern: ^$|^[A-Za-z][A-Za-z0-9-]{0,62}$
         words: the name of a header, such as X-User
         form: {group: Advanced}
       maxBodyMegabytes:
         type: integer
-        title: Largest request
-        description: It takes a multiple of that in the memory of a copy while it is read.
+        title: Maximum request size
+        description: Parsing a request takes a multiple of its size in the memory of a replica.
         minimum: 1
         maximum: 2048
         form: {group: Advanced, unit: MB}
       timeoutSeconds:
         type: integer
-        title: Longest answer
+        title: Request timeout
         description: A request that takes longer fails.
         minimum: 1
         maximum: 3600
         form: {group: Advanced, unit: seconds}
       keepalive:
         type: boolean
-        title: Notice machines that are off
-        description: Sends what a copy was computing there to another one, after 11 seconds. Sets net.ipv4.tcp_keepalive_… of the router's pods; turn it off where the cluster refuses that.
+        title: Detect failed nodes
+        description: Resends requests that were in progress there to another replica after 11 seconds. Sets net.ipv4.tcp_keepalive_… on the router pods; turn it off if the cluster forbids that.
         form: {group: Advanced}
       resources:
         use: resources
         properties:
-          cpu: {title: CPU of a router, form: null}
-          memory: {title: Memory of a router, form: null}
-          cpuLimit: {title: CPU limit of a router, form: null}
+          cpu: {title: Router CPU, form: null}
+          memory: {title: Router memory, form: null}
+          cpuLimit: {title: Router CPU limit, form: null}
       image:
         use: otherImage
   service:
@@ -192,7 +192,7 @@ properties:
   ingress:
     use: ingress
     properties:
-      host: {description: Such as models.example.org. It must lead to the ingress controller.}
+      host: {description: Such as models.example.org. It must resolve to the ingress controller.}
       path: null
   metrics:
     use: metrics
@@ -206,7 +206,7 @@ properties:
     use: tolerations
   terminationGracePeriodSeconds:
     use: terminationGracePeriodSeconds
-    description: Seconds a pod gets to end what it computes. Ten of them it takes no part any more and waits for the last requests.
+    description: Seconds a pod gets to finish its requests. For ten of them it is out of rotation and waits for the last requests.
     minimum: 20
   clusterDomain:
     use: clusterDomain

@@ -10,19 +10,19 @@ links:
   - {title: Image, url: "https://hub.docker.com/r/seldonio/mlserver"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "One copy of each version, a tenth of a core and 512 MiB of memory each. For trying things out.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Two copies of each version with 1 GiB of memory, two routers. Survives the loss of one.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "Two to ten copies of each version by load, four cores and 8 GiB each.", values: plans/large.yaml}
+  - {name: small, title: Small, summary: "One replica of each version, a tenth of a core and 512 MiB of memory each. For trying things out.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "Two replicas of each version with 1 GiB of memory, two routers. Survives the loss of one.", values: plans/standard.yaml}
+  - {name: large, title: Large, summary: "Autoscales from two to ten replicas per version, four cores and 8 GiB each.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0"}
 creates:
   - 1 Deployment with the router, and 1 for each version of the model
   - 1 Service for clients, and 2 for each version
   - 1 Secret for applications to bind to and 1 ConfigMap
-  - PodDisruptionBudgets, NetworkPolicies and, if they are asked for, autoscalers and 1 Ingress
+  - PodDisruptionBudgets, NetworkPolicies and, if enabled, autoscalers and 1 Ingress
 scaling:
   - {component: server, title: Routers, path: router.replicas, minimum: 1, maximum: 20, out: free, in: free}
   - component: version
-    title: Copies of each version
+    title: Replicas per version
     path: replicas
     minimum: 1
     maximum: 100
@@ -33,27 +33,27 @@ guards:
   - path: serverVersion
     rule: no-downgrade
     reason: Models that were saved with the libraries of a later server may not load in an earlier one.
-    way: Give a version of the model, in the list of versions, an image of its own with the earlier server, and move its share of the requests there.
+    way: In the list of versions, give a model version its own image with the earlier server, and move its share of the requests there.
   - path: serverVersion
     rule: no-skip-major
-    reason: Models are made for the libraries of one server, and work with those of the next at most.
+    reason: Models are built for the libraries of one server version and work with those of the next at most.
     way: Upgrade to each major version in turn.
   - path: modelName
     rule: no-change
-    reason: Clients ask for the model under its present name.
+    reason: Clients request the model by its current name.
     way: Install the other name as a service of its own.
   - path: fullnameOverride
     rule: no-change
-    reason: Clients know the endpoint under its present address.
+    reason: Clients know the endpoint by its current address.
     way: Install under the other name and move the clients.
   - path: clusterDomain
     rule: no-change
-    reason: Clients know the endpoint under its present address.
+    reason: Clients know the endpoint by its current address.
     way: Install again with the other domain.
 nodes:
   - {component: server, title: Router, workload: "{fullname}", container: nginx}
 upgrades:
-  - {path: serverVersion, from: "*", to: "*", how: rolling, reason: The pods of each version of the model are replaced one after the other. Its libraries must fit those the model was made with.}
+  - {path: serverVersion, from: "*", to: "*", how: rolling, reason: The pods of each model version are replaced one at a time. The server's libraries must be compatible with those the model was built with.}
 costs:
   - {unit: cpu, per: models, own: cpu, path: resources.cpu, times: replicas, when: {path: autoscaling.enabled, equals: false}}
   - {unit: memory, per: models, own: memory, path: resources.memory, times: replicas, when: {path: autoscaling.enabled, equals: false}}
@@ -90,7 +90,7 @@ snippets:
   - {id: version, title: One version, language: shell, text: "curl http://{host}:8080/v2/models/MODEL/versions/VERSION"}
   - {id: port-forward, title: Port forward, language: shell, text: "kubectl -n {namespace} port-forward service/{service} 8080:8080"}
 notes: >-
-  Scaling the copies of each version is for the versions that do not say how many they have; one with replicas of its own, in the list
-  of versions of the form, keeps them. The pods shown are the routers: a package cannot know how a person calls the versions, so their
-  pods are not among them. A change of weights replaces the routers alone, and none of them takes requests before every version with a
-  weight answers. The size is that of one version: each further one takes as much again.
+  Scaling the replicas per version affects only versions that do not set their own replicas in the form's list of versions. The pods
+  shown are the routers: version names are user-defined, so the package cannot list their pods. Changing the weights replaces only
+  the routers, and a router accepts requests only once every version with a weight responds. The size is per version: each
+  additional version needs the same again.

@@ -16,39 +16,39 @@ plans:
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
   - 1 StatefulSet with one pod, and its ServiceAccount
-  - 1 volume with the history, which stays when the service is uninstalled
-  - 2 Services, one for questions and one that names the pod
+  - 1 volume with the history, which is kept when the service is uninstalled
+  - 2 Services, one for queries and a headless one
   - 2 Secrets, one that records the version of the history and one for applications to bind to
   - 1 ConfigMap, 1 PodDisruptionBudget and up to 3 NetworkPolicies
 guards:
   - path: serverVersion
     rule: no-downgrade
     reason: An earlier version may not read the history that a later one has written.
-    way: Stay with this version, or install the earlier one under another name and begin a new history.
+    way: Stay with this version, or install the earlier one under another name and start a new history.
   - path: serverVersion
     rule: no-skip-major
     reason: Each major version reads the history of the one before.
-    way: Upgrade one major version after the other.
+    way: Upgrade one major version at a time.
   - path: persistence.size
     rule: no-decrease
     reason: A volume can grow but not shrink.
-    way: Install with a smaller volume under another name and begin a new history.
+    way: Install with a smaller volume under another name and start a new history.
   - path: persistence.storageClass
     rule: no-change
-    reason: A volume stays in the storage class in which it was made.
-    way: Install with the other storage class under another name and begin a new history.
+    reason: The storage class of an existing volume cannot be changed.
+    way: Install with the other storage class under another name and start a new history.
   - path: fullnameOverride
     rule: no-change
     reason: Under another name the history would not be found.
-    way: Install under the other name and begin a new history.
+    way: Install under the other name and start a new history.
   - path: clusterDomain
     rule: no-change
-    reason: Clients know the server under its present address.
+    reason: Clients know the server by its current address.
     way: Install again with the other domain.
 nodes:
   - {component: server, title: Prometheus, workload: "{fullname}", container: prometheus}
 upgrades:
-  - {path: serverVersion, from: "*", to: "*", how: restart, reason: No values are collected for about a minute.}
+  - {path: serverVersion, from: "*", to: "*", how: restart, reason: No metrics are collected for about a minute.}
 volumes:
   - {path: persistence.size, template: data}
 costs:
@@ -67,5 +67,6 @@ domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotat
 snippets:
   - {id: port-forward, title: Port forward, language: shell, text: "kubectl -n {namespace} port-forward service/{service} 9090:9090"}
 notes: >-
-  Install it from the page of a cluster: then the portal finds it, and it has the rights that it needs. Whoever can ask this Prometheus
-  reads the numbers of every namespace, so it is open to its own namespace and the portal alone, until it is shared under a domain.
+  Install it from a cluster's page, so that the portal finds it and it has the permissions it needs. Anyone who can query this
+  Prometheus can read the metrics of every namespace, so only its own namespace and the portal can reach it, until it is shared
+  under a domain.

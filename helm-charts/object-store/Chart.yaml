@@ -1,8 +1,8 @@
 apiVersion: v2
 name: object-store
-description: SeaweedFS, an object store that speaks S3, as one server or as many that keep every object more than once.
+description: SeaweedFS, an S3-compatible object store, as one server or as several that replicate every object.
 type: application
-version: 1.4.3
+version: 1.4.4
 appVersion: "4.48"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -2,14 +2,14 @@ title: Object store
 properties:
   serverVersion:
     use: version
-    description: Servers restart one by one. A later version reads the data of an earlier one, not the other way round.
+    description: Servers restart one at a time. A later version reads the data of an earlier one, not the other way round.
     pattern: ^4\.(4[7-9]|[5-9][0-9])$
-    words: a version that this chart knows, such as 4.48
+    words: a version that this chart supports, such as 4.48
     examples: ["4.48", "4.47"]
   users:
     type: array
     title: Users
-    description: Each has a key of its own, which lies in a Secret; the first one's in NAME-binding, another one's in NAME-USER-binding.
+    description: "Each has its own access key, stored in a Secret: NAME-binding for the first user, NAME-USER-binding for the others."
     examples: [[{name: app, buckets: [data]}, {name: reports, buckets: [data], actions: [Read, List]}]]
     minItems: 1
     maxItems: 50
@@ -22,31 +22,31 @@ properties:
           type: string
           title: Name
           pattern: ^[a-z][a-z0-9-]{0,20}$
-          words: a name of at most 21 small letters, digits and hyphens, with a letter first
+          words: a name of at most 21 lowercase letters, digits and hyphens, starting with a letter
         buckets:
           type: array
           title: Buckets
-          description: Those of the list below.
+          description: From the list of buckets below.
           minItems: 1
           uniqueItems: true
           items: {type: string}
         actions:
           type: array
-          title: May
-          description: Left out, all of them. Admin is for changing the bucket itself.
+          title: Permissions
+          description: If omitted, all of them. Admin allows changing the bucket itself.
           minItems: 1
           uniqueItems: true
           items: {enum: [Read, Write, List, Tagging, Admin]}
         accessKeyId:
           type: string
-          title: Key
-          description: Generated when it is left out.
+          title: Access key
+          description: Generated if omitted.
           pattern: ^[A-Za-z0-9]{8,64}$
           words: a key of eight to 64 letters and digits
         secretAccessKey:
           type: string
           title: Secret key
-          description: Generated when it is left out.
+          description: Generated if omitted.
           pattern: ^[A-Za-z0-9+/]{16,64}$
           words: a secret key of 16 to 64 letters, digits, + and /
           writeOnly: true
@@ -54,7 +54,7 @@ properties:
   buckets:
     type: array
     title: Buckets
-    description: Made when they are missing. One that is taken off the list stays as it is.
+    description: Created if missing. A bucket that is removed from the list is left unchanged.
     examples: [[{name: data}, {name: archive, versioning: true}]]
     minItems: 1
     maxItems: 200
@@ -67,11 +67,11 @@ properties:
           type: string
           title: Name
           pattern: ^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$
-          words: a name of three to 63 small letters, digits and hyphens, with a letter or digit at both ends
+          words: a name of three to 63 lowercase letters, digits and hyphens, with a letter or digit at both ends
         versioning:
           type: boolean
-          title: Keep earlier versions
-          description: "True: what is overwritten or deleted can be read by its version. False on a bucket that had it: no new versions."
+          title: Versioning
+          description: "True: overwritten or deleted objects can be read by version. False on a versioned bucket: no new versions are created."
     form: {group: Basics, widget: list}
   replicas:
     type: integer
@@ -87,32 +87,32 @@ properties:
       replicas:
         type: integer
         title: Volume servers
-        description: "Hold the objects. 0: one server does all of it; this cannot be changed later."
+        description: "They store the objects. 0: a single all-in-one server; this cannot be changed later."
         minimum: 0
         maximum: 50
         form: {group: Basics}
       resources:
         use: resources
-        title: Size of a volume server
+        title: Volume server resources
         properties:
-          cpu: {title: CPU of a volume server}
-          memory: {title: Memory of a volume server, description: "Kept free for each, and the limit. At least 192Mi."}
-          cpuLimit: {title: CPU limit of a volume server}
+          cpu: {title: Volume server CPU}
+          memory: {title: Volume server memory, description: "Request and limit of each. At least 192Mi."}
+          cpuLimit: {title: Volume server CPU limit}
       persistence:
         use: persistence
-        title: Storage of a volume server
+        title: Volume server storage
         properties:
-          size: {title: Volume size of a volume server}
-          storageClass: {title: Storage class of the volume servers}
+          size: {title: Volume size per volume server}
+          storageClass: {title: Volume server storage class}
   copies:
     type: integer
-    title: Copies of every object
-    description: On as many volume servers. With 2, one server may be lost, if there are three.
+    title: Copies per object
+    description: Each on a different volume server. With 2 copies and three servers, one server may be lost.
     enum: [1, 2, 3]
     form: {group: Basics, immutable: true}
   apart:
     type: string
-    title: Where the copies are
+    title: Replica placement
     description: "servers: on different servers. zones: in different zones, which needs Kubernetes 1.35 and a zone for each copy."
     enum: [servers, zones]
     form: {group: Storage, level: advanced, immutable: true}
@@ -123,16 +123,16 @@ properties:
       replicas:
         type: integer
         title: Filers
-        description: "Know the names of the objects: 1 with volume servers, 0 without."
+        description: "They store the object metadata: 1 with volume servers, 0 without."
         enum: [0, 1]
         form: {group: Advanced}
       resources:
         use: resources
-        title: Size of the filer
+        title: Filer resources
         properties:
-          cpu: {title: CPU of the filer, form: {level: advanced}}
-          memory: {title: Memory of the filer, description: "Kept free, and the limit. At least 192Mi.", form: {level: advanced}}
-          cpuLimit: {title: CPU limit of the filer}
+          cpu: {title: Filer CPU, form: {level: advanced}}
+          memory: {title: Filer memory, description: "Request and limit. At least 192Mi.", form: {level: advanced}}
+          cpuLimit: {title: Filer CPU limit}
   master:
     type: object
     title: Masters
@@ -140,48 +140,48 @@ properties:
       replicas:
         type: integer
         title: Masters
-        description: "Know where the objects are: 3 with volume servers, 0 without. One may be lost."
+        description: "They track where objects are stored: 3 with volume servers, 0 without. One may be lost."
         enum: [0, 1, 3]
         form: {group: Advanced}
       resources:
         use: resources
-        title: Size of a master
+        title: Master resources
         properties:
-          cpu: {title: CPU of a master, form: {level: advanced}}
-          memory: {title: Memory of a master, description: "Kept free for each, and the limit. At least 96Mi.", form: {level: advanced}}
-          cpuLimit: {title: CPU limit of a master}
+          cpu: {title: Master CPU, form: {level: advanced}}
+          memory: {title: Master memory, description: "Request and limit of each. At least 96Mi.", form: {level: advanced}}
+          cpuLimit: {title: Master CPU limit}
       persistence:
         use: persistence
-        title: Storage of a master
+        title: Master storage
         properties:
-          size: {title: Volume size of a master, form: {level: advanced}}
-          storageClass: {title: Storage class of the masters, form: {level: advanced}}
+          size: {title: Master volume size, form: {level: advanced}}
+          storageClass: {title: Master storage class, form: {level: advanced}}
   resources:
     use: resources
     properties:
-      cpu: {description: Cores that are kept free for each S3 server.}
-      memory: {description: "Kept free for each S3 server, and the limit. At least 192Mi."}
+      cpu: {description: "CPU request of each S3 server, in cores."}
+      memory: {description: "Request and limit of each S3 server. At least 192Mi."}
   persistence:
     use: persistence
     properties:
-      size: {description: "Without volume servers: for everything. With them: for the names of the objects, about 1 GiB for a million. It can grow, if the storage class allows it."}
+      size: {description: "Without volume servers: for all data. With them: for the filer metadata, about 1 GiB per million objects. It can be expanded if the storage class allows it."}
   scaleIn:
     use: scaleIn
   auth:
     type: object
-    title: Inner access
+    title: Internal credentials
     properties:
       adminSecretKey:
         use: password
-        title: Secret key of the administrator
-        description: With which buckets are made. Generated when it is empty.
+        title: Admin secret key
+        description: Used to create buckets. Generated if empty.
         pattern: ^$|^[A-Za-z0-9+/-]{16,64}$
         words: a key of 16 to 64 letters, digits, +, / and -
         form: {level: advanced}
       internalKey:
         use: password
-        title: Key between the servers
-        description: Generated when it is empty.
+        title: Inter-server key
+        description: Generated if empty.
         pattern: ^$|^[A-Za-z0-9+/-]{16,64}$
         words: a key of 16 to 64 letters, digits, +, / and -
         form: {level: advanced}
@@ -201,7 +201,7 @@ properties:
   tools:
     type: object
     title: Tools
-    description: The image with curl that makes the buckets.
+    description: The image with curl that creates the buckets.
     properties:
       image: {use: otherImage}
   nodeSelector:
@@ -210,7 +210,7 @@ properties:
     use: tolerations
   terminationGracePeriodSeconds:
     use: terminationGracePeriodSeconds
-    description: Seconds a server gets to stop in order. It takes 10 to 30.
+    description: Seconds a server gets to shut down gracefully. It needs 10 to 30.
     minimum: 60
   clusterDomain:
     use: clusterDomain

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Object store
-summary: An object store that speaks S3, with users and buckets, as one server or with copies of every object on several.
+summary: An S3-compatible object store with users and buckets, as one server or replicated across several.
 category: storage
 keywords: [s3, object storage, bucket, blob, seaweedfs, minio, files, backup, data lake]
 license: Apache-2.0
@@ -16,10 +16,10 @@ plans:
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
   - 1 StatefulSet with one pod; with volume servers 3 StatefulSets (masters, volume servers, the filer) and 1 Deployment (S3)
-  - 1 volume for each pod of a StatefulSet, which stays when the service is uninstalled
-  - 1 Service for clients, and one for each StatefulSet that names its pods
+  - 1 volume for each pod of a StatefulSet, which is kept when the service is uninstalled
+  - 1 Service for clients, and a headless one for each StatefulSet
   - 1 Secret with all keys, and one for each user for applications to bind to
-  - 1 Job that makes the buckets, PodDisruptionBudgets, NetworkPolicies and, with volume servers, 1 ConfigMap
+  - 1 Job that creates the buckets, PodDisruptionBudgets, NetworkPolicies and, with volume servers, 1 ConfigMap
 scaling:
   - component: volume
     title: Volume servers
@@ -57,11 +57,11 @@ guards:
     way: Upgrade to each major version in turn.
   - path: copies
     rule: no-change
-    reason: What is stored has that many copies.
+    reason: Existing objects are stored with that number of copies.
     way: Install under another name and copy the objects.
   - path: apart
     rule: no-change
-    reason: What is stored lies that way.
+    reason: Existing objects are stored with that placement.
     way: Install under another name and copy the objects.
   - path: persistence.size
     rule: no-decrease
@@ -77,15 +77,15 @@ guards:
     way: Leave the size as it is.
   - path: persistence.storageClass
     rule: no-change
-    reason: A volume stays in the storage class in which it was made.
+    reason: The storage class of an existing volume cannot be changed.
     way: Install with the other storage class under another name and copy the objects.
   - path: volume.persistence.storageClass
     rule: no-change
-    reason: A volume stays in the storage class in which it was made.
+    reason: The storage class of an existing volume cannot be changed.
     way: Install with the other storage class under another name and copy the objects.
   - path: master.persistence.storageClass
     rule: no-change
-    reason: A volume stays in the storage class in which it was made.
+    reason: The storage class of an existing volume cannot be changed.
     way: Leave the storage class as it is.
   - path: fullnameOverride
     rule: no-change
@@ -93,7 +93,7 @@ guards:
     way: Install under the other name and copy the objects.
   - path: clusterDomain
     rule: no-change
-    reason: The servers know each other under their present addresses.
+    reason: The servers know each other by their current addresses.
     way: Install again with the other domain and copy the objects.
 nodes:
   - {component: server, title: S3 server, workload: "{fullname}", container: seaweedfs}
@@ -109,29 +109,29 @@ upgrades:
 procedures:
   - name: repair
     title: Repair
-    summary: Makes the copies that are missing since a volume server was lost. Each run adds one copy of each object that lacks some.
+    summary: Recreates the copies that are missing after the loss of a volume server. Each run adds one copy of each under-replicated object.
     showIf: {path: filer.replicas, equals: 1}
     steps:
-      - {title: "Make the missing copies", pods: one, component: volume, command: [sh, /etc/anywhere/repair.sh], timeoutSeconds: 86400}
+      - {title: "Recreate the missing copies", pods: one, component: volume, command: [sh, /etc/anywhere/repair.sh], timeoutSeconds: 86400}
   - name: rebalance
-    title: Even out the volume servers
+    title: Rebalance the volume servers
     summary: Moves objects from full volume servers to emptier ones, such as new ones.
     showIf: {path: filer.replicas, equals: 1}
     steps:
       - {title: "Move objects", pods: one, component: volume, command: [sh, /etc/anywhere/balance.sh], timeoutSeconds: 86400}
   - name: backup
-    title: Keep the names
-    summary: Keeps the names of all objects as they are now on the disk of each volume server, in place of those kept before. It helps when the disk of the filer is lost; the objects themselves are not copied.
+    title: Back up filer metadata
+    summary: Saves the current metadata of all objects on the disk of each volume server, replacing the previous backup. It protects against the loss of the filer's disk; the objects themselves are not copied.
     showIf: {path: filer.replicas, equals: 1}
     steps:
-      - {title: "Keep the names on {pod}", pods: each, component: volume, command: [sh, /etc/anywhere/keep-names.sh, save], timeoutSeconds: 7200}
+      - {title: "Save filer metadata on {pod}", pods: each, component: volume, command: [sh, /etc/anywhere/keep-names.sh, save], timeoutSeconds: 7200}
   - name: restore
-    title: Give the filer the kept names
-    summary: After the disk of the filer was lost and an empty one has taken its place, the objects are found again under the names that were kept last.
-    danger: Names come back as they were when they were kept. What was written later is not found, and what was deleted since may be named and gone.
+    title: Restore filer metadata
+    summary: After the filer's disk was lost and replaced by an empty one, makes the objects accessible again from the latest metadata backup.
+    danger: Metadata returns to the state of the backup. Objects written later are not found, and objects deleted since may be listed without their data.
     showIf: {path: filer.replicas, equals: 1}
     steps:
-      - {title: "Give the filer the names that {pod} keeps", pods: one, component: volume, command: [sh, /etc/anywhere/keep-names.sh, load], timeoutSeconds: 7200}
+      - {title: "Restore filer metadata from {pod}", pods: one, component: volume, command: [sh, /etc/anywhere/keep-names.sh, load], timeoutSeconds: 7200}
 volumes:
   - {path: persistence.size, template: data}
   - {path: persistence.size, template: names}
@@ -193,5 +193,5 @@ snippets:
       volumes:
         - {name: objects, secret: {secretName: "{service}-binding"}}
 notes: >-
-  Clients must use the path style (http://host/bucket/key). The names of all objects are kept by one filer on one volume: while its pod
-  restarts, nothing can be read or written, and without that volume the objects cannot be found.
+  Clients must use path-style addressing (http://host/bucket/key). One filer stores the metadata of all objects on one volume: while
+  its pod restarts, nothing can be read or written, and without that volume the objects cannot be found.

@@ -1,8 +1,8 @@
 apiVersion: v2
 name: postgresql
-description: PostgreSQL, the relational database, as one server or as a primary with replicas that can take its place.
+description: PostgreSQL, the relational database, as one server or as a primary with replicas that can be promoted.
 type: application
-version: 1.2.3
+version: 1.2.4
 appVersion: "18.6"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -3,9 +3,9 @@ properties:
   serverVersion:
     type: string
     title: Version
-    description: A later minor version (18.6 to 18.7) is a restart. The major version cannot change once there are data.
+    description: A minor upgrade (18.6 to 18.7) is a restart. The major version cannot be changed once data exists.
     pattern: ^1[78]\.[0-9]{1,2}$
-    words: a version that this chart knows, such as 18.4
+    words: a version that this chart supports, such as 18.4
     examples:
     - '18.6'
     - '17.12'
@@ -15,14 +15,14 @@ properties:
   replicas:
     type: integer
     title: Servers
-    description: One primary; the others follow it, answer reads and can take its place. They come and go freely.
+    description: One primary; the others replicate from it, serve reads and can be promoted. Replicas can be added and removed freely.
     minimum: 1
     maximum: 10
     form: {group: Basics}
   primary:
     type: integer
     title: Primary
-    description: "The number of the server that takes the writes. A change hands over to another one, without losing what was acknowledged."
+    description: "The ordinal of the server that accepts writes. Changing it switches over without losing acknowledged commits."
     minimum: 0
     maximum: 9
     form: {group: Basics, level: advanced}
@@ -32,8 +32,8 @@ properties:
     properties:
       replicas:
         type: integer
-        title: Copies before a commit is acknowledged
-        description: "How many replicas have it on disk. 0: none, and the loss of the primary may lose the last commits. With 1 of two replicas, one may be unavailable."
+        title: Synchronous replicas
+        description: "How many replicas must have a commit on disk before it is acknowledged. 0: none, and losing the primary may lose the latest commits. With 1 of two replicas, one may be unavailable."
         minimum: 0
         maximum: 9
         form: {group: Basics, level: advanced}
@@ -44,9 +44,9 @@ properties:
       database:
         type: string
         title: Database
-        description: Made at the first start.
+        description: Created at the first start.
         pattern: ^[a-z][a-z0-9_]{0,62}$
-        words: a name of at most 63 small letters, digits and underscores with a letter first, not template0 or template1
+        words: a name of at most 63 lowercase letters, digits and underscores starting with a letter, not template0 or template1
         not:
           enum:
           - template0
@@ -59,7 +59,7 @@ properties:
         title: User
         description: Owns the database. Not a superuser.
         pattern: ^[a-z][a-z0-9_]{0,62}$
-        words: a name of at most 63 small letters, digits and underscores with a letter first, not postgres or replicator and nothing that begins with pg_
+        words: a name of at most 63 lowercase letters, digits and underscores starting with a letter, not postgres or replicator and nothing that begins with pg_
         form:
           group: Basics
           immutable: true
@@ -72,8 +72,8 @@ properties:
         use: password
       adminPassword:
         use: password
-        title: Password of the superuser
-        description: Of the user postgres. Generated when it is empty. Eight to 128 letters, digits and signs, without spaces, quotes and backslashes.
+        title: Superuser password
+        description: Of the user postgres. Generated if empty. 8 to 128 letters, digits and symbols, without spaces, quotes and backslashes.
         form:
           group: Security
           widget: password
@@ -81,8 +81,8 @@ properties:
           generate: password
       replicationPassword:
         use: password
-        title: Password of the replicas
-        description: With which the servers speak to each other, as the user replicator. Generated when it is empty. Eight to 128 letters, digits and signs, without spaces, quotes and backslashes.
+        title: Replication password
+        description: Used between the servers, by the user replicator. Generated if empty. 8 to 128 letters, digits and symbols, without spaces, quotes and backslashes.
         form:
           group: Security
           widget: password
@@ -96,7 +96,7 @@ properties:
       maxConnections:
         type: integer
         title: Connections
-        description: At the same time.
+        description: Maximum number of concurrent connections.
         minimum: 10
         maximum: 2000
         form:
@@ -113,8 +113,8 @@ properties:
           group: Advanced
       extra:
         type: object
-        title: More settings
-        description: 'Settings of postgresql.conf, one a line as name: value.'
+        title: Additional settings
+        description: "Settings of postgresql.conf, one per line as name: value."
         propertyNames:
           pattern: ^[a-z][a-z0-9_]*(\.[a-z0-9_]+)?$
           words: the name of a setting, such as work_mem
@@ -132,14 +132,14 @@ properties:
     use: resources
     properties:
       memory:
-        description: Kept free for each server, and the limit. At least 128Mi.
+        description: Request and limit of each server. At least 128Mi.
   persistence:
     use: persistence
   service:
     use: service
     properties:
       type:
-        description: 'ClusterIP: inside the cluster. NodePort: a port of every node. LoadBalancer: an address of its own, if the cluster gives any.'
+        description: "ClusterIP: inside the cluster. NodePort: a port of every node. LoadBalancer: a dedicated address, if the cluster provides one."
   bindings:
     type: object
     title: Bound services
@@ -152,26 +152,26 @@ properties:
       enabled:
         type: boolean
         title: Backups
-        description: A copy of all data by schedule, and the log as it is written, in the bound object store.
+        description: Scheduled base backups and continuous WAL archiving to the bound object store.
         form: {group: Storage}
       schedule:
         type: string
-        title: When all data are copied
+        title: Base backup schedule
         description: "In UTC: minute, hour, day, month, day of the week."
         pattern: ^([0-9*,/-]+ ){4}[0-9*,/-]+$
-        words: "a schedule of cron, minute, hour, day, month and weekday: \"30 2 * * *\" is every night at half past two"
+        words: "a cron schedule of minute, hour, day, month and weekday: \"30 2 * * *\" is every night at half past two"
         form: {group: Storage, showIf: {path: backup.enabled, equals: true}}
       keep:
         type: integer
-        title: Copies to keep
-        description: The log goes back to the oldest. Any moment since then can be restored.
+        title: Backups to keep
+        description: WAL is kept back to the oldest backup. Any point in time since then can be restored.
         minimum: 1
         maximum: 365
         form: {group: Storage, showIf: {path: backup.enabled, equals: true}}
       archiveTimeout:
         type: integer
-        title: Log is stored at the latest after
-        description: When all servers are lost at once, at most so much is lost.
+        title: WAL archive timeout
+        description: If all servers are lost at once, at most this much time of writes is lost.
         minimum: 10
         maximum: 3600
         form: {group: Storage, level: advanced, unit: seconds, showIf: {path: backup.enabled, equals: true}}
@@ -182,31 +182,31 @@ properties:
         pattern: ^$|^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$
         words: a folder of the bucket without a slash at either end, such as backups/orders
         form: {group: Storage, level: advanced, showIf: {path: backup.enabled, equals: true}}
-      resources: {use: resources, title: Size of what carries the backups, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
-      image: {use: otherImage, title: Image with curl}
+      resources: {use: resources, title: Backup sidecar resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+      image: {use: otherImage, title: curl image}
   restore:
     type: object
     title: Restore
     properties:
       prefix:
         type: string
-        title: Begin with the backups in
-        description: "A folder of backups in the bound object store, such as NAMESPACE/NAME. Read at the first start alone. Empty: an empty database."
+        title: Restore from
+        description: "A backup folder in the bound object store, such as NAMESPACE/NAME. Read only at the first start. Empty: an empty database."
         pattern: ^$|^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$
         words: a folder of the bucket without a slash at either end, such as backups/orders
         form: {group: Storage, level: advanced}
       time:
         type: string
-        title: As of
-        description: "Such as 2026-11-27 04:30:00+00. Empty: as late as there is log."
+        title: Recovery target time
+        description: "Such as 2026-11-27 04:30:00+00. Empty: the end of the archived WAL."
         pattern: ^$|^20[0-9]{2}-[01][0-9]-[0-3][0-9][ T][0-2][0-9]:[0-5][0-9](:[0-5][0-9](\.[0-9]{1,6})?)?(Z|[+-][01][0-9](:?[0-5][0-9])?)$
-        words: "a moment with its time zone, such as 2026-03-01T12:30:00Z"
+        words: "a timestamp with its time zone, such as 2026-03-01T12:30:00Z"
         form: {group: Storage, level: advanced}
   metrics:
     use: metrics
     properties:
-      resources: {use: resources, title: Size of the exporter, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
-      image: {use: otherImage, title: Image of the exporter}
+      resources: {use: resources, title: Exporter resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+      image: {use: otherImage, title: Exporter image}
   networkPolicy:
     use: networkPolicy
   image:

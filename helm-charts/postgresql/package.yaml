@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: PostgreSQL
-summary: The relational database for nearly everything, as one server or as a primary with replicas that can take its place.
+summary: The general-purpose relational database, as one server or as a primary with replicas that can be promoted.
 category: databases
 keywords: [sql, postgres, pg, psql, relational, database, db, replication, high availability]
 license: PostgreSQL
@@ -16,11 +16,11 @@ plans:
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
   - 1 StatefulSet with a pod for each server
-  - 1 volume a pod, which stays when the service is uninstalled
-  - 3 Services, one that leads to the primary, one to all servers for reads, and one that names the pods
+  - 1 volume per pod, which is kept when the service is uninstalled
+  - "3 Services: one for the primary, one for reads from all servers, and a headless one"
   - 2 Secrets, one with the passwords and one for applications to bind to
   - 1 ConfigMap, 1 PodDisruptionBudget and 1 NetworkPolicy
-  - with backups 1 CronJob, and a small container beside each server
+  - With backups, 1 CronJob and a small sidecar in each server pod
 nodes:
   - component: server
     title: Server
@@ -41,11 +41,11 @@ guards:
     way: Stay with this version, or restore a backup under another name.
   - path: auth.database
     rule: no-change
-    reason: The data lie in the database of this name.
+    reason: The data is in the database with this name.
     way: Create another database with SQL.
   - path: auth.username
     rule: no-change
-    reason: The data belong to the user of this name.
+    reason: The data belongs to the user with this name.
     way: Create another user with SQL.
   - path: persistence.size
     rule: no-decrease
@@ -53,7 +53,7 @@ guards:
     way: Install with a smaller volume under another name and copy the data.
   - path: persistence.storageClass
     rule: no-change
-    reason: A volume stays in the storage class in which it was made.
+    reason: The storage class of an existing volume cannot be changed.
     way: Install with the other storage class under another name and copy the data.
   - path: fullnameOverride
     rule: no-change
@@ -61,19 +61,19 @@ guards:
     way: Install under the other name and copy the data.
   - path: clusterDomain
     rule: no-change
-    reason: Clients know the server under its present address.
+    reason: Clients know the server by its current address.
     way: Install again with the other domain and copy the data.
 upgrades:
   - path: serverVersion
     from: ">=17.0 <18.0"
     to: ">=17.0 <18.0"
     how: rolling
-    reason: Servers restart one by one, the highest number first. With number 0 as the primary, that is the replicas first.
+    reason: Servers restart one at a time, highest ordinal first. With server 0 as the primary, the replicas restart first.
   - path: serverVersion
     from: ">=18.0 <19.0"
     to: ">=18.0 <19.0"
     how: rolling
-    reason: Servers restart one by one, the highest number first. With number 0 as the primary, that is the replicas first.
+    reason: Servers restart one at a time, highest ordinal first. With server 0 as the primary, the replicas restart first.
   - path: serverVersion
     from: "<18.0"
     to: ">=18.0"
@@ -83,27 +83,27 @@ upgrades:
 procedures:
   - name: backup
     title: Back up now
-    summary: Copies all data to the bound object store, beside what the schedule does.
+    summary: Takes a base backup to the bound object store, in addition to the scheduled ones.
     showIf: {path: backup.enabled, equals: true}
     steps:
-      - {title: Copy all data, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, run], timeoutSeconds: 86400}
+      - {title: Take a base backup, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, run], timeoutSeconds: 86400}
   - name: restore
-    title: Show what can be restored
-    summary: Lists the backups. To restore one, install another PostgreSQL with this object store, and give restore.prefix and perhaps restore.time.
+    title: List backups
+    summary: Lists the backups. To restore one, install another PostgreSQL with this object store, and set restore.prefix and optionally restore.time.
     showIf: {path: backup.enabled, equals: true}
     steps:
       - {title: List the backups, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, list], timeoutSeconds: 300}
   - name: promote
     title: Promote without the former primary
-    summary: For a primary that does not come back. Set the value primary to a replica first; this makes that replica the primary, if no other has more.
+    summary: For a primary that is permanently lost. First set the value primary to a replica; this promotes that replica, unless another one is further ahead.
     showIf: {path: replicas, above: 1}
-    danger: What the former primary alone had is lost. With synchronous replication that is nothing that was acknowledged. Make sure that the former primary does not run any more.
+    danger: Commits that only the former primary had are lost. With synchronous replication, none of them was acknowledged. Make sure that the former primary is no longer running.
     steps:
-      - {title: "Promote the server that is declared", pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/node.sh, promote], timeoutSeconds: 180}
+      - {title: "Promote the designated server", pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/node.sh, promote], timeoutSeconds: 180}
 consoles:
   - name: psql
     title: psql
-    summary: SQL on the primary, as the user and in the database of the applications.
+    summary: SQL on the primary, as the application user, in its database.
     container: postgresql
     command:
       - bash
@@ -156,5 +156,5 @@ snippets:
       volumes:
         - {name: postgresql, secret: {secretName: "{service}-binding"}}
 notes: >-
-  A change of the value primary hands over to that server as soon as it has everything, and loses nothing. No server takes over by itself: when the
-  primary is lost for good, set primary to a replica, then run the procedure Promote.
+  Changing the value primary switches over to that server as soon as it has caught up, without data loss. There is no automatic
+  failover: when the primary is permanently lost, set primary to a replica, then run the procedure Promote.

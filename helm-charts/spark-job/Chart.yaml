@@ -1,8 +1,8 @@
 apiVersion: v2
 name: spark-job
-description: One run of an Apache Spark program, with executors that come for it and go with it.
+description: One run of an Apache Spark program, with executors that exist only for that run.
 type: application
-version: 1.0.2
+version: 1.0.3
 appVersion: "4.1.4"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -4,7 +4,7 @@ properties:
     use: version
     description: Of the driver and of its executors.
     pattern: ^4\.[01]\.[0-9]{1,2}$
-    words: a version that this chart knows, such as 4.1.4
+    words: a version that this chart supports, such as 4.1.4
     examples: ["4.1.4", "4.0.5"]
   main:
     type: object
@@ -25,22 +25,22 @@ properties:
         form: {group: Basics}
       class:
         type: string
-        title: Class
-        description: The class of a jar that has main.
+        title: Main class
+        description: The class of the jar that has the main method.
         pattern: ^$|^[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)*$
         words: the name of a class, such as org.example.Report
         form: {group: Basics, level: advanced}
   arguments:
     type: array
     title: Arguments
-    description: One a line. Everybody who may read pods can read them.
+    description: One per line. Visible to anyone who can read pods.
     maxItems: 100
     items: {type: string, pattern: "^[^\\x00-\\x08\\x0a-\\x1f\\x7f]*$", words: "one line without control characters"}
     form: {group: Basics, widget: list}
   run:
     type: integer
     title: Run
-    description: "Another number: the same once more."
+    description: "Change this number to run the same job again."
     minimum: 1
     maximum: 1000000
     form: {group: Basics}
@@ -54,14 +54,14 @@ properties:
   timeoutSeconds:
     type: integer
     title: Time limit
-    description: "For all tries together. 0: as long as it takes."
+    description: "For all attempts together. 0: no limit."
     minimum: 0
     maximum: 2592000
     form: {group: Basics, unit: seconds, level: advanced}
   keepSeconds:
     type: integer
-    title: Keep the log for
-    description: "After the end. 0: until the service is uninstalled. When the job is gone, the next change runs it once more."
+    title: Log retention
+    description: "Counted from the end of the run. 0: until the service is uninstalled. Once the Job is deleted, the next change runs it again."
     minimum: 0
     maximum: 2592000
     form: {group: Basics, unit: seconds, level: advanced}
@@ -71,11 +71,11 @@ properties:
     properties:
       resources:
         use: resources
-        title: Size of the driver
+        title: Driver resources
         properties:
-          cpu: {title: CPU of the driver, description: Cores that are kept free.}
-          memory: {title: Memory of the driver, description: "Kept free, and the limit. At least 1Gi. What is collected must fit in."}
-          cpuLimit: {title: CPU limit of the driver, description: "More than this is never used. Empty: whatever the node has free."}
+          cpu: {title: Driver CPU, description: "CPU request, in cores."}
+          memory: {title: Driver memory, description: "Request and limit. At least 1Gi. Collected results must fit in it."}
+          cpuLimit: {title: Driver CPU limit, description: "The most CPU that may be used. Empty: whatever the node has free."}
   executors:
     type: object
     title: Executors
@@ -83,24 +83,24 @@ properties:
       number:
         type: integer
         title: Executors
-        description: Pods that compute at the same time.
+        description: Pods that run tasks in parallel.
         minimum: 1
         maximum: 200
         form: {group: Size}
       cores:
         type: integer
-        title: Cores of an executor
-        description: Tasks that it runs at once.
+        title: Executor cores
+        description: The number of tasks it runs concurrently.
         minimum: 1
         maximum: 64
         form: {group: Size}
       resources:
         use: resources
-        title: Size of an executor
+        title: Executor resources
         properties:
-          cpu: {title: CPU of an executor, description: Cores that are kept free for each executor.}
-          memory: {title: Memory of an executor, description: "Kept free for each executor, and the limit. At least 1Gi: about two thirds are its heap."}
-          cpuLimit: {title: CPU limit of an executor, description: "More than this is never used. Empty: whatever the node has free."}
+          cpu: {title: Executor CPU, description: "CPU request of each executor, in cores."}
+          memory: {title: Executor memory, description: "Request and limit of each executor. At least 1Gi: about two thirds are its heap."}
+          cpuLimit: {title: Executor CPU limit, description: "The most CPU that may be used. Empty: whatever the node has free."}
       scratch:
         type: string
         title: Scratch space
@@ -112,8 +112,8 @@ properties:
     type: object
     title: Bound services
     properties:
-      kafka: {use: binding, title: Kafka, description: The binding Secret of a Kafka., form: {accepts: kafka}}
-      cassandra: {use: binding, title: Cassandra, description: The binding Secret of a Cassandra., form: {accepts: cassandra}}
+      kafka: {use: binding, title: Kafka, description: The binding Secret of a Kafka service., form: {accepts: kafka}}
+      cassandra: {use: binding, title: Cassandra, description: The binding Secret of a Cassandra service., form: {accepts: cassandra}}
       objectStore: {use: binding, title: Object store, description: The binding Secret of an object store., form: {accepts: s3}}
   connectors:
     type: object
@@ -121,7 +121,7 @@ properties:
     properties:
       source:
         type: string
-        title: Where the connectors come from
+        title: Connector source
         description: "The official image has none. download: from the repository below at each start, checked by their digests. image: the image has them."
         enum: [download, image]
         form: {group: Advanced}
@@ -134,12 +134,12 @@ properties:
         form: {group: Advanced, showIf: {path: connectors.source, equals: download}}
   history:
     type: object
-    title: History
+    title: Clone depth
     properties:
       folder:
         type: string
-        title: Folder of the history
-        description: "In the bound object store: spark-events/NAME shows the run in the history server of the Spark called NAME. Empty: no log of what ran."
+        title: Event log folder
+        description: "In the bound object store: spark-events/NAME shows the run in the history server of the Spark service NAME. Empty: no event log."
         pattern: ^$|^[A-Za-z0-9][A-Za-z0-9._/-]*$
         words: a folder of the bucket, such as spark-events/reports
         form: {group: Monitoring}
@@ -149,7 +149,7 @@ properties:
     properties:
       extra:
         use: settings
-        description: "Settings of Spark, one a line as name: value."
+        description: "Settings of Spark, one per line as name: value."
         propertyNames: {pattern: "^spark\\.[A-Za-z][A-Za-z0-9._-]*$", words: "the name of a setting of Spark, such as spark.sql.shuffle.partitions"}
   metrics: {use: metrics}
   networkPolicy:
@@ -164,11 +164,11 @@ properties:
   image:
     use: image
     properties:
-      tag: {description: "Empty: the version. Otherwise it begins with the version, such as 4.1.4-mine."}
+      tag: {description: "Empty: the server version. Otherwise it must begin with that version, such as 4.1.4-mine."}
   nodeSelector: {use: nodeSelector}
   tolerations: {use: tolerations}
   terminationGracePeriodSeconds:
     use: terminationGracePeriodSeconds
-    description: Seconds that the driver gets to send its executors home.
+    description: Seconds the driver gets to shut down its executors.
   fullnameOverride: {use: fullnameOverride}
   global: {use: global}

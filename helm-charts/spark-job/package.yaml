@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Spark job
-summary: One run of a Spark program, with executors that come for it and go with it.
+summary: One run of a Spark program, with executors that exist only for that run.
 category: compute
 keywords: [spark, job, batch, etl, python, pyspark, analytics, big data]
 license: Apache-2.0
@@ -15,8 +15,8 @@ plans:
   - {name: large, title: Large, summary: "Ten executors, each with eight cores and 32 GiB of memory.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0"}
 creates:
-  - 1 Job, whose pod is the driver and makes the pods of the executors
-  - 1 ServiceAccount, 1 Role and 1 RoleBinding, with which the driver may make and remove pods in its namespace
+  - 1 Job, whose pod is the driver and creates the executor pods
+  - 1 ServiceAccount, 1 Role and 1 RoleBinding, which let the driver create and delete pods in its namespace
   - 1 ConfigMap and 1 NetworkPolicy
 guards:
   - path: fullnameOverride
@@ -39,7 +39,7 @@ fullname: "{release}"
 credentials: []
 endpoints: []
 snippets:
-  - {id: log, title: What it printed, language: shell, text: "kubectl -n {namespace} logs -f -l app.kubernetes.io/instance={service},app.kubernetes.io/component=driver"}
+  - {id: log, title: Driver output, language: shell, text: "kubectl -n {namespace} logs -f -l app.kubernetes.io/instance={service},app.kubernetes.io/component=driver"}
   - id: kafka
     title: Read from a bound Kafka
     language: python
@@ -58,4 +58,4 @@ snippets:
       bucket = spark.conf.get("spark.bindings.object-store.bucket")
       frame.write.mode("overwrite").parquet(f"s3a://{bucket}/NAME")
 notes: >-
-  To run the program once more, change the number of the run. Every other change runs it once more too.
+  To run the program again, change the run number. Any other change also runs it again.

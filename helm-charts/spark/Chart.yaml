@@ -1,8 +1,8 @@
 apiVersion: v2
 name: spark
-description: Apache Spark with a master, workers that follow the load, Spark Connect for clients and a history of what ran.
+description: Apache Spark with a master, autoscaling workers, Spark Connect for clients and a history server.
 type: application
-version: 1.2.3
+version: 1.2.4
 appVersion: "4.1.4"
 kubeVersion: ">=1.29.0-0"
 dependencies:

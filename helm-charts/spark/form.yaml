@@ -4,7 +4,7 @@ properties:
     use: version
     description: Of master, workers and Spark Connect. All of them change together; sessions of Spark Connect end.
     pattern: ^4\.[01]\.[0-9]{1,2}$
-    words: a version that this chart knows, such as 4.1.4
+    words: a version that this chart supports, such as 4.1.4
     examples: ["4.1.4", "4.0.5"]
   auth:
     type: object
@@ -13,13 +13,13 @@ properties:
       token:
         use: password
         title: Token
-        description: Of the clients of Spark Connect. Generated when it is empty. 16 to 128 letters, digits, - and _.
+        description: Of the clients of Spark Connect. Generated if empty. 16 to 128 letters, digits, - and _.
         pattern: ^$|^[A-Za-z0-9_-]{16,128}$
         words: 16 to 128 letters, digits, hyphens and underscores
       secret:
         use: password
-        title: Secret between the parts
-        description: Of master, workers and applications. Generated when it is empty. 16 to 128 letters, digits, - and _.
+        title: Shared secret
+        description: Of master, workers and applications. Generated if empty. 16 to 128 letters, digits, - and _.
         pattern: ^$|^[A-Za-z0-9_-]{16,128}$
         words: 16 to 128 letters, digits, hyphens and underscores
         form: {level: advanced}
@@ -37,26 +37,26 @@ properties:
         form: {group: Basics, showIf: {path: workers.autoscaling.enabled, equals: false}}
       autoscaling:
         use: autoscaling
-        title: Workers by load
+        title: Autoscaling
         properties:
-          minimum: {title: Workers at least, description: So many are kept when there is nothing to compute., form: {showIf: {path: workers.autoscaling.enabled, equals: true}}}
-          maximum: {title: Workers at most, description: "Never more than this, however much there is to compute.", form: {showIf: {path: workers.autoscaling.enabled, equals: true}}}
-          enabled: {title: Workers by load, description: "More workers while their CPU is in use, fewer when it is not."}
+          minimum: {title: Minimum workers, description: The number of workers kept when idle., form: {showIf: {path: workers.autoscaling.enabled, equals: true}}}
+          maximum: {title: Maximum workers, description: "The upper limit of workers under any load.", form: {showIf: {path: workers.autoscaling.enabled, equals: true}}}
+          enabled: {title: Autoscaling, description: "Adds workers when their CPU utilization is high and removes them when it is low."}
           cpuPercent: {form: {showIf: {path: workers.autoscaling.enabled, equals: true}}}
       cores:
         type: integer
-        title: Cores of a worker
-        description: Tasks that run on it at once. More than the CPU kept free is possible where tasks wait a lot.
+        title: Worker cores
+        description: The number of tasks it runs concurrently. May exceed the CPU request if tasks mostly wait.
         minimum: 1
         maximum: 64
         form: {group: Size}
       resources:
         use: resources
-        title: Size of a worker
+        title: Worker resources
         properties:
-          cpu: {title: CPU of a worker, description: Cores that are kept free for each worker.}
-          memory: {title: Memory of a worker, description: "Kept free for each worker, and the limit. At least 1Gi: about two thirds are the heap of the executor."}
-          cpuLimit: {title: CPU limit of a worker, description: "More than this is never used. Empty: whatever the node has free."}
+          cpu: {title: Worker CPU, description: "CPU request of each worker, in cores."}
+          memory: {title: Worker memory, description: "Request and limit of each worker. At least 1Gi: about two thirds are the heap of the executor."}
+          cpuLimit: {title: Worker CPU limit, description: "The most CPU that may be used. Empty: whatever the node has free."}
       scratch:
         type: string
         title: Scratch space
@@ -74,77 +74,77 @@ properties:
         properties:
           minimum:
             type: integer
-            title: Executors at least
-            description: Are kept for Spark Connect when nobody asks anything, so that the next answer comes at once.
+            title: Minimum executors
+            description: Kept while Spark Connect is idle, so that the next query starts at once.
             minimum: 0
             maximum: 100
             form: {group: Size, level: advanced}
           maximum:
             type: integer
-            title: Executors at most
-            description: Spark Connect takes no more workers than this.
+            title: Maximum executors
+            description: Spark Connect uses at most this many workers.
             minimum: 1
             maximum: 100
             form: {group: Size, level: advanced}
       resources:
         use: resources
-        title: Size of Spark Connect
+        title: Spark Connect resources
         properties:
-          cpu: {title: CPU of Spark Connect, description: Cores that are kept free.}
-          memory: {title: Memory of Spark Connect, description: "Kept free, and the limit. At least 1Gi. What clients collect must fit in."}
-          cpuLimit: {title: CPU limit of Spark Connect, description: "More than this is never used. Empty: whatever the node has free."}
+          cpu: {title: Spark Connect CPU, description: "CPU request, in cores."}
+          memory: {title: Spark Connect memory, description: "Request and limit. At least 1Gi. Results that clients collect must fit in it."}
+          cpuLimit: {title: Spark Connect CPU limit, description: "The most CPU that may be used. Empty: whatever the node has free."}
   master:
     type: object
     title: Master
     properties:
       resources:
         use: resources
-        title: Size of the master
+        title: Master resources
         properties:
-          cpu: {title: CPU of the master, description: Cores that are kept free., form: {level: advanced}}
-          memory: {title: Memory of the master, description: "Kept free, and the limit. At least 384Mi.", form: {level: advanced}}
-          cpuLimit: {title: CPU limit of the master, description: "More than this is never used. Empty: whatever the node has free."}
+          cpu: {title: Master CPU, description: "CPU request, in cores.", form: {level: advanced}}
+          memory: {title: Master memory, description: "Request and limit. At least 384Mi.", form: {level: advanced}}
+          cpuLimit: {title: Master CPU limit, description: "The most CPU that may be used. Empty: whatever the node has free."}
       persistence:
         use: persistence
-        title: Storage of the master
+        title: Master storage
         properties:
-          size: {title: Volume of the master, description: "Holds which workers and applications there are. It can grow later, if the storage class allows it; it never shrinks."}
+          size: {title: Master volume size, description: "Stores the state of workers and applications. It can be expanded later if the storage class allows it; it cannot shrink."}
   history:
     type: object
-    title: History
+    title: Clone depth
     properties:
       enabled:
         type: boolean
-        title: Keep a history
-        description: What ran, also after it has ended. Needs a bound object store or a claim.
+        title: History server
+        description: Shows applications, including finished ones. Needs a bound object store or a claim.
         form: {group: Monitoring}
       claim:
         type: string
-        title: Claim for the history
+        title: Event log claim
         description: "A PersistentVolumeClaim in the same namespace that several pods may mount. Empty: the bound object store."
         pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
-        words: "the name of an object of Kubernetes: small letters, digits, hyphens and dots, such as my-object"
+        words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
         form: {group: Monitoring, level: advanced, showIf: {path: history.enabled, equals: true}}
       days:
         type: integer
-        title: Keep it for
+        title: Retention
         description: Older logs are removed.
         minimum: 1
         maximum: 3650
         form: {group: Monitoring, unit: days, showIf: {path: history.enabled, equals: true}}
       resources:
         use: resources
-        title: Size of the history server
+        title: History server resources
         properties:
-          cpu: {title: CPU of the history server, form: {level: advanced, showIf: {path: history.enabled, equals: true}}}
-          memory: {title: Memory of the history server, description: "Kept free, and the limit. At least 512Mi.", form: {level: advanced, showIf: {path: history.enabled, equals: true}}}
-          cpuLimit: {title: CPU limit of the history server, form: {showIf: {path: history.enabled, equals: true}}}
+          cpu: {title: History server CPU, form: {level: advanced, showIf: {path: history.enabled, equals: true}}}
+          memory: {title: History server memory, description: "Request and limit. At least 512Mi.", form: {level: advanced, showIf: {path: history.enabled, equals: true}}}
+          cpuLimit: {title: History server CPU limit, form: {showIf: {path: history.enabled, equals: true}}}
   bindings:
     type: object
     title: Bound services
     properties:
-      kafka: {use: binding, title: Kafka, description: The binding Secret of a Kafka., form: {accepts: kafka}}
-      cassandra: {use: binding, title: Cassandra, description: The binding Secret of a Cassandra., form: {accepts: cassandra}}
+      kafka: {use: binding, title: Kafka, description: The binding Secret of a Kafka service., form: {accepts: kafka}}
+      cassandra: {use: binding, title: Cassandra, description: The binding Secret of a Cassandra service., form: {accepts: cassandra}}
       objectStore: {use: binding, title: Object store, description: The binding Secret of an object store., form: {accepts: s3}}
   connectors:
     type: object
@@ -152,7 +152,7 @@ properties:
     properties:
       source:
         type: string
-        title: Where the connectors come from
+        title: Connector source
         description: "The official image has none. download: from the repository below at each start, checked by their digests. image: the image has them."
         enum: [download, image]
         form: {group: Advanced}
@@ -169,26 +169,26 @@ properties:
     properties:
       extra:
         use: settings
-        description: "Settings of Spark Connect and its executors, one a line as name: value."
+        description: "Settings of Spark Connect and its executors, one per line as name: value."
         propertyNames: {pattern: "^spark\\.[A-Za-z][A-Za-z0-9._-]*$", words: "the name of a setting of Spark, such as spark.sql.shuffle.partitions"}
   service: {use: service}
   ingress:
     use: ingress
     properties:
-      enabled: {title: Pages reachable by a name, description: "Those of the master, through the cluster's ingress controller. They ask for no password."}
-      host: {description: Such as spark.example.org. It must lead to the ingress controller.}
+      enabled: {title: Ingress for the web UI, description: "Exposes the master's web UI through the cluster's ingress controller. It requires no password."}
+      host: {description: Such as spark.example.org. It must resolve to the ingress controller.}
       path: null
   metrics: {use: metrics}
   networkPolicy: {use: networkPolicy}
   image:
     use: image
     properties:
-      tag: {description: "Empty: the version. Otherwise it begins with the version, such as 4.1.4-mine."}
+      tag: {description: "Empty: the server version. Otherwise it must begin with that version, such as 4.1.4-mine."}
   nodeSelector: {use: nodeSelector}
   tolerations: {use: tolerations}
   terminationGracePeriodSeconds:
     use: terminationGracePeriodSeconds
-    description: Seconds that a worker gets to hand over its work.
+    description: Seconds a worker gets to decommission.
   clusterDomain: {use: clusterDomain}
   fullnameOverride: {use: fullnameOverride}
   global: {use: global}

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Apache Spark
-summary: Computes over large data on as many workers as it needs, asked through Spark Connect.
+summary: Processes large data sets on as many workers as needed, accessed through Spark Connect.
 category: compute
 keywords: [spark, sql, analytics, etl, dataframes, streaming, python, pyspark, big data, batch, data lake]
 license: Apache-2.0
@@ -12,13 +12,13 @@ maintainer: Anywhere
 plans:
   - {name: small, title: Small, summary: "One worker with two cores and 1.5 GiB of memory, and 1.5 GiB for the rest. For development.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Three workers, each with two cores and 6 GiB of memory. Survives the loss of one.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "Three to ten workers by load, each with eight cores and 32 GiB of memory.", values: plans/large.yaml}
+  - {name: large, title: Large, summary: "Autoscales from three to ten workers, each with eight cores and 32 GiB of memory.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
-  - 1 StatefulSet with the master and its volume, which stays when the service is uninstalled
-  - 2 Deployments, one with the workers and one with Spark Connect, and 1 more with the history server when it is wanted
-  - 4 Services, one for Spark Connect and one for its pages, and 1 more for the history server
-  - 2 Secrets, one with the secrets between the parts and one for applications to bind to
+  - 1 StatefulSet with the master and its volume, which is kept when the service is uninstalled
+  - 2 Deployments, one with the workers and one with Spark Connect, and 1 more with the history server if enabled
+  - 4 Services, one for Spark Connect and one for its web UI, and 1 more for the history server
+  - 2 Secrets, one with the internal secrets and one for applications to bind to
   - 1 ConfigMap, 2 PodDisruptionBudgets and 1 NetworkPolicy
 scaling:
   - component: worker
@@ -48,11 +48,11 @@ nodes:
 guards:
   - path: serverVersion
     rule: no-downgrade
-    reason: Checkpoints of streams and logs that a later Spark has written may not be read by an earlier one.
+    reason: Streaming checkpoints and logs written by a later Spark may not be readable by an earlier one.
     way: Stay with this version, or install the earlier one under another name.
   - path: serverVersion
     rule: no-skip-major
-    reason: Programs are made for one major version and run with the next at most.
+    reason: Programs are built for one major version and run on the next at most.
     way: Upgrade to each major version in turn.
   - path: master.persistence.size
     rule: no-decrease
@@ -60,22 +60,22 @@ guards:
     way: Leave the size as it is, or install under another name.
   - path: master.persistence.storageClass
     rule: no-change
-    reason: A volume stays in the storage class in which it was made.
+    reason: The storage class of an existing volume cannot be changed.
     way: Install with the other storage class under another name.
   - path: fullnameOverride
     rule: no-change
-    reason: Under another name the master would not find what it knows.
+    reason: Under another name the master would not find its state.
     way: Install under the other name.
   - path: clusterDomain
     rule: no-change
-    reason: Clients know Spark Connect under its present address.
+    reason: Clients know Spark Connect by its current address.
     way: Install again with the other domain.
 upgrades:
   - path: serverVersion
     from: ">=4.0.0"
     to: ">=4.0.0"
     how: restart
-    reason: Master, workers and Spark Connect must be of one series. They change together, and what runs is interrupted for about a minute.
+    reason: Master, workers and Spark Connect must be of the same release series. They are upgraded together, which interrupts running jobs for about a minute.
     way: Upgrade when no long job runs. Sessions of Spark Connect end; clients open new ones.
 volumes:
   - {path: master.persistence.size, template: data}
@@ -102,7 +102,7 @@ endpoints:
   - {name: pages of the history, service: "{fullname}-history", port: 18080, scope: inside, protocol: http}
 pages:
   - {name: spark, title: Spark, endpoint: pages of the master}
-  - {name: history, title: History, endpoint: pages of the history, showIf: {path: history.enabled, equals: true}}
+  - {name: history, title: Clone depth, endpoint: pages of the history, showIf: {path: history.enabled, equals: true}}
 domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotations: ingress.annotations, gateway: ingress.gateway, signIn: none}
 snippets:
   - id: python
@@ -139,5 +139,5 @@ snippets:
         - name: SPARK_REMOTE
           valueFrom: {secretKeyRef: {name: "{service}-binding", key: uri}}
 notes: >-
-  The token is sent as it is: let clients outside the cluster come through a tunnel. Functions written in Python run on the
-  workers and need a client with the Python of the image; everything else does not.
+  The token is sent unencrypted: use a tunnel for clients outside the cluster. Python functions run on the workers and need a client
+  with the image's Python version; everything else does not.

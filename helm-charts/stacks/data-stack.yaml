@@ -1,7 +1,7 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: data-stack
-version: 1.0.1
+version: 1.0.2
 title: Data stack
 summary: Kafka, Cassandra, an object store and Spark, with Spark bound to the other three.
 category: compute
@@ -9,7 +9,7 @@ keywords: [kafka, cassandra, spark, s3, etl, analytics, streams, big data, pipel
 license: Apache-2.0
 maintainer: Anywhere
 readme: |
-  Everything a pipeline needs: events come in through Kafka, Spark works on them, and what it finds goes to Cassandra for
+  Everything a pipeline needs: events come in through Kafka, Spark processes them, and the results go to Cassandra for
   quick look-ups or to the object store for later.
 
   ## What is bound
@@ -19,7 +19,7 @@ readme: |
 
   ## What it is not
 
-  Each member is a service of its own: it has its own page, is scaled and upgraded by itself, and stays when another one
+  Each member is a separate service: it has its own page, is scaled and upgraded independently, and keeps running when another one
   fails. The stack installs them together and uninstalls them together.
 plans:
   - {name: small, title: Small, summary: One server of each. For trying out and for development., recommended: true}

@@ -1,7 +1,7 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: notebook-stack
-version: 1.0.1
+version: 1.0.2
 title: Notebook stack
 summary: Notebooks with Spark behind them and an object store for the data.
 category: machine-learning
@@ -9,17 +9,17 @@ keywords: [jupyter, spark, s3, notebook, python, pyspark, analytics, data scienc
 license: Apache-2.0
 maintainer: Anywhere
 readme: |
-  A place to look into data: open a notebook, use Spark from it, and keep data and results in the object store.
+  An environment for exploring data: open a notebook, use Spark from it, and keep data and results in the object store.
 
   ## What is bound
 
   Spark is bound to the object store, and the notebook to both: a new notebook finds the address of Spark and the
-  credentials of the object store in its environment. Its image brings the Spark client, so a first cell needs no more than
+  credentials of the object store in its environment. Its image includes the Spark client, so a first cell needs no more than
   `SparkSession.builder.getOrCreate()`.
 
   ## What it is not
 
-  Each member is a service of its own: it has its own page, is scaled and upgraded by itself, and stays when another one
+  Each member is a separate service: it has its own page, is scaled and upgraded independently, and keeps running when another one
   fails. The stack installs them together and uninstalls them together.
 plans:
   - {name: small, title: Small, summary: One of each. For one person., recommended: true}

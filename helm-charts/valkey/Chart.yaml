@@ -1,8 +1,8 @@
 apiVersion: v2
 name: valkey
-description: Valkey, the in-memory store that speaks the protocol of Redis, as one server that keeps its data, or as a primary with replicas and sentinels.
+description: Valkey, the Redis-compatible in-memory store, as one persistent server, or as a primary with replicas and sentinels.
 type: application
-version: 1.2.3
+version: 1.2.4
 appVersion: "9.1.2"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Valkey
-summary: A very fast store of keys and values in memory that speaks the protocol of Redis, as one server, with replicas, or as a cluster.
+summary: A fast, Redis-compatible in-memory key-value store, as one server, with replicas, or as a cluster.
 category: caches
 keywords: [cache, redis, key-value, key value, kv, nosql, queue, message broker, pubsub, session, sentinel, high availability, cluster, sharding]
 license: BSD-3-Clause
@@ -13,15 +13,15 @@ plans:
   - {name: small, title: Small, summary: "One server: a twentieth of a core, 128 MiB of memory, 1 GiB of disk. A cache or queue for a small application.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "A primary and two replicas, each half a core, 2 GiB of memory, 8 GiB of disk. Survives the loss of one server.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "A primary and two replicas, each 2 cores, 16 GiB of memory, 64 GiB of disk. Survives the loss of one server.", values: plans/large.yaml}
-  - {name: cluster, title: Cluster, summary: "Three primaries that share the keys, each with a replica: six servers, each a core, 4 GiB of memory, 16 GiB of disk. For clients that speak the cluster's protocol.", values: plans/cluster.yaml}
+  - {name: cluster, title: Cluster, summary: "Three primaries that share the keys, each with a replica: six servers, each a core, 4 GiB of memory, 16 GiB of disk. For clients that support the cluster protocol.", values: plans/cluster.yaml}
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
-  - 1 StatefulSet with a pod for each server; with three servers and more, each pod has a sentinel too; in a cluster, a small watcher
-  - 1 volume for each server, which stays when the service is uninstalled
-  - 2 Services, one for clients and one that names the pods; with three servers and more also one for reads and one for the sentinels
-  - 2 Secrets, one with the passwords and one for applications to bind to, and one more for each further user
-  - With three servers and more that are no cluster, 1 Deployment with two proxies, which lead clients to the primary
-  - 1 ConfigMap, PodDisruptionBudgets, NetworkPolicies and, with further users or three servers, 1 Job that tells the servers who the users are; for a cluster one more, which gives out the first slots
+  - 1 StatefulSet with a pod for each server; with three or more servers, each pod has a sentinel too; in a cluster, a small watcher
+  - 1 volume for each server, which is kept when the service is uninstalled
+  - 2 Services, one for clients and a headless one; with three or more servers also one for reads and one for the sentinels
+  - 2 Secrets, one with the passwords and one for applications to bind to, and one more for each additional user
+  - With three or more servers outside cluster mode, 1 Deployment with two proxies that route clients to the primary
+  - 1 ConfigMap, PodDisruptionBudgets, NetworkPolicies and, with additional users or three servers, 1 Job that applies the users; for a cluster, one more that assigns the initial slots
 nodes:
   - component: server
     title: Server
@@ -42,12 +42,12 @@ scaling:
     confirm: scaleIn.confirmed
     deleteClaims: true
     beforeIn:
-      - {title: "Let {pod} hand over", pods: leaving, container: valkey, command: [sh, /settings/node.sh, leave], timeoutSeconds: 180}
-      - {title: Look whether the primary stays, pods: one, container: valkey, command: [sh, /settings/node.sh, stays, "{leaving}"], timeoutSeconds: 60}
+      - {title: "Fail over from {pod}", pods: leaving, container: valkey, command: [sh, /settings/node.sh, leave], timeoutSeconds: 180}
+      - {title: Check that the primary is not being removed, pods: one, container: valkey, command: [sh, /settings/node.sh, stays, "{leaving}"], timeoutSeconds: 60}
     afterIn:
-      - {title: "Let the sentinel of {pod} forget those that left", pods: each, container: valkey, command: [sh, /settings/node.sh, settle, "{replicas}"], timeoutSeconds: 300}
+      - {title: "Remove departed servers from the sentinel of {pod}", pods: each, container: valkey, command: [sh, /settings/node.sh, settle, "{replicas}"], timeoutSeconds: 300}
     afterOut:
-      - {title: "Tell the sentinel of {pod} how many there are", pods: each, container: valkey, command: [sh, /settings/node.sh, settle, "{replicas}"], timeoutSeconds: 300}
+      - {title: "Update the sentinel quorum on {pod}", pods: each, container: valkey, command: [sh, /settings/node.sh, settle, "{replicas}"], timeoutSeconds: 300}
   - component: server
     title: Servers
     when: {path: cluster.enabled, equals: true}
@@ -61,9 +61,9 @@ scaling:
     beforeIn:
       - {title: "Move all keys to {replicas} servers", pods: one, container: valkey, command: [sh, /settings/cluster.sh, leave, "{replicas}"], timeoutSeconds: 3600}
     afterIn:
-      - {title: Forget the servers that left, pods: one, container: valkey, command: [sh, /settings/cluster.sh, forget, "{replicas}"], timeoutSeconds: 120}
+      - {title: Forget the removed servers, pods: one, container: valkey, command: [sh, /settings/cluster.sh, forget, "{replicas}"], timeoutSeconds: 120}
     afterOut:
-      - {title: "Share out the keys among {replicas} servers", pods: one, container: valkey, command: [sh, /settings/cluster.sh, arrange, "{replicas}"], timeoutSeconds: 3600}
+      - {title: "Rebalance keys across {replicas} servers", pods: one, container: valkey, command: [sh, /settings/cluster.sh, arrange, "{replicas}"], timeoutSeconds: 3600}
 guards:
   - path: serverVersion
     rule: no-downgrade
@@ -71,19 +71,19 @@ guards:
     way: Install the earlier version under another name and copy the keys.
   - path: serverVersion
     rule: no-skip-major
-    reason: While servers restart one by one, two versions work together. That is tried from one major version to the next.
+    reason: During a rolling restart two versions run together. This is tested from one major version to the next.
     way: Upgrade to each major version in turn.
   - path: cluster.enabled
     rule: no-change
-    reason: In a cluster the keys lie on the servers in another way.
+    reason: A cluster distributes keys across the servers differently.
     way: Install the other kind under another name and copy the keys.
   - path: cluster.copies
     rule: no-change
-    reason: The servers were shared out among the shards for it.
+    reason: The servers were assigned to shards based on this number.
     way: Install with the other number under another name and copy the keys.
   - path: auth.internalPassword
     rule: no-change
-    reason: The servers that run know no other.
+    reason: The running servers know only the current one.
     way: Leave it as it is.
   - path: persistence.size
     rule: no-decrease
@@ -91,7 +91,7 @@ guards:
     way: Install with a smaller volume under another name and copy the keys.
   - path: persistence.storageClass
     rule: no-change
-    reason: A volume stays in the storage class in which it was made.
+    reason: The storage class of an existing volume cannot be changed.
     way: Install with the other storage class under another name and copy the keys.
   - path: fullnameOverride
     rule: no-change
@@ -99,50 +99,50 @@ guards:
     way: Install under the other name and copy the keys.
   - path: clusterDomain
     rule: no-change
-    reason: Clients know the servers under their present addresses.
+    reason: Clients know the servers by their current addresses.
     way: Install again with the other domain and copy the keys.
 upgrades:
   - path: serverVersion
     from: ">=8.1.0 <10.0.0"
     to: ">=8.1.0 <10.0.0"
     how: rolling
-    reason: Servers restart one by one, and a primary hands over before it stops. One server alone is unavailable for some seconds.
+    reason: Servers restart one at a time, and a primary fails over before it stops. A single server is unavailable for a few seconds.
 procedures:
   - name: switch-over
     title: Change the primary
-    summary: Another server becomes the primary, in a cluster another one in each shard. Writes wait for some seconds and none is lost.
+    summary: Promotes another server to primary; in a cluster, one in each shard. Writes pause for a few seconds and none is lost.
     showIf: {path: replicas, above: 1}
     steps:
-      - {title: Hand over to a replica, pods: one, component: server, container: valkey, command: [sh, /settings/node.sh, switch], timeoutSeconds: 120}
+      - {title: Fail over to a replica, pods: one, component: server, container: valkey, command: [sh, /settings/node.sh, switch], timeoutSeconds: 120}
   - name: rebalance
-    title: Share out the keys evenly
-    summary: Gives every primary as many slots and its replicas, and moves keys for it. Reads and writes go on.
+    title: Rebalance the keys
+    summary: Gives every primary an equal share of slots and its replicas, moving keys as needed. Reads and writes continue.
     showIf: {path: cluster.enabled, equals: true}
     steps:
-      - {title: Share out the keys, pods: one, component: server, container: valkey, command: [sh, /settings/cluster.sh, arrange], timeoutSeconds: 3600}
+      - {title: Rebalance the slots, pods: one, component: server, container: valkey, command: [sh, /settings/cluster.sh, arrange], timeoutSeconds: 3600}
   - name: backup
     title: Write a snapshot
-    summary: Keeps all keys as they are now, on the volume of each server, in place of the snapshot before. It helps against mistakes; against the loss of a disk once it is copied elsewhere.
+    summary: Saves all current keys on each server's volume, replacing the previous snapshot. It protects against mistakes, and against the loss of a disk once it is copied elsewhere.
     steps:
       - {title: "Write the keys of {pod} to snapshot.rdb", pods: each, component: server, container: valkey, command: [sh, /settings/node.sh, backup], timeoutSeconds: 3600}
   - name: restore
-    title: Read the snapshot again
-    summary: Brings back the keys of the latest snapshot, with the times at which they expire. Keys that the snapshot does not have stay as they are.
-    danger: A key that was changed since the snapshot gets its former value, and one that was deleted comes back.
+    title: Restore the snapshot
+    summary: Restores the keys of the latest snapshot with their expiry times. Keys that are not in the snapshot are unchanged.
+    danger: Keys changed since the snapshot get their previous values, and deleted keys are restored.
     showIf: {path: cluster.enabled, equals: false}
     steps:
-      - {title: Write the kept keys, pods: one, component: server, container: valkey, command: [sh, /settings/restore.sh], timeoutSeconds: 86400}
+      - {title: Restore the saved keys, pods: one, component: server, container: valkey, command: [sh, /settings/restore.sh], timeoutSeconds: 86400}
   - name: restore
-    title: Read the snapshots again
-    summary: Brings back the keys of the latest snapshot of each server, wherever their slots are now. Keys that the snapshots do not have stay as they are.
-    danger: A key that was changed since the snapshot gets its former value, and one that was deleted comes back.
+    title: Restore the snapshots
+    summary: Restores the keys of each server's latest snapshot, wherever their slots are now. Keys that are not in the snapshots are unchanged.
+    danger: Keys changed since the snapshot get their previous values, and deleted keys are restored.
     showIf: {path: cluster.enabled, equals: true}
     steps:
-      - {title: "Write the keys that {pod} keeps", pods: each, component: server, container: valkey, command: [sh, /settings/restore.sh], timeoutSeconds: 86400}
+      - {title: "Restore the keys saved on {pod}", pods: each, component: server, container: valkey, command: [sh, /settings/restore.sh], timeoutSeconds: 86400}
 consoles:
   - name: valkey-cli
     title: valkey-cli
-    summary: Commands on the primary, as the user of the applications.
+    summary: Commands on the primary, as the application user.
     container: valkey
     command:
       - sh
@@ -205,7 +205,7 @@ snippets:
       password = open("{password_file}").read().strip()
       store = RedisCluster(host="{host}", port={port}, username="{username}", password=password)
   - id: sentinel
-    title: Python, by the sentinels
+    title: Python with Sentinel
     language: python
     when: {path: cluster.enabled, equals: false}
     text: |
@@ -230,5 +230,5 @@ snippets:
       volumes:
         - {name: valkey, secret: {secretName: "{service}-binding"}}
 notes: >-
-  With the default settings, the writes of the last second may be lost when all servers lose power at once. A replica gets each write a
-  moment after it is acknowledged: an application that must not lose one at the loss of the primary says WAIT 1 after it.
+  With the default settings, the writes of the last second may be lost if all servers lose power at once. Replication is
+  asynchronous: an application that must not lose a write when the primary fails should follow it with WAIT 1.

@@ -1,6 +1,6 @@
 {{- if .Values.networkPolicy.enabled }}
 # Only events and gate are reached from outside of the release; web answers events alone. Where the portal may connect to is open:
-# it talks to the API servers of the registered clusters.
+# it talks to the API servers of the connected clusters.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

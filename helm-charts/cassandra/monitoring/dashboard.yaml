@@ -4,34 +4,34 @@ panels:
     unit: perSecond
     queries:
       - {label: "{{request}}", expression: 'sum by (request) (rate(cassandra_requests_total{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
-  - title: Answers, 99 of 100 within
+  - title: Latency, 99th percentile
     kind: line
     unit: seconds
-    help: From the request to the answer, in the server that the client asked.
+    help: From request to response, measured on the coordinator.
     queries:
       - {label: "{{request}}", expression: 'max by (request) (cassandra_request_p99_microseconds{namespace="$namespace", pod=~"$release-[0-9]+"}) / 1000000'}
-  - title: Servers that are down
+  - title: Servers down
     kind: stat
     unit: count
     queries:
       - {label: down, expression: 'max(cassandra_nodes_down{namespace="$namespace", pod=~"$release-[0-9]+"})'}
-  - title: Refused or too late
+  - title: Unavailable or timed out
     kind: line
     unit: perSecond
     queries:
-      - {label: refused, expression: 'sum(rate(cassandra_requests_unavailables_total{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
-      - {label: too late, expression: 'sum(rate(cassandra_requests_timeouts_total{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
+      - {label: unavailable, expression: 'sum(rate(cassandra_requests_unavailables_total{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
+      - {label: timed out, expression: 'sum(rate(cassandra_requests_timeouts_total{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
   - title: Data
     kind: area
     unit: bytes
     queries:
       - {label: "{{pod}}", expression: 'cassandra_load_bytes{namespace="$namespace", pod=~"$release-[0-9]+"}'}
-  - title: Compactions to do
+  - title: Pending compactions
     kind: line
     unit: count
     queries:
       - {label: "{{pod}}", expression: 'cassandra_compactions_pending{namespace="$namespace", pod=~"$release-[0-9]+"}'}
-  - title: Connections of clients
+  - title: Client connections
     kind: line
     unit: count
     queries:

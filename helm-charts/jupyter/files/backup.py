@@ -1,6 +1,6 @@
-"""Keeps the home folder in the bound object store: `store` adds a copy, `list` names them, `restore` brings one back.
+"""Back up the home folder to the bound object store: `store` adds a backup, `list` lists them, `restore` unpacks one.
 
-A copy is a .tar.gz file that is sent as it is made, in parts.
+A backup is a .tar.gz file that is streamed as a multipart upload.
 """
 
 import contextlib
@@ -36,7 +36,7 @@ ABANDONED = timedelta(days=1)
 
 
 class BackupRefused(Exception):
-    """What no further try mends."""
+    """An error that retrying cannot fix."""
 
 
 def ask(verb: str, key: str = "", query: dict[str, str] | None = None, body: bytes = b"") -> tuple[dict, bytes]:
@@ -56,7 +56,7 @@ def ask(verb: str, key: str = "", query: dict[str, str] | None = None, body: byt
 
 
 def reason(error: urllib.error.HTTPError) -> str:
-    """Return the store's own word for what went wrong, such as RequestTimeTooSkewed; else that of HTTP."""
+    """Return the store's error code, such as RequestTimeTooSkewed, or else the HTTP reason."""
     with contextlib.suppress(*FAILURES):
         found = re.search(rb"<Code>(\w+)</Code>", error.read())
         if found:
@@ -73,7 +73,7 @@ def tree(body: bytes) -> list[tuple[str, str]]:
 
 
 def copies(folder: str) -> list[str]:
-    """Return the keys of the copies in a folder, the oldest first. Other files of the folder are none."""
+    """Return the keys of the backups in a folder, oldest first. Other files are ignored."""
     found, query = [], {"list-type": "2", "prefix": f"{folder}/"}
     while True:
         page = tree(ask("GET", "", query)[1])
@@ -85,12 +85,12 @@ def copies(folder: str) -> list[str]:
 
 
 def is_copy(folder: str, key: str) -> bool:
-    """Whether a key is that of a copy in this very folder."""
+    """Return whether a key is that of a backup directly in this folder."""
     return bool(re.fullmatch(rf"{re.escape(folder)}/{STAMP}\.tar\.gz", key))
 
 
-class Sent(io.RawIOBase):
-    """A file in the object store that is there when all of it has come, and not before."""
+class Upload(io.RawIOBase):
+    """An upload to the object store; the object appears only when it is complete."""
 
     def __init__(self, key: str) -> None:
         self.key, self.upload, self.buffer, self.tags, self.size, self.over = key, "", bytearray(), [], 0, False
@@ -107,7 +107,7 @@ class Sent(io.RawIOBase):
         return len(data)
 
     def send(self, size: int) -> None:
-        """Send the next part. When that fails, what still comes is not sent."""
+        """Upload the next part. After a failure, further data is discarded."""
         self.over = True
         if not self.upload:
             self.upload = dict(tree(ask("POST", self.key, {"uploads": ""})[1])).get("UploadId", "")
@@ -120,7 +120,7 @@ class Sent(io.RawIOBase):
         del self.buffer[:size]
 
     def finish(self) -> None:
-        """Send what is left and make the file appear."""
+        """Upload the remaining data and complete the upload."""
         if not self.upload:
             ask("PUT", self.key, body=bytes(self.buffer))
             return
@@ -143,15 +143,15 @@ class Sent(io.RawIOBase):
                 raise error from None
 
     def forget(self) -> None:
-        """Have the store delete the parts that have come; what is still written goes nowhere."""
+        """Abort the upload and delete its parts; further writes are discarded."""
         self.over = True
         if self.upload:
             with contextlib.suppress(BackupRefused):
                 ask("DELETE", self.key, {"uploadId": self.upload})
 
 
-class Steady:
-    """A file as long as it was when it was looked at, whatever becomes of it while it is read."""
+class FixedSizeReader:
+    """A reader that returns a fixed number of bytes, even if the file changes while it is read."""
 
     def __init__(self, file: io.BufferedReader, size: int) -> None:
         self.file, self.left = file, size
@@ -164,27 +164,27 @@ class Steady:
 
 
 def store() -> None:
-    """Add a copy, then delete the oldest beyond those that are kept."""
+    """Add a backup, then delete the oldest beyond the retention count."""
     folder = SETTINGS["folder"]
     tidy(folder)
-    sent, number = Sent(f"{folder}/{datetime.now(UTC):{NAME}}"), 0
+    upload, number = Upload(f"{folder}/{datetime.now(UTC):{NAME}}"), 0
     try:
-        with gzip.GzipFile("", "wb", 3, sent) as packed, tarfile.open(fileobj=packed, mode="w|") as archive:
+        with gzip.GzipFile("", "wb", 3, upload) as packed, tarfile.open(fileobj=packed, mode="w|") as archive:
             for file in walked(HOME):
                 number += add(archive, file)
-        sent.finish()
+        upload.finish()
     except BaseException:
-        sent.forget()
+        upload.forget()
         raise
-    print(f"{sent.key}: {number} files, {sent.size} bytes")
+    print(f"{upload.key}: {number} files, {upload.size} bytes")
     for old in copies(folder)[: -SETTINGS["keep"]]:
-        if old < sent.key:
+        if old < upload.key:
             ask("DELETE", old)
             print(f"{old}: deleted, the newest {SETTINGS['keep']} stay")
 
 
 def tidy(folder: str) -> None:
-    """Have the store delete the parts of copies that were never finished, if it can name them."""
+    """Abort unfinished multipart uploads, if the store can list them."""
     abandoned = f"{folder}/{datetime.now(UTC) - ABANDONED:{NAME}}"
     with contextlib.suppress(BackupRefused):
         key = ""
@@ -196,7 +196,7 @@ def tidy(folder: str) -> None:
 
 
 def walked(folder: Path) -> Iterator[Path]:
-    """Yield what lies below a folder, each folder before what is in it, but for what is left out."""
+    """Yield the paths below a folder, each folder before its content, except the excluded ones."""
     folders = [folder]
     while folders:
         folder = folders.pop()
@@ -216,12 +216,12 @@ def walked(folder: Path) -> Iterator[Path]:
 
 
 def left_out(file: Path, why: str | None) -> None:
-    """Say that something is in no copy."""
+    """Report a path that is not backed up."""
     print(f"{file.relative_to(HOME)}: left out, {why}")
 
 
 def add(archive: tarfile.TarFile, file: Path) -> int:
-    """Add a file, a folder or a link; gives 0 for one that is gone, cannot be opened, or is none of these."""
+    """Add a file, folder or link; return 0 if it is gone, cannot be opened, or is none of these."""
     with contextlib.ExitStack() as stack:
         try:
             member = archive.gettarinfo(file, arcname=str(file.relative_to(HOME)))
@@ -234,13 +234,13 @@ def add(archive: tarfile.TarFile, file: Path) -> int:
             left_out(file, error.strerror)
             return 0
         # From here on the copy counts on the file: an error is one of the copy.
-        archive.addfile(member, Steady(content, member.size) if content else None)
+        archive.addfile(member, FixedSizeReader(content, member.size) if content else None)
     archive.members.clear()  # they would fill the memory
     return 1
 
 
-class Coming(io.RawIOBase):
-    """What comes from the store, counted: a connection that is cut looks like an end."""
+class Download(io.RawIOBase):
+    """A download that counts its bytes, because a broken connection looks like the end of the file."""
 
     def __init__(self, answer: http.client.HTTPResponse) -> None:
         self.answer, self.left = answer, int(answer.headers.get("Content-Length") or 0)
@@ -257,7 +257,7 @@ class Coming(io.RawIOBase):
 
 
 def restore(which: str = "") -> None:
-    """Unpack the newest copy, or the one named, into a folder of its own; nothing that is there is touched."""
+    """Unpack the latest or the named backup into a new folder; existing files are left unchanged."""
     alone = os.open(HOME, os.O_RDONLY)
     try:
         fcntl.flock(alone, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -275,13 +275,13 @@ def restore(which: str = "") -> None:
             shutil.rmtree(old)
     try:
         with opened(signed("GET", known("bucket"), found[-1])) as answer:
-            coming, free = Coming(answer), shutil.disk_usage(HOME).free
-            if coming.left > free:
+            download, free = Download(answer), shutil.disk_usage(HOME).free
+            if download.left > free:
                 raise BackupRefused(
-                    f"the copy has {coming.left} bytes and {free} are free in the home folder: make room"
+                    f"the copy has {download.left} bytes and {free} are free in the home folder: make room"
                 )
             part.mkdir()
-            unpack(coming, part)
+            unpack(download, part)
         part.rename(target)
     except urllib.error.HTTPError as error:
         raise BackupRefused(f"the object store answers {error.code} {reason(error)}") from None
@@ -290,10 +290,10 @@ def restore(which: str = "") -> None:
     print(f"{found[-1]} is in {target}: move what you need to its place")
 
 
-def unpack(coming: Coming, part: Path) -> None:
+def unpack(download: Download, part: Path) -> None:
     """Unpack an archive to its end. Links come last, so that no file can be written through one."""
     links = []
-    with tarfile.open(fileobj=coming, mode="r|gz") as archive:
+    with tarfile.open(fileobj=download, mode="r|gz") as archive:
         while (member := archive.next()) is not None:
             archive.members.clear()
             if member.issym():
@@ -307,7 +307,7 @@ def unpack(coming: Coming, part: Path) -> None:
                 if isinstance(error, OSError) and error.errno != errno.ENAMETOOLONG:
                     raise
                 print(f"{member.name}: left out, its path is too long")
-        while coming.read(1 << 20):
+        while download.read(1 << 20):
             pass
     inside = part.resolve()
     for name, target in links:
@@ -324,7 +324,7 @@ def unpack(coming: Coming, part: Path) -> None:
 
 
 def main(verb: str = "", *more: str) -> None:
-    """Do what is asked for."""
+    """Run the requested command."""
     if not known("endpoint"):
         raise BackupRefused("no object store is bound: set bindings.objectStore")
     if verb == "store":

@@ -1,4 +1,4 @@
-"""Fills the folder of the project once, from a git repository or an archive. What is there already stays as it is."""
+"""Populate the project folder once, from a git repository or an archive. Existing content is left unchanged."""
 
 import json
 import os
@@ -18,7 +18,7 @@ SECONDS = 60
 
 
 def main() -> None:
-    """Makes the folder beside its place and moves it there when it is whole."""
+    """Build the folder in a temporary location and move it into place when it is complete."""
     target = HOME / SETTINGS["directory"]
     if target.exists() and (not target.is_dir() or any(target.iterdir())):
         print(f"{target} is there already and stays as it is")
@@ -34,7 +34,7 @@ def main() -> None:
 
 
 def clone(part: Path) -> None:
-    """Clones the repository; the login is asked for by git and stands in no argument."""
+    """Clone the repository; git prompts for the credentials, so they appear in no argument."""
     url, ref, depth = (SETTINGS["git"][key] for key in ("url", "ref", "depth"))
     answer = Path("/tmp/login.py")
     answer.write_text(
@@ -60,7 +60,7 @@ def clone(part: Path) -> None:
 
 
 def unpack(part: Path) -> None:
-    """Fetches the archive and unpacks it: no larger than was said, and nothing outside of the folder."""
+    """Download and unpack the archive, within the size limit and only inside the folder."""
     url, most = SETTINGS["archive"]["url"], SETTINGS["archive"]["maxMegabytes"] * 10**6
     packed, size = HOME / ".archive.part", 0
     try:
@@ -91,7 +91,7 @@ def unpack(part: Path) -> None:
 
 
 def fits(size: int, most: int) -> None:
-    """Ends the program when the unpacked files are too large."""
+    """Exit if the unpacked files are too large."""
     if size > 5 * most:
         sys.exit(f"unpacked, the archive is larger than {5 * most // 10**6} MB: raise source.archive.maxMegabytes")
 

@@ -10,18 +10,18 @@ panels:
     queries:
       - {label: in, expression: 'sum(rate(kafka_broker_bytesin_total{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}[5m]))'}
       - {label: out, expression: 'sum(rate(kafka_broker_bytesout_total{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}[5m]))'}
-  - title: Partitions behind
+  - title: Under-replicated partitions
     kind: stat
     unit: count
     queries:
       - {label: behind, expression: 'sum(kafka_replica_manager_underreplicatedpartitions{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"})'}
-  - title: Answers, 99 of 100 within
+  - title: Latency, 99th percentile
     kind: line
     unit: seconds
-    help: From the request to the answer, in the broker.
+    help: From request to response, measured on the broker.
     queries:
       - {label: "{{request}}", expression: 'max by (request) (kafka_request_p99_milliseconds{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}) / 1000'}
-  - title: Kept records
+  - title: Retained data
     kind: area
     unit: bytes
     queries:

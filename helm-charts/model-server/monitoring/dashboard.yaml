@@ -1,32 +1,32 @@
 panels:
-  - title: Copies that answer
+  - title: Available replicas
     kind: stat
     unit: count
-    queries: [{label: copies, expression: 'sum(up{namespace="$namespace", pod=~"$release-version-.*"})'}]
-  - title: Requests of each copy
+    queries: [{label: replicas, expression: 'sum(up{namespace="$namespace", pod=~"$release-version-.*"})'}]
+  - title: Requests per replica
     kind: area
     unit: perSecond
     help: The name of a pod begins with that of its version.
     queries: [{label: "{{pod}}", expression: 'sum by (pod) (rate(rest_server_requests_total{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m]))'}]
-  - title: Failures of each copy
+  - title: Failures per replica
     kind: line
     unit: perSecond
     queries: [{label: "{{pod}} {{status_code}}", expression: 'sum by (pod, status_code) (rate(rest_server_requests_total{namespace="$namespace", pod=~"$release-version-.*", status_code=~"[45].."}[2m])) or on (pod) 0 * sum by (pod) (rate(rest_server_requests_total{namespace="$namespace", pod=~"$release-version-.*"}[2m]))'}]
-  - title: Time of a request
+  - title: Request latency
     kind: line
     unit: seconds
     queries:
-      - {label: half of them, expression: 'histogram_quantile(0.5, sum by (le) (rate(rest_server_request_duration_seconds_bucket{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m])))'}
-      - {label: 95 in 100, expression: 'histogram_quantile(0.95, sum by (le) (rate(rest_server_request_duration_seconds_bucket{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m])))'}
-  - title: Requests under way
+      - {label: median, expression: 'histogram_quantile(0.5, sum by (le) (rate(rest_server_request_duration_seconds_bucket{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m])))'}
+      - {label: 95th percentile, expression: 'histogram_quantile(0.95, sum by (le) (rate(rest_server_request_duration_seconds_bucket{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m])))'}
+  - title: Requests in progress
     kind: line
     unit: count
     queries: [{label: "{{pod}}", expression: 'sum by (pod) (rest_server_requests_in_progress{namespace="$namespace", pod=~"$release-version-.*", method="POST"})'}]
-  - title: Memory of each copy
+  - title: Memory per replica
     kind: line
     unit: bytes
     queries: [{label: "{{pod}}", expression: 'process_resident_memory_bytes{namespace="$namespace", pod=~"$release-version-.*"}'}]
-  - title: CPU of each copy
+  - title: CPU per replica
     kind: line
     unit: count
     help: Cores in use.

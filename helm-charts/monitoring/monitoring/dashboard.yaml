@@ -5,18 +5,18 @@ panels:
     help: Each takes about 4 KiB of memory.
     queries:
       - {label: series, expression: 'max(prometheus_tsdb_head_series{namespace="$namespace", pod=~"$release-[0-9]+"})'}
-  - title: Values collected
+  - title: Samples ingested
     kind: line
     unit: perSecond
     queries:
-      - {label: values, expression: 'sum(rate(prometheus_tsdb_head_samples_appended_total{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
+      - {label: samples, expression: 'sum(rate(prometheus_tsdb_head_samples_appended_total{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
   - title: History on disk
     kind: area
     unit: bytes
     queries:
       - {label: history, expression: 'max(prometheus_tsdb_storage_blocks_bytes{namespace="$namespace", pod=~"$release-[0-9]+"})'}
-  - title: Time of a query
+  - title: Query duration
     kind: line
     unit: seconds
     queries:
-      - {label: nine of ten, expression: 'max(prometheus_engine_query_duration_seconds{namespace="$namespace", pod=~"$release-[0-9]+", quantile="0.9", slice="inner_eval"})'}
+      - {label: 90th percentile, expression: 'max(prometheus_engine_query_duration_seconds{namespace="$namespace", pod=~"$release-[0-9]+", quantile="0.9", slice="inner_eval"})'}

@@ -1,4 +1,4 @@
-{{/* The account that the portal gave the rights to when the cluster was registered. */}}
+{{/* The account that the portal granted permissions to when the cluster was connected. */}}
 {{- define "monitoring.account" -}}anywhere-metrics{{- end }}
 
 {{/* Three quarters of the volume in MB, which Prometheus takes as MiB: its log and new blocks need the rest. */}}

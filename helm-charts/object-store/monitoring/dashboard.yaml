@@ -9,10 +9,10 @@ panels:
     unit: perSecond
     queries:
       - {label: "failed {{code}}", expression: 'sum by (code) (rate(SeaweedFS_s3_request_total{namespace="$namespace", pod=~"$release-([0-9]+|(master|volume|filer)-[0-9]+|[a-z0-9]+-[a-z0-9]{5})", code=~"5.."}[5m])) or on () 0 * sum(rate(SeaweedFS_s3_request_total{namespace="$namespace", pod=~"$release-([0-9]+|(master|volume|filer)-[0-9]+|[a-z0-9]+-[a-z0-9]{5})"}[5m]))'}
-  - title: Time to answer
+  - title: Response time
     kind: line
     unit: seconds
-    help: 95 of 100 requests are answered within this time.
+    help: 95th percentile.
     queries:
       - {label: "{{type}}", expression: 'histogram_quantile(0.95, sum by (le, type) (rate(SeaweedFS_s3_request_seconds_bucket{namespace="$namespace", pod=~"$release-([0-9]+|(master|volume|filer)-[0-9]+|[a-z0-9]+-[a-z0-9]{5})"}[5m])))'}
   - title: Traffic
@@ -27,7 +27,7 @@ panels:
     help: With all copies. A bucket is a collection.
     queries:
       - {label: "{{collection}}", expression: 'sum by (collection) (SeaweedFS_volumeServer_total_disk_size{namespace="$namespace", pod=~"$release-([0-9]+|(master|volume|filer)-[0-9]+|[a-z0-9]+-[a-z0-9]{5})", type="normal"})'}
-  - title: Free on the volumes
+  - title: Free volume space
     kind: line
     unit: bytes
     queries:

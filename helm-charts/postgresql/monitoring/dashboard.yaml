@@ -4,7 +4,7 @@ panels:
     unit: perSecond
     queries:
       - {label: "{{datname}}", expression: 'sum by (datname) (rate(pg_stat_database_xact_commit{namespace="$namespace", pod=~"$release-[0-9]+", datname!~"template.*"}[5m]))'}
-  - title: Rolled back
+  - title: Rollbacks
     kind: line
     unit: perSecond
     queries:
@@ -17,15 +17,15 @@ panels:
   - title: Primaries
     kind: stat
     unit: count
-    help: Exactly one, but for the seconds of a hand-over.
+    help: Exactly one, except for a few seconds during a switchover.
     queries:
       - {label: primaries, expression: 'sum(1 - pg_replication_is_replica{namespace="$namespace", pod=~"$release-[0-9]+"})'}
-  - title: Replicas behind the primary
+  - title: Replication lag
     kind: line
     unit: seconds
     queries:
       - {label: "{{pod}}", expression: 'pg_replication_lag_seconds{namespace="$namespace", pod=~"$release-[0-9]+"}'}
-  - title: Pages found in memory
+  - title: Cache hit ratio
     kind: line
     unit: percent
     queries:
@@ -35,9 +35,9 @@ panels:
     unit: bytes
     queries:
       - {label: "{{datname}}", expression: 'max by (datname) (pg_database_size_bytes{namespace="$namespace", pod=~"$release-[0-9]+", datname!~"template.*"})'}
-  - title: Log stored in the object store
+  - title: WAL archived
     kind: line
     unit: perSecond
     queries:
-      - {label: stored, expression: 'sum(rate(pg_stat_archiver_archived_count{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
-      - {label: refused, expression: 'sum(rate(pg_stat_archiver_failed_count{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
+      - {label: archived, expression: 'sum(rate(pg_stat_archiver_archived_count{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
+      - {label: unavailable, expression: 'sum(rate(pg_stat_archiver_failed_count{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}

@@ -16,24 +16,24 @@ panels:
     queries:
       - {label: in use, expression: 'sum(metrics_worker_coresUsed_Value{namespace="$namespace", pod=~"$release-worker-.*"})'}
       - {label: free, expression: 'sum(metrics_worker_coresFree_Value{namespace="$namespace", pod=~"$release-worker-.*"})'}
-  - title: Executors of each worker
+  - title: Executors per worker
     kind: line
     unit: count
     queries: [{label: "{{pod}}", expression: 'metrics_worker_executors_Value{namespace="$namespace", pod=~"$release-worker-.*"}'}]
-  - title: Jobs of Spark Connect
+  - title: Spark Connect jobs
     kind: line
     unit: count
     queries: [{label: running, expression: 'max(metrics_connect_driver_DAGScheduler_job_activeJobs_Value{namespace="$namespace", pod=~"$release-connect-.*"})'}]
-  - title: Stages of Spark Connect
+  - title: Spark Connect stages
     kind: line
     unit: count
     queries:
       - {label: running, expression: 'max(metrics_connect_driver_DAGScheduler_stage_runningStages_Value{namespace="$namespace", pod=~"$release-connect-.*"})'}
       - {label: waiting, expression: 'max(metrics_connect_driver_DAGScheduler_stage_waitingStages_Value{namespace="$namespace", pod=~"$release-connect-.*"})'}
       - {label: failed, expression: 'max(metrics_connect_driver_DAGScheduler_stage_failedStages_Value{namespace="$namespace", pod=~"$release-connect-.*"})'}
-  - title: Heap of Spark Connect
+  - title: Spark Connect heap
     kind: line
     unit: bytes
     queries:
       - {label: used, expression: 'max(metrics_connect_driver_jvm_heap_used_Value{namespace="$namespace", pod=~"$release-connect-.*"})'}
-      - {label: at most, expression: 'max(metrics_connect_driver_jvm_heap_max_Value{namespace="$namespace", pod=~"$release-connect-.*"})'}
+      - {label: maximum, expression: 'max(metrics_connect_driver_jvm_heap_max_Value{namespace="$namespace", pod=~"$release-connect-.*"})'}

@@ -181,7 +181,7 @@ def nodes_of(release: Release) -> set[int]:
         ({"replicas": 4, "controllers": 0}, "Brokers that are controllers too come as 1 or 3, not as 4"),
         ({"controller": {"persistence": {"size": "2Gi"}}}, "controller.persistence.size is 1Gi and cannot become 2Gi"),
         ({"controller": {"persistence": {"storageClass": "other"}}}, 'controller.persistence.storageClass was ""'),
-        ({"serverVersion": "6.0.0"}, "a version that this chart knows"),
+        ({"serverVersion": "6.0.0"}, "a version that this chart supports"),
         ({"replicas": 2, "controllers": 5}, "With 5 controllers of their own, replicas is 2 but must be at least 3"),
     ],
 )

@@ -225,7 +225,7 @@ def test_nothing_is_lost_when_a_machine_loses_power(
         ({"master": {"replicas": 1}}, "master.replicas was 3 when the masters chose their first leader"),
         ({"copies": 1}, "copies was 2 when the data were made and cannot become 1"),
         ({"apart": "zones"}, "apart was servers when the data were made and cannot become zones"),
-        ({"serverVersion": "6.1"}, "a version that this chart knows"),
+        ({"serverVersion": "6.1"}, "a version that this chart supports"),
         ({"serverVersion": "4.47"}, "SeaweedFS 4.47 cannot read the data"),
     ],
 )
