@@ -8279,7 +8279,7 @@ paths:
   /api/v1/services/{id}/sizes/:
     get:
       operationId: services_sizes
-      description: Return the sizes in the service's own values that stand against
+      description: Return the sizes in the service's custom values that stand against
         a plan.
       parameters:
       - in: path
@@ -9939,8 +9939,8 @@ components:
           allOf:
           - $ref: '#/components/schemas/SizesEnum'
           default: keep
-          description: 'With another plan: keep the sizes in the service''s own values,
-            or use those of the plan.'
+          description: 'With another plan: keep the sizes in the service''s custom
+            values, or use those of the plan.'
         hook_seconds:
           type: integer
           maximum: 86400
@@ -14178,8 +14178,8 @@ components:
           allOf:
           - $ref: '#/components/schemas/SizesEnum'
           default: keep
-          description: 'With another plan: keep the sizes in the service''s own values,
-            or use those of the plan.'
+          description: 'With another plan: keep the sizes in the service''s custom
+            values, or use those of the plan.'
         hook_seconds:
           type: integer
           maximum: 86400
@@ -14242,8 +14242,8 @@ components:
           allOf:
           - $ref: '#/components/schemas/SizesEnum'
           default: keep
-          description: 'With another plan: keep the sizes in the service''s own values,
-            or use those of the plan.'
+          description: 'With another plan: keep the sizes in the service''s custom
+            values, or use those of the plan.'
         hook_seconds:
           type: integer
           maximum: 86400
@@ -16777,7 +16777,7 @@ components:
       additionalProperties: false
     Size:
       type: object
-      description: 'A size in the service''s own values that stands against a plan:
+      description: 'A size in the service''s custom values that stands against a plan:
         `now` what it is, `plan` what the plan says.'
       properties:
         kind:
@@ -17009,8 +17009,8 @@ components:
           allOf:
           - $ref: '#/components/schemas/SizesEnum'
           default: keep
-          description: 'With another plan: keep the sizes in the service''s own values,
-            or use those of the plan.'
+          description: 'With another plan: keep the sizes in the service''s custom
+            values, or use those of the plan.'
         values:
           type: object
           additionalProperties:

@@ -172,7 +172,7 @@ def _domain_patch(service: Service, requested: Mapping[str, Any] | None) -> dict
 def sizes_overriding_plan(
     service: Service, version: Version, plan: str, values: Mapping[str, Any] | None = None
 ) -> list[sizes.Difference]:
-    """Return the sizes where a person's own values (those of the service unless given) stand against a plan."""
+    """Return the sizes where a person's custom values (those of the service unless given) stand against a plan."""
     plan = plan_name(version, plan)
     own = service.values if values is None else values
     now, planned = effective_values.merged_values(service), effective_values.merged(version, plan, {})

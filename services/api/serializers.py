@@ -390,7 +390,7 @@ class BindableOut(Out):
     namespace = serializers.CharField(required=False)
 
 
-SIZES = "With another plan: keep the sizes in the service's own values, or use those of the plan."
+SIZES = "With another plan: keep the sizes in the service's custom values, or use those of the plan."
 
 
 class ChangeIn(In):
@@ -476,7 +476,7 @@ class RemovalOut(Out):
 
 
 class SizeOut(Out):
-    """A size in the service's own values that stands against a plan: `now` what it is, `plan` what the plan says."""
+    """A size in the service's custom values that stands against a plan: `now` what it is, `plan` what the plan says."""
 
     kind = serializers.ChoiceField(choices=["nodes", "volume"])
     component = serializers.CharField(allow_blank=True)

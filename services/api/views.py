@@ -237,7 +237,7 @@ class ServiceSizes(ApiView):
         responses=shapes.SizesOut,
     )
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the sizes in the service's own values that stand against a plan."""
+        """Return the sizes in the service's custom values that stand against a plan."""
         service = access.get_service(request.user, id)
         version = _with_version(request, service, {"version": request.query_params.get("version")})["version"]
         found = service_choices.sizes_overriding_plan(

@@ -71,7 +71,7 @@ def with_grown(
 def differences(
     definition: Mapping[str, Any], own: Mapping[str, Any], now: Mapping[str, Any], planned: Mapping[str, Any]
 ) -> list[Difference]:
-    """Return the sizes where a person's own values stand against a plan; `planned` is merged without own values.
+    """Return the sizes where a person's custom values stand against a plan; `planned` is merged without custom values.
 
     Left out is what the package refuses to change: nodes that cannot go, volumes that would shrink.
     """
@@ -92,7 +92,7 @@ def differences(
 
 
 def without(own: Mapping[str, Any], found: Iterable[Difference]) -> Mapping[str, Any]:
-    """Return a person's own values without these sizes, so that the plan decides."""
+    """Return a person's custom values without these sizes, so that the plan decides."""
     for one in found:
         own = patched(own, put({}, one.path, None))
     return own

@@ -2536,7 +2536,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the sizes in the service's own values that stand against a plan. */
+        /** @description Return the sizes in the service's custom values that stand against a plan. */
         get: operations["services_sizes"];
         put?: never;
         post?: never;
@@ -3107,7 +3107,7 @@ export interface components {
             plan?: string;
             version?: string;
             /**
-             * @description With another plan: keep the sizes in the service's own values, or use those of the plan.
+             * @description With another plan: keep the sizes in the service's custom values, or use those of the plan.
              * @default keep
              */
             sizes: components["schemas"]["SizesEnum"];
@@ -4722,7 +4722,7 @@ export interface components {
             plan?: string;
             version?: string;
             /**
-             * @description With another plan: keep the sizes in the service's own values, or use those of the plan.
+             * @description With another plan: keep the sizes in the service's custom values, or use those of the plan.
              * @default keep
              */
             sizes: components["schemas"]["SizesEnum"];
@@ -4750,7 +4750,7 @@ export interface components {
             plan?: string;
             version?: string;
             /**
-             * @description With another plan: keep the sizes in the service's own values, or use those of the plan.
+             * @description With another plan: keep the sizes in the service's custom values, or use those of the plan.
              * @default keep
              */
             sizes: components["schemas"]["SizesEnum"];
@@ -5769,7 +5769,7 @@ export interface components {
             /** @default 90 */
             expires_in_days: number | null;
         };
-        /** @description A size in the service's own values that stands against a plan: `now` what it is, `plan` what the plan says. */
+        /** @description A size in the service's custom values that stands against a plan: `now` what it is, `plan` what the plan says. */
         Size: {
             kind: components["schemas"]["SizeKindEnum"];
             component: string;
@@ -5855,7 +5855,7 @@ export interface components {
         StackPatchRequest: {
             plan?: string;
             /**
-             * @description With another plan: keep the sizes in the service's own values, or use those of the plan.
+             * @description With another plan: keep the sizes in the service's custom values, or use those of the plan.
              * @default keep
              */
             sizes: components["schemas"]["SizesEnum"];

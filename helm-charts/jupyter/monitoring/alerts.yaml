@@ -3,17 +3,17 @@ alerts:
     expression: max(up{namespace="$namespace", pod=~"$release-[0-9]+"}) == 0
     for: 5m
     severity: critical
-    summary: The notebook server has not answered for five minutes.
-    help: Look at the pod and its log. When it was stopped for its memory, a kernel took more than resources.memory; what notebooks show is in their files.
+    summary: The notebook server has not responded for five minutes.
+    help: Check the pod and its log. If it was OOM-killed, a kernel used more than resources.memory; notebook outputs are kept in their files.
   - name: JupyterDiskFull
     expression: max(1 - kubelet_volume_stats_available_bytes{namespace="$namespace", persistentvolumeclaim=~"home-$release-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="$namespace", persistentvolumeclaim=~"home-$release-[0-9]+"}) > 0.9
     for: 10m
     severity: warning
     summary: The home folder is more than 90 % full.
-    help: When it is full, notebooks cannot be saved. Delete files, move data to an object store, or let the volume grow.
+    help: When it is full, notebooks cannot be saved. Delete files, move data to an object store, or expand the volume.
   - name: JupyterMemoryIsShort
     expression: max(container_memory_working_set_bytes{namespace="$namespace", pod=~"$release-[0-9]+", container="jupyter"}) / max(kube_pod_container_resource_limits{namespace="$namespace", pod=~"$release-[0-9]+", container="jupyter", resource="memory"}) > 0.95
     for: 10m
     severity: warning
     summary: Server and kernels have nearly used up their memory.
-    help: At the limit a kernel is stopped. Shut kernels down that are not needed, or give resources.memory more.
+    help: At the limit a kernel is killed. Shut down unused kernels, or increase resources.memory.

@@ -4,7 +4,7 @@ alerts:
     for: 1m
     severity: critical
     summary: Some partitions have no leader, so they can be neither written nor read.
-    help: Brokers that hold them are down. Look at the pods that are not ready and bring at least one of them back.
+    help: The brokers that hold them are down. Check the pods that are not ready and recover at least one of them.
   - name: KafkaPartitionsBelowMinimum
     expression: sum(kafka_replica_manager_underminisrpartitioncount{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}) > 0
     for: 2m
@@ -15,17 +15,17 @@ alerts:
     expression: sum(kafka_replica_manager_underreplicatedpartitions{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}) > 0
     for: 15m
     severity: warning
-    summary: Some partitions have had a replica out of sync for a quarter of an hour.
+    summary: Some partitions have had a replica out of sync for 15 minutes.
     help: One more loss may stop writes. Look for a broker that is down, a full disk or a slow network.
   - name: KafkaRequestHandlersBusy
     expression: min(kafka_request_handlers_idle_ratio{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}) < 0.2
     for: 15m
     severity: warning
-    summary: A broker is busy for more than 80 % of the time.
-    help: Give the brokers more CPU, or add brokers and let the records be spread over them.
+    summary: A broker is busy more than 80 % of the time.
+    help: Give the brokers more CPU, or add brokers and rebalance the partitions.
   - name: KafkaDiskFull
     expression: max(1 - kubelet_volume_stats_available_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-(controller-)?[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-(controller-)?[0-9]+"}) > 0.85
     for: 10m
     severity: warning
     summary: A volume is more than 85 % full.
-    help: Let the volumes grow, or keep records for a shorter time.
+    help: Expand the volumes or shorten the retention.

@@ -3,26 +3,26 @@ alerts:
     expression: min(redis_up{namespace="$namespace", pod=~"$release-[0-9]+"}) < 1
     for: 2m
     severity: critical
-    summary: A server does not answer.
-    help: With three servers the others go on, and one more loss stops writes. Look at the pods that are not ready, and at the logs of their servers.
+    summary: A server does not respond.
+    help: With three servers the others continue, and one more loss stops writes. Check the pods that are not ready, and the logs of their servers.
   - name: ValkeyWithoutPrimary
     expression: (sum(redis_instance_info{namespace="$namespace", pod=~"$release-[0-9]+", role="master"}) or vector(0)) < 1
     for: 1m
     severity: critical
-    summary: No server is the primary, so no write is taken.
-    help: More than half of the sentinels, or in a cluster of the primaries, must run to choose one. Look at the pods that are not ready.
+    summary: There is no primary, so writes are rejected.
+    help: A majority of the sentinels, or in a cluster of the primaries, must be running to elect one. Check the pods that are not ready.
   - name: ValkeyShardAway
     expression: max(redis_cluster_slots_fail{namespace="$namespace", pod=~"$release-[0-9]+"}) > 0
     for: 1m
     severity: critical
     summary: A shard of the cluster has no server, and its keys are refused.
-    help: Its primary is unavailable and no replica took over. Look at the pods that are not ready; one that comes back with its volume serves its keys again.
+    help: Its primary is unavailable and no replica took over. Check the pods that are not ready; one that comes back with its volume serves its keys again.
   - name: ValkeyReplicaWithoutPrimary
     expression: min(redis_master_link_up{namespace="$namespace", pod=~"$release-[0-9]+"}) < 1
     for: 5m
     severity: warning
-    summary: A replica gets nothing from the primary.
-    help: It cannot take over with the latest data. Look at its log; a copy that ends again and again needs more memory, or a larger client-output-buffer-limit in settings.extra.
+    summary: A replica is not receiving data from the primary.
+    help: It cannot take over with the latest data. Check its log; a full sync that fails repeatedly needs more memory, or a larger client-output-buffer-limit in settings.extra.
   - name: ValkeyMemoryFull
     expression: max(redis_memory_used_bytes{namespace="$namespace", pod=~"$release-[0-9]+"} / (redis_memory_max_bytes{namespace="$namespace", pod=~"$release-[0-9]+"} > 0)) > 0.9
     for: 10m
@@ -34,10 +34,10 @@ alerts:
     for: 5m
     severity: critical
     summary: A server cannot write its data to the volume.
-    help: Look at the log of the server and at the room on the volume; a snapshot also needs memory for a second process.
+    help: Check the server's log and the free space on the volume; a snapshot also needs memory for a forked process.
   - name: ValkeyDiskFull
     expression: max(1 - kubelet_volume_stats_available_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-[0-9]+"}) > 0.8
     for: 10m
     severity: warning
     summary: A volume is more than 80 % full.
-    help: The log of writes is rewritten beside itself and needs room. Let the volumes grow.
+    help: Rewriting the append-only file needs space for a second copy. Expand the volumes.

@@ -138,9 +138,9 @@ LOADS = {  # rates are of five minutes: 6000 requests at once are 20 a second
     ),
     "object-store": Load("Traffic", series="in"),
     "jupyter": Load("Requests", series="204"),  # a file is deleted; probes get 200
-    "model-server": Load("Requests of each copy"),  # of POST alone
-    "spark": Load("Jobs of Spark Connect"),  # see _run_long_job
-    "spark-job": Load("Tasks that ended", series="done"),  # of PROGRAM
+    "model-server": Load("Requests per replica"),  # of POST alone
+    "spark": Load("Spark Connect jobs"),  # see _run_long_job
+    "spark-job": Load("Finished tasks", series="done"),  # of PROGRAM
 }  # fmt: skip
 SPARK_ROWS = "FROM range(0, 100000, 1, 4)"
 SPARK_WAIT = "WHERE id > 0 OR reflect('java.lang.Thread', 'sleep', 40000L) = 'null'"
