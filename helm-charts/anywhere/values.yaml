@@ -1,4 +1,4 @@
-# Where people reach the portal: the address in their browser. Required.
+# The URL that users open in their browser. Required.
 publicUrl: ""
 
 image:
@@ -6,24 +6,24 @@ image:
   repository: anywhere/anywhere
   # The chart's appVersion when empty.
   tag: ""
-  # sha256:… wins over the tag.
+  # sha256:… overrides the tag.
   digest: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# PostgreSQL 15 or newer: a URL (postgresql://user:password@host:5432/name), or better a Secret that holds it.
+# PostgreSQL 15 or newer: a URL (postgresql://user:password@host:5432/name), or preferably a Secret that holds it.
 database:
   url: ""
   existingSecret: ""
   existingSecretKey: uri
 
-# Valkey or Redis: broker and live events; it may be emptied at any moment.
+# Valkey or Redis: broker and live events; it can be flushed at any time.
 redis:
   url: ""
   existingSecret: ""
   existingSecretKey: uri
 
-# The keys of sessions and encrypted columns, and the first administrator's password. Made at the first install, and kept
+# Keys for sessions and encrypted columns, and the first administrator's password. Generated at the first install, and kept
 # when the release is removed: without them the stored cluster credentials cannot be read. A Secret of your own has the keys
 # secret-key, field-keys and admin-password.
 keys:
@@ -37,13 +37,13 @@ clusters:
   allowLoopback: false
   allowInsecureTls: false
 
-# Web pages of services, each at a host of its own below this address, such as https://apps.example.com; off when empty.
-# It needs wildcard DNS and, for https, a wildcard certificate; better no part of the domain of publicUrl.
+# Web pages of services, each on its own subdomain of this URL, such as https://apps.example.com; off when empty.
+# It needs wildcard DNS and, for https, a wildcard certificate; preferably outside the domain of publicUrl.
 pages:
   url: ""
   tlsSecret: ""
 
-# The processes. web and events answer people, worker runs operations; these and gate scale by replicas.
+# The processes. web and events serve requests, worker runs operations; these and gate scale by replicas.
 web:
   replicas: 2
   resources:
@@ -54,17 +54,17 @@ events:
   resources:
     requests: {cpu: 50m, memory: 128Mi}
     limits: {memory: 384Mi}
-# Agents of clusters that the portal cannot reach dial in here, and the web pages of services are served here.
+# Agents of clusters that the portal cannot reach connect here, and the web pages of services are served here.
 gate:
   replicas: 2
-  # Where agents dial; publicUrl when empty, whose ingress leads /agent/ here.
+  # Where agents connect; publicUrl when empty, whose ingress routes /agent/ here.
   url: ""
   resources:
     requests: {cpu: 50m, memory: 128Mi}
     limits: {memory: 512Mi}
 worker:
   replicas: 2
-  # How long an operation may take to come to a safe point when a worker is replaced.
+  # How long an operation may take to reach a safe point when a worker is replaced.
   terminationGracePeriodSeconds: 120
   resources:
     requests: {cpu: 100m, memory: 512Mi}
@@ -78,7 +78,7 @@ watcher:
     requests: {cpu: 50m, memory: 128Mi}
     limits: {memory: 512Mi}
 migrations:
-  # How long the database may take to be brought up to date.
+  # Time limit for database migrations.
   activeDeadlineSeconds: 600
   resources:
     requests: {cpu: 100m, memory: 192Mi}

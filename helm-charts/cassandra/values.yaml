@@ -1,28 +1,28 @@
 # Apache Cassandra: every value, with its default. The defaults are those of the small plan.
 
-serverVersion: "5.0.9"         # servers restart one by one; a later series reads the data of an earlier one, not the other way round
-replicas: 1                    # servers; from three on, every row has three copies
+serverVersion: "5.0.9"         # servers restart one at a time; a later series reads the data of an earlier one, not the other way round
+replicas: 1                    # servers; from three on, every row has three replicas
 racks: 1                       # 1: all servers in one rack. 3: each zone is a rack, in three zones (Kubernetes 1.35 and later)
 
-datacenter: dc1                # what clients name as their local datacenter
+datacenter: dc1                # the local datacenter that clients specify
 clusterName: ""                # empty: namespace and name of the release
 
 auth:
-  username: app                # may do everything in its keyspace
+  username: app                # has all permissions on its keyspace
   password: ""                 # empty: generated, and kept when the release is uninstalled
   adminPassword: ""            # of the superuser "admin"; empty: generated and kept
-  seed: ""                     # without a look at the cluster: secrets that are not given are made from it, the same each time
+  seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
 
-keyspace: app                  # made at the first install, with three copies or as many as there are servers
+keyspace: app                  # created at the first install; replication factor 3, or the server count if lower
 
 settings:
   heap: ""                     # empty: half of the memory
-  jvmOptions: []               # more options of the Java process, such as -Dcassandra.ring_delay_ms=30000
+  jvmOptions: []               # additional JVM options, such as -Dcassandra.ring_delay_ms=30000
   commitLog: group             # group: on disk before a write is acknowledged. periodic: within ten seconds, and faster.
-  extra: {}                    # more settings of cassandra.yaml, name: value
+  extra: {}                    # additional settings of cassandra.yaml, name: value
 
 scaleIn:
-  confirmed: false             # true for the upgrade that takes away servers which have left the ring
+  confirmed: false             # true for the upgrade that removes decommissioned servers
 
 resources:
   cpu: 500m
@@ -34,7 +34,7 @@ persistence:
   storageClass: ""
 
 metrics:
-  enabled: false               # a JMX exporter beside each server
+  enabled: false               # a JMX exporter sidecar for each server
   operator: false              # a PodMonitor and the alerts, for the Prometheus Operator
   resources: {cpu: 20m, cpuLimit: "", memory: 128Mi}
   image:
@@ -46,7 +46,7 @@ metrics:
 networkPolicy:
   enabled: true
   clients: cluster
-  namespaces: []               # with clients: namespace, others whose pods may connect too
+  namespaces: []               # additional allowed namespaces, for clients: namespace
 
 image:
   registry: docker.io
@@ -63,4 +63,4 @@ fullnameOverride: ""
 global:
   imageRegistry: ""
   imagePullSecrets: []
-  openshift: false           # true: the platform gives user ids
+  openshift: false           # true: the platform assigns user IDs

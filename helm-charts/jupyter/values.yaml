@@ -5,9 +5,9 @@ replicas: 1                    # 0: stopped. The volume and the token stay.
 
 auth:
   token: ""                    # empty: generated, and kept when the release is uninstalled
-  seed: ""                     # without a look at the cluster: secrets that are not given are made from it, the same each time
+  seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
 
-source:                        # what lies in the home folder at the first start; what is there already is never touched
+source:                        # initial content of the home folder; existing files are never changed
   directory: project           # below /home/jovyan
   git:
     url: ""                    # https://…, without a password in it
@@ -23,13 +23,13 @@ bindings:
   objectStore: ""              # AWS_… of every kernel
 
 backup:
-  enabled: false               # the procedures that store the home folder in the bound object store and bring it back
-  folder: ""                   # of the bucket, for the copies of this notebook alone; empty: NAMESPACE/NAME
-  from: ""                     # where copies are brought back from; empty: the same folder
+  enabled: false               # procedures to back up the home folder to the bound object store and restore it
+  folder: ""                   # in the bucket, only for this notebook's backups; empty: NAMESPACE/NAME
+  from: ""                     # the folder to restore from; empty: the same folder
   keep: 7                      # copies
 
 idle:
-  kernelSeconds: 3600          # a kernel that did nothing for so long is stopped; 0: never
+  kernelSeconds: 3600          # a kernel that is idle this long is stopped; 0: never
   connected: true              # also while its notebook is open in a browser
   terminalSeconds: 3600
   checkSeconds: 60
@@ -60,13 +60,13 @@ ingress:
   gateway: ""
 
 metrics:
-  enabled: false               # at a port of their own, without the token
+  enabled: false               # on a separate port, without the token
   operator: false              # a PodMonitor and the alerts, for the Prometheus Operator
 
 networkPolicy:
   enabled: true
   clients: cluster
-  namespaces: []               # with clients: namespace, others whose pods may connect too
+  namespaces: []               # additional allowed namespaces, for clients: namespace
 
 image:
   registry: quay.io
@@ -83,4 +83,4 @@ fullnameOverride: ""
 global:
   imageRegistry: ""
   imagePullSecrets: []
-  openshift: false             # true: the platform gives user ids
+  openshift: false             # true: the platform assigns user IDs

@@ -2,9 +2,9 @@
 
 serverVersion: "4.3.1"         # a later series reads the data of an earlier one, not the other way round
 
-replicas: 1                    # brokers that keep records: 1 or 3, or with controllers of their own 3 and more
-controllers: 0                 # 0: the brokers are controllers too. 3 or 5: so many controllers of their own.
-controller:                    # size of each controller of its own
+replicas: 1                    # brokers: 1 or 3; with dedicated controllers, 3 or more
+controllers: 0                 # 0: the brokers are controllers too. 3 or 5: that many dedicated controllers.
+controller:                    # size of each dedicated controller
   resources:
     cpu: 100m
     cpuLimit: ""
@@ -13,31 +13,31 @@ controller:                    # size of each controller of its own
     size: 2Gi
     storageClass: ""
 scaleIn:
-  confirmed: false             # true: the records of the brokers that leave have been moved off
+  confirmed: false             # true: the records of the brokers being removed have been moved off
 
 auth:
-  mechanism: PLAIN             # what applications sign in with: PLAIN or SCRAM-SHA-512
-  username: app                # may do everything
+  mechanism: PLAIN             # SASL mechanism for clients: PLAIN or SCRAM-SHA-512
+  username: app                # has all permissions
   password: ""                 # empty: generated, and kept when the release is uninstalled
   internalPassword: ""         # between the brokers; empty: generated and kept
-  seed: ""                     # without a look at the cluster: secrets that are not given are made from it, the same each time
-users: []                      # more users: - {name: shop, topics: [orders], may: [read, write], groups: [shop]}
+  seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
+users: []                      # additional users: - {name: shop, topics: [orders], may: [read, write], groups: [shop]}
 tls:
-  enabled: false               # encrypts what clients send; the brokers talk to each other as before
-  secret: ""                   # with tls.crt and tls.key (PEM, PKCS#8), as cert-manager makes it
+  enabled: false               # encrypts client traffic; inter-broker traffic is unchanged
+  secret: ""                   # with tls.crt and tls.key (PEM, PKCS#8), as cert-manager creates it
 
 clusterId: ""                  # empty: generated at the first install, and kept with the data
 
 topics:
-  declared: []                 # made when they are not there: - {name: orders, partitions: 6, settings: {retention.ms: 86400000}}
+  declared: []                 # created if missing: - {name: orders, partitions: 6, settings: {retention.ms: 86400000}}
   autoCreate: false
-  partitions: 3                # of a topic that does not say
+  partitions: 3                # default for topics that do not set it
   retentionHours: 168
   maxMessageBytes: 1048588
 
 settings:
-  heap: ""                     # empty: by the memory
-  extra: {}                    # more settings of server.properties, name: value
+  heap: ""                     # empty: derived from the memory
+  extra: {}                    # additional settings of server.properties, name: value
 
 resources:
   cpu: 250m
@@ -51,10 +51,10 @@ persistence:
 external:                      # for clients outside the cluster: one node port for each broker
   enabled: false
   firstNodePort: 31090         # broker 0 has this port, broker 1 the next …
-  host: ""                     # empty: each node of the cluster under its own address
+  host: ""                     # empty: each node's own address
 
 metrics:
-  enabled: false               # a JMX exporter beside each broker
+  enabled: false               # a JMX exporter sidecar for each broker
   operator: false              # a PodMonitor and the alerts, for the Prometheus Operator
   resources: {cpu: 20m, cpuLimit: "", memory: 128Mi}
   image:
@@ -66,7 +66,7 @@ metrics:
 networkPolicy:
   enabled: true
   clients: cluster
-  namespaces: []               # with clients: namespace, others whose pods may connect too
+  namespaces: []               # additional allowed namespaces, for clients: namespace
 
 image:
   registry: docker.io
@@ -83,4 +83,4 @@ fullnameOverride: ""
 global:
   imageRegistry: ""
   imagePullSecrets: []
-  openshift: false             # true: the platform gives user ids
+  openshift: false             # true: the platform assigns user IDs

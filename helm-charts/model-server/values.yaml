@@ -2,32 +2,32 @@
 
 serverVersion: "1.7.1"         # of MLServer
 
-modelName: model               # under which clients ask: /v2/models/NAME/infer
+modelName: model               # used in the request path: /v2/models/NAME/infer
 models: []                     # the versions of the model, side by side; at least one
 # - version: "1"
-#   weight: 90                 # percent of the requests; all weights together are 100
+#   weight: 90                 # percent of the requests; the weights add up to 100
 #   uri: s3://models/iris/1/model.joblib
 # - version: "2"
 #   weight: 10
 #   claim: trained             # in place of uri: a PersistentVolumeClaim of the namespace, read only
 #   path: iris/2/model.joblib
 
-replicas: 1                    # copies of each version that does not say
+replicas: 1                    # default replicas per version
 autoscaling:
   enabled: false
   minimum: 1
   maximum: 4
   cpuPercent: 70
-parallelWorkers: 0             # processes beside the server in each pod; 0: it computes itself
-resources:                     # of each pod, where a version does not say
+parallelWorkers: 0             # worker processes per pod; 0: inference runs in the server process
+resources:                     # per pod, unless a version sets them
   cpu: 100m
   cpuLimit: ""
   memory: 512Mi
 download:
-  size: 1Gi                    # room for a model that comes from uri
+  size: 1Gi                    # disk space for a model downloaded from uri
 
 bindings:
-  objectStore: ""              # where s3:// is
+  objectStore: ""              # the binding Secret for s3:// URIs
 
 example: {}                    # a request that helm test sends, such as {inputs: [{name: x, shape: [1, 2], datatype: FP64, data: [1, 2]}]}
 
@@ -36,7 +36,7 @@ router:
   stickyHeader: ""             # requests with the same value in this header get the same version
   maxBodyMegabytes: 8
   timeoutSeconds: 60
-  keepalive: true              # notices a machine that is off while a copy there computes; false where the cluster refuses sysctls
+  keepalive: true              # detects a node failure during a request; false if the cluster forbids sysctls
   resources:
     cpu: 25m
     cpuLimit: ""
@@ -67,7 +67,7 @@ metrics:
 networkPolicy:
   enabled: true
   clients: cluster
-  namespaces: []               # with clients: namespace, others whose pods may connect too
+  namespaces: []               # additional allowed namespaces, for clients: namespace
 
 image:
   registry: docker.io
@@ -84,4 +84,4 @@ fullnameOverride: ""
 global:
   imageRegistry: ""
   imagePullSecrets: []
-  openshift: false             # true: the platform gives user ids
+  openshift: false             # true: the platform assigns user IDs

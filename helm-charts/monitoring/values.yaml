@@ -3,12 +3,12 @@
 serverVersion: v3.5.3
 
 retention:
-  days: 30                     # older values are deleted; before that, the oldest when the volume is three quarters full
+  days: 30                     # older samples are deleted; the oldest go sooner when the volume is three quarters full
 
 scrape:
-  seconds: 30                  # how often each pod is asked
-  samples: 20000               # of one pod; one that has more is left out
-  verifyKubelets: false        # true: only kubelets whose certificate the cluster's authority has signed
+  seconds: 30                  # how often each pod is scraped
+  samples: 20000               # per pod; a pod with more is skipped
+  verifyKubelets: false        # true: only kubelets whose certificate the cluster's CA has signed
 
 resources:
   cpu: 100m
@@ -24,7 +24,7 @@ service:
   nodePort: 0
   annotations: {}
 
-ingress:                      # Prometheus asks for no password
+ingress:                      # Prometheus requires no password
   enabled: false
   className: ""
   host: ""
@@ -35,8 +35,8 @@ ingress:                      # Prometheus asks for no password
 networkPolicy:
   enabled: true
   clients: namespace
-  namespaces: [kube-system]    # where some clusters run what forwards questions of the API server
-  addresses: []                # of the API servers, as 192.0.2.10/32, through which the portal asks
+  namespaces: [kube-system]    # where some clusters run the proxy for API server requests
+  addresses: []                # of the API servers, as 192.0.2.10/32, which proxy the portal's queries
 
 image:
   registry: quay.io
@@ -53,4 +53,4 @@ fullnameOverride: ""
 global:
   imageRegistry: ""
   imagePullSecrets: []
-  openshift: false             # true: the platform gives user ids
+  openshift: false             # true: the platform assigns user IDs

@@ -2,45 +2,45 @@
 
 serverVersion: "4.48"          # a later version reads the data of an earlier one, not the other way round
 
-users:                         # each has a key of its own in a Secret; the first one's is in NAME-binding
+users:                         # each has its own access key in a Secret; the first user's is in NAME-binding
   - {name: app, buckets: [data], actions: [Read, Write, List, Tagging]}
 
-buckets:                       # made when they are missing, never removed
+buckets:                       # created if missing, never removed
   - {name: data, versioning: false}
 
 copies: 1                      # of every object, on as many volume servers
 apart: servers                 # copies on different servers, or in different zones (Kubernetes 1.35 and later)
 
-replicas: 1                    # servers that speak S3
+replicas: 1                    # S3 servers
 resources:                     # of each
   cpu: 100m
   cpuLimit: ""
   memory: 384Mi
-persistence:                   # without volume servers: all data. With them: the names of the objects, which the filer keeps.
+persistence:                   # without volume servers: all data. With them: the filer metadata.
   size: 10Gi
   storageClass: ""
 
-volume:                        # servers that hold the objects. 0: the one server does all of it.
+volume:                        # servers that hold the objects. 0: a single all-in-one server.
   replicas: 0
   resources: {cpu: 250m, cpuLimit: "", memory: 1Gi}
   persistence: {size: 50Gi, storageClass: ""}
 
-filer:                         # knows the names of the objects: 1 with volume servers
+filer:                         # stores the object metadata: 1 with volume servers
   replicas: 0
   resources: {cpu: 250m, cpuLimit: "", memory: 1Gi}
 
-master:                        # knows where the objects are: 3 with volume servers
+master:                        # tracks where objects are stored: 3 with volume servers
   replicas: 0
   resources: {cpu: 50m, cpuLimit: "", memory: 256Mi}
   persistence: {size: 1Gi, storageClass: ""}
 
 scaleIn:
-  confirmed: false             # true: the objects of the volume servers that leave have been moved off
+  confirmed: false             # true: the objects of the volume servers being removed have been moved off
 
 auth:
-  adminSecretKey: ""           # of the key with which buckets are made; empty: generated and kept
-  internalKey: ""              # with which the servers trust each other; empty: generated and kept
-  seed: ""                     # without a look at the cluster: secrets that are not given are made from it, the same each time
+  adminSecretKey: ""           # used to create buckets; empty: generated and kept
+  internalKey: ""              # authenticates the servers to each other; empty: generated and kept
+  seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
 
 service:
   type: ClusterIP
@@ -63,7 +63,7 @@ metrics:
 networkPolicy:
   enabled: true
   clients: cluster
-  namespaces: []               # with clients: namespace, others whose pods may connect too
+  namespaces: []               # additional allowed namespaces, for clients: namespace
 
 image:
   registry: docker.io
@@ -72,7 +72,7 @@ image:
   digest: ""
   pullPolicy: IfNotPresent
 
-tools:                         # makes the buckets
+tools:                         # creates the buckets
   image: {registry: docker.io, repository: curlimages/curl, tag: 8.14.1, digest: ""}
 
 nodeSelector: {}
@@ -83,4 +83,4 @@ fullnameOverride: ""
 global:
   imageRegistry: ""
   imagePullSecrets: []
-  openshift: false             # true: the platform gives user ids
+  openshift: false             # true: the platform assigns user IDs

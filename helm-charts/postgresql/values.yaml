@@ -1,28 +1,28 @@
 # PostgreSQL: every value, with its default. The defaults are those of the small plan.
 
-serverVersion: "18.6"          # 18.x or 17.x. The major version cannot change once there are data.
-replicas: 1                    # servers: one primary, and the others follow it
-primary: 0                     # the number of the server that is the primary; a change hands over to another
+serverVersion: "18.6"          # 18.x or 17.x. The major version cannot change once data exists.
+replicas: 1                    # servers: one primary, and the others are replicas
+primary: 0                     # the ordinal of the primary; changing it causes a switchover
 synchronous:
   replicas: 0                  # how many replicas have a commit on disk before it is acknowledged
 
 auth:
-  database: app                # made at the first start, owned by username
-  username: app                # may do everything in its database, and is no superuser
+  database: app                # created at the first start, owned by username
+  username: app                # has all permissions on its database; not a superuser
   password: ""                 # empty: generated, and kept when the release is uninstalled
   adminPassword: ""            # of the superuser postgres; empty: generated and kept
-  replicationPassword: ""      # with which the servers speak to each other; empty: generated and kept
-  seed: ""                     # without a look at the cluster: secrets that are not given are made from it, the same each time
+  replicationPassword: ""      # for replication between the servers; empty: generated and kept
+  seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
 
 settings:
   maxConnections: 100
   sharedBuffers: ""            # empty: a quarter of the memory
-  extra: {}                    # more settings of postgresql.conf, name: value
+  extra: {}                    # additional settings of postgresql.conf, name: value
 
 resources:
-  cpu: 100m                    # asked for
+  cpu: 100m                    # request
   cpuLimit: ""                 # empty: may use what the node has free
-  memory: 256Mi                # asked for, and the limit
+  memory: 256Mi                # request and limit
 
 persistence:
   size: 5Gi
@@ -37,10 +37,10 @@ bindings:
   objectStore: ""              # the binding Secret of an object store in the namespace, for backups
 
 backup:
-  enabled: false               # a copy of all data by schedule, and the log as it is written, in the bound object store
-  schedule: "0 3 * * *"        # when all data are copied, in UTC: minute, hour, day, month, day of the week
-  keep: 7                      # copies; the log goes back to the oldest
-  archiveTimeout: 60           # seconds after which log that is not full is stored too: at most so much is lost
+  enabled: false               # scheduled base backups and continuous WAL archiving to the bound object store
+  schedule: "0 3 * * *"        # base backup schedule, in UTC: minute, hour, day, month, day of the week
+  keep: 7                      # backups; WAL is kept back to the oldest
+  archiveTimeout: 60           # seconds until a partial WAL segment is archived: the maximum data loss
   prefix: ""                   # folder in the bucket; empty: NAMESPACE/NAME
   resources: {cpu: 20m, cpuLimit: "", memory: 64Mi}
   image:
@@ -49,12 +49,12 @@ backup:
     tag: "8.14.1"
     digest: ""
 
-restore:                       # for the first start, when there are no data
+restore:                       # for the first start, when there is no data
   prefix: ""                   # folder of the backups to restore from; empty: begin with an empty database
-  time: ""                     # such as 2026-11-27 04:30:00+00; empty: as late as there is log
+  time: ""                     # such as 2026-11-27 04:30:00+00; empty: the end of the archived WAL
 
 metrics:
-  enabled: false               # an exporter beside each server
+  enabled: false               # an exporter sidecar in each server pod
   operator: false              # a PodMonitor and the alerts, for the Prometheus Operator
   resources: {cpu: 20m, cpuLimit: "", memory: 48Mi}
   image:
@@ -66,13 +66,13 @@ metrics:
 networkPolicy:
   enabled: true
   clients: cluster             # namespace, cluster or anywhere
-  namespaces: []               # with clients: namespace, others whose pods may connect too
+  namespaces: []               # additional allowed namespaces, for clients: namespace
 
 image:
   registry: docker.io
   repository: library/postgres
   tag: ""                      # empty: serverVersion
-  digest: ""                   # sha256:… pins the image beside its tag
+  digest: ""                   # sha256:… pins the image in addition to its tag
   pullPolicy: IfNotPresent
 
 nodeSelector: {}
@@ -81,6 +81,6 @@ terminationGracePeriodSeconds: 120
 clusterDomain: cluster.local
 fullnameOverride: ""
 global:
-  imageRegistry: ""            # takes the place of image.registry
+  imageRegistry: ""            # overrides image.registry
   imagePullSecrets: []
-  openshift: false             # true: the platform gives user ids
+  openshift: false             # true: the platform assigns user IDs

@@ -11,11 +11,11 @@ main:
   file: ""                     # s3a://BUCKET/report.py, or local:///opt/report.jar in the image
   class: ""                    # of a jar: the class that has main
 
-arguments: []                  # can be read by everybody who may read pods: no secrets
-run: 1                         # another number: the same once more
+arguments: []                  # visible to anyone who can read pods: no secrets
+run: 1                         # change it to run the same job again
 
 retries: 2                     # when the program fails; a pod that is evicted does not count
-timeoutSeconds: 0              # 0: as long as it takes
+timeoutSeconds: 0              # 0: no limit
 keepSeconds: 0                 # how long the job and its log stay after the end; 0: until the release is uninstalled
 
 driver:
@@ -43,10 +43,10 @@ connectors:                    # the jars that bound services need, which the of
   repository: https://repo1.maven.org/maven2
 
 history:
-  folder: ""                   # in the bound object store, such as spark-events/analytics; empty: no log of what ran
+  folder: ""                   # in the bound object store, such as spark-events/analytics; empty: no event log
 
 settings:
-  extra: {}                    # more settings of Spark, name: value
+  extra: {}                    # additional settings of Spark, name: value
 
 metrics:
   enabled: true
@@ -69,4 +69,4 @@ fullnameOverride: ""
 global:
   imageRegistry: ""
   imagePullSecrets: []
-  openshift: false             # true: the platform gives user ids
+  openshift: false             # true: the platform assigns user IDs

@@ -5,7 +5,7 @@ serverVersion: "4.1.4"         # of master, workers and Spark Connect; all chang
 auth:
   token: ""                    # of the clients of Spark Connect; empty: generated, and kept when the release is uninstalled
   secret: ""                   # between master, workers and applications; empty: generated and kept
-  seed: ""                     # without a look at the cluster: secrets that are not given are made from it, the same each time
+  seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
 
 workers:
   replicas: 1                  # not used with autoscaling
@@ -23,7 +23,7 @@ workers:
 
 connect:
   executors:
-    minimum: 1                 # are kept also when nobody asks anything
+    minimum: 1                 # kept while Spark Connect is idle
     maximum: 100
   resources:
     cpu: 250m
@@ -35,13 +35,13 @@ master:
     cpu: 100m
     cpuLimit: ""
     memory: 512Mi
-  persistence:                 # what the master must know again after a restart
+  persistence:                 # the master's recovery state
     size: 1Gi
     storageClass: ""
 
-history:                       # what ran, also after it has ended; needs a bound object store or a claim
+history:                       # history server, also for finished applications; needs a bound object store or a claim
   enabled: false
-  claim: ""                    # a claim that exists, for the logs; empty: the bound object store
+  claim: ""                    # an existing claim for the event logs; empty: the bound object store
   days: 14                     # older logs are removed
   resources:
     cpu: 100m
@@ -58,14 +58,14 @@ connectors:                    # the jars that bound services need, which the of
   repository: https://repo1.maven.org/maven2
 
 settings:
-  extra: {}                    # more settings of Spark Connect and the executors, name: value
+  extra: {}                    # additional settings of Spark Connect and the executors, name: value
 
 service:                       # of Spark Connect
   type: ClusterIP
   nodePort: 0
   annotations: {}
 
-ingress:                      # to the pages of the master, which ask for no password
+ingress:                      # for the master's web UI, which requires no password
   enabled: false
   className: ""
   host: ""
@@ -80,7 +80,7 @@ metrics:
 networkPolicy:
   enabled: true
   clients: cluster
-  namespaces: []               # with clients: namespace, others whose pods may connect too
+  namespaces: []               # additional allowed namespaces, for clients: namespace
 
 image:
   registry: docker.io
@@ -97,4 +97,4 @@ fullnameOverride: ""
 global:
   imageRegistry: ""
   imagePullSecrets: []
-  openshift: false             # true: the platform gives user ids
+  openshift: false             # true: the platform assigns user IDs

@@ -1,41 +1,41 @@
 # Valkey: every value, with its default. The defaults are those of the small plan.
 
-serverVersion: "9.1.2"         # servers restart one by one; a later series reads the data of an earlier one, not the other way round
-replicas: 1                    # servers; from three on, one is the primary, the others have copies, and sentinels choose another primary
+serverVersion: "9.1.2"         # servers restart one at a time; a later series reads the data of an earlier one, not the other way round
+replicas: 1                    # servers; from three on, one is the primary, the others are replicas, and sentinels handle failover
 
-cluster:                       # servers share the keys: three shards or more, each a primary with replicas
+cluster:                       # keys are sharded: three shards or more, each a primary with replicas
   enabled: false
   copies: 1                    # replicas of each primary; replicas, above, counts all servers: 6 are three primaries with one replica each
 
 auth:
-  username: default            # with another name, the user "default" is switched off
+  username: default            # with another name, the user "default" is disabled
   password: ""                 # empty: generated, and kept when the release is uninstalled
-  internalPassword: ""         # the servers' own passwords are made from it; empty: generated and kept
-  seed: ""                     # without a look at the cluster: secrets that are not given are made from it, the same each time
+  internalPassword: ""         # the servers' internal passwords are derived from it; empty: generated and kept
+  seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
 
-users: []                      # more users: {name, keys, channels, commands, passwordSecret}
+users: []                      # additional users: {name, keys, channels, commands, passwordSecret}
 
 settings:
   maxMemory: ""                # empty: three quarters of the memory
   evictionPolicy: noeviction
-  fsync: everysec              # every write goes to a log on the volume, which reaches the disk always, everysec or when the system likes (no)
+  fsync: everysec              # when the append-only file is synced to disk: always, everysec, or when the OS decides (no)
   databases: 16                # in a cluster there is one
-  replicasToWrite: 1           # with three servers and more: a primary that fewer replicas follow takes no writes; in a cluster one fewer than copies at most
+  replicasToWrite: 1           # with three or more servers: a primary with fewer replicas rejects writes; in a cluster at most copies minus one
   downAfter: 5000              # milliseconds without an answer until a server counts as down
-  extra: {}                    # more settings of valkey.conf, name: value
+  extra: {}                    # additional settings of valkey.conf, name: value
 
 scaleIn:
-  confirmed: false             # true for the upgrade that takes away servers which have handed over
+  confirmed: false             # true for the upgrade that removes servers after their handover
 
 resources:
   cpu: 50m
   cpuLimit: ""
   memory: 128Mi
 
-sentinel:                      # beside each server, with three servers and more; in a cluster, what keeps them known to each other
+sentinel:                      # a sidecar, with three or more servers; in a cluster, it keeps the servers known to each other
   resources: {cpu: 50m, cpuLimit: "", memory: 32Mi}
 
-proxy:                         # leads clients to the primary, with three servers and more that are no cluster
+proxy:                         # routes clients to the primary; for three or more servers without cluster mode
   replicas: 2
   resources: {cpu: 50m, cpuLimit: "", memory: 64Mi}
   image:
@@ -54,7 +54,7 @@ service:
   annotations: {}
 
 metrics:
-  enabled: false               # an exporter beside each server
+  enabled: false               # an exporter sidecar in each server pod
   operator: false              # a PodMonitor and the alerts, for the Prometheus Operator
   resources: {cpu: 10m, cpuLimit: "", memory: 32Mi}
   image:
@@ -66,7 +66,7 @@ metrics:
 networkPolicy:
   enabled: true
   clients: cluster
-  namespaces: []               # with clients: namespace, others whose pods may connect too
+  namespaces: []               # additional allowed namespaces, for clients: namespace
 
 image:
   registry: docker.io
@@ -83,4 +83,4 @@ fullnameOverride: ""
 global:
   imageRegistry: ""
   imagePullSecrets: []
-  openshift: false           # true: the platform gives user ids
+  openshift: false           # true: the platform assigns user IDs
