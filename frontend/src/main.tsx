@@ -16,7 +16,7 @@ import { createQueryClient } from './lib/query-client'
 
 const queryClient = createQueryClient(() => askToSignIn(router, queryClient))
 const router = buildRouter(queryClient)
-// After an update of the portal an open page asks for parts that are gone: load the new ones, once a minute at most.
+// After a portal upgrade, an open page requests chunks that no longer exist: reload, at most once a minute.
 window.addEventListener('vite:preloadError', () => {
   const last = Number(sessionStorage.getItem('anywhere.reloaded') ?? 0)
   if (Date.now() - last < 60_000) return

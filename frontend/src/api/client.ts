@@ -1,4 +1,4 @@
-/** The one way to the API: session cookie, CSRF token, problem details, idempotency keys. */
+/** The only API client: session cookie, CSRF token, problem details, idempotency keys. */
 
 import type { ProblemDetails } from './types'
 
@@ -6,7 +6,7 @@ export const unexpectedResponse = 'Unexpected response from Anywhere'
 
 const base = '/api/v1/'
 
-/** An answer the API refused with, or the lack of one. `fields` are messages by dotted path. */
+/** An API error response or a network failure. `fields` maps dotted paths to messages. */
 export class Problem extends Error {
   readonly status: number
   readonly code: string
@@ -14,7 +14,7 @@ export class Problem extends Error {
   readonly detail: string
   readonly fields: Record<string, string[]>
   readonly operation: string | null
-  /** The whole answer, for what only some codes carry. */
+  /** The full response body, for fields that only some error codes have. */
   readonly more: Record<string, unknown>
 
   constructor(details: ProblemDetails, more: Record<string, unknown> = {}) {
@@ -35,21 +35,21 @@ export interface CallOptions {
   query?: Record<string, QueryValue>
   body?: unknown
   signal?: AbortSignal
-  /** Same key, same click: keep one until the form is changed. */
+  /** The same key means the same submission: reuse it until the form changes. */
   idempotencyKey?: string
-  /** The generation of the service as it was seen: the request is refused when somebody has changed it since. */
+  /** The last seen generation of the service: the request is rejected if it has changed since. */
   seen?: number | null
-  /** The same for what has no generation: the ETag of its address. */
+  /** The same for resources without a generation: their ETag. */
   tag?: string
 }
 
-/** A fresh key for one intent of the user. */
+/** A new key for one user action. */
 export function newIdempotencyKey(): string {
   if (typeof crypto.randomUUID === 'function') return crypto.randomUUID()
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) => b.toString(16).padStart(2, '0')).join('')
 }
 
-/** The API address of `path` with its query; empty values are left out, a list repeats its parameter for each value. */
+/** The API URL for `path` and its query; empty values are omitted, and a list repeats its parameter. */
 export function apiUrl(path: string, query: Record<string, QueryValue> = {}): string {
   const search = new URLSearchParams()
   for (const [key, value] of Object.entries(query)) {
@@ -64,7 +64,7 @@ function csrfToken(): string {
   return /(?:^|;\s*)csrftoken=([^;]+)/.exec(document.cookie)?.[1] ?? ''
 }
 
-/** Why the API refused. */
+/** Converts an error response to a Problem. */
 export async function toProblem(response: Response): Promise<Problem> {
   const type = response.headers.get('content-type') ?? ''
   if (type.includes('json')) {
@@ -93,10 +93,10 @@ export async function toProblem(response: Response): Promise<Problem> {
   })
 }
 
-/** How often an answer that is still being worked out is asked for again, and how long is waited between. */
+/** Retry count and delay for a request that the server is still processing. */
 const retries = { times: 20, ms: 500 }
 
-/** One request. The same request sent twice, as by an impatient click, waits for the answer of the first. */
+/** Sends a request. A duplicate, e.g. from a double click, shares the response of the first. */
 async function call<T>(method: string, path: string, options: CallOptions = {}): Promise<T> {
   const sent =
     method === 'POST' || method === 'PATCH'
@@ -118,11 +118,11 @@ interface Kept {
   tag: string
   answer: unknown
 }
-/** The last answers with their ETag: what has not changed is not sent again. */
+/** Recent responses with their ETags, for conditional requests. */
 const kept = new Map<string, Kept>()
 const mostKept = 60
 
-/** Keeps an answer that has an ETag; the oldest makes room. */
+/** Caches a response that has an ETag, evicting the oldest. */
 function keep(url: string, tag: string | null, answer: unknown): void {
   kept.delete(url)
   if (!tag) return
@@ -130,10 +130,10 @@ function keep(url: string, tag: string | null, answer: unknown): void {
   if (kept.size > mostKept) kept.delete(kept.keys().next().value ?? '')
 }
 
-/** The ETag of the last answer of a GET. */
+/** The ETag of the last response to a GET. */
 export const lastTag = (path: string): string | undefined => kept.get(apiUrl(path))?.tag
 
-/** Forgets every answer: who comes next is somebody else. */
+/** Clears all cached responses, so that the next user does not get them. */
 export function clearResponseCache(): void {
   kept.clear()
 }
@@ -175,7 +175,7 @@ async function callOnce<T>(method: string, path: string, options: CallOptions = 
   return answer
 }
 
-/** An edit names what it goes by, so that it overwrites no edit of somebody else. */
+/** An edit states the version it is based on, so that it cannot overwrite a concurrent edit. */
 type EditOptions = CallOptions & ({ seen: number | null | undefined } | { tag: string | undefined })
 
 export const api = {
@@ -186,7 +186,7 @@ export const api = {
   delete: <T>(path: string, body?: unknown, options?: CallOptions) => call<T>('DELETE', path, { ...options, body }),
 }
 
-/** A Problem from whatever was thrown. */
+/** Converts any thrown value to a Problem. */
 export function asProblem(error: unknown): Problem {
   if (error instanceof Problem) return error
   return new Problem({

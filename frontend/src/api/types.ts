@@ -1,9 +1,9 @@
-/** The shapes of the API by their short names: generated ones, and the few the description leaves open. */
+/** Short aliases for the generated API types, and the few types that the schema leaves open. */
 import type { components } from './generated'
 
 type Schemas = components['schemas']
 
-/** Fields the browser can do without: an older portal may leave them out. */
+/** Optional fields: an older portal may omit them. */
 type Loose<T, K extends keyof T> = Omit<T, K> & Partial<Pick<T, K>>
 
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json }
@@ -19,7 +19,7 @@ export interface Page<T> {
   previous: string | null
 }
 
-/** What the API answers when it refuses: application/problem+json. */
+/** An API error response: application/problem+json. */
 export type ProblemDetails = Omit<Schemas['Problem'], 'type'> & { type?: string }
 
 export type Me = Loose<Schemas['Me'], 'organization' | 'invitations'>
@@ -57,7 +57,7 @@ export interface OperationEvent {
 
 export type Finding = Schemas['Finding']
 export type PortalStatus = Schemas['PortalStatus']
-/** Cores, bytes, pieces. */
+/** Cores, bytes and counts. */
 export interface Amounts {
   cpu: number
   memory: number
@@ -248,10 +248,10 @@ export interface Overview {
 }
 export type ReleaseNotes = Schemas['ReleaseNotes']
 export type Upload = Schemas['Upload']
-/** What a publisher corrects of a chart, as it is sent. */
+/** A publisher's corrections to a chart, as sent to the API. */
 export type Corrections = Omit<Schemas['CorrectionsRequest'], 'defaults'> & { defaults?: Values }
 export type FieldCorrection = Schemas['FieldCorrectionRequest']
-/** A version as people see it, with its corrections. */
+/** A version as users see it, with its corrections. */
 export type Corrected = Omit<Schemas['Corrections'], 'corrections' | 'form'> & {
   corrections: Corrections
   form: PackageForm
@@ -277,7 +277,7 @@ export type Provider = Pick<Schemas['Provider'], 'slug' | 'name' | 'organization
 export interface ProviderPackage {
   package: { name: string; title: string; icon_url?: string }
   listing?: Listing['listing']
-  /** Why an administrator declined to list it for everybody. */
+  /** Why an administrator declined the public listing. */
   message?: string
   versions: { version: string; installs: number; health: Partial<Record<VerdictName, number>> }[]
   installs: number
@@ -292,7 +292,7 @@ export interface ProviderPackage {
 }
 
 export type Severity = Schemas['AlertSeverityEnum']
-/** What was sent of an alert over one channel. */
+/** A notification about an alert on one channel. */
 export type Notice = Schemas['Notice']
 export type Alert = Schemas['Alert']
 export type AlertRule = Schemas['AlertRule']

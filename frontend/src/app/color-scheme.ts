@@ -1,4 +1,4 @@
-/** Light or dark: the device's choice until the person makes one. */
+/** Light or dark theme: follows the system until the user chooses one. */
 import { useComputedColorScheme, useMantineColorScheme } from '@mantine/core'
 
 export interface ColorScheme {

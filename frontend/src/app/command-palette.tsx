@@ -1,6 +1,4 @@
-/**
- * Search or run a command: pages, every action of the open service, services, clusters, people and packages by name.
- */
+/** Command palette: pages, actions of the current service, and services, clusters, people and packages by name. */
 
 import { Modal } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
@@ -24,14 +22,14 @@ import { generalCommands } from './palette/general-commands'
 import { useSearchResults } from './palette/search-results'
 import { serviceCommands } from './palette/service-commands'
 
-/** What can be done with the service of the page; empty on other pages. */
+/** The commands for the current service; empty on other pages. */
 function useOpenService(org: string): Command[] {
   const id = useLocation({ select: ({ pathname }) => /^\/o\/[^/]+\/services\/([^/]+)/.exec(pathname)?.[1] ?? '' })
   const mayChange = useMayChange()
   const { data: service } = useQuery({ ...serviceQuery(id), enabled: false })
   const runs = Boolean(mayChange && service?.state === 'present' && !isActive(service.operation))
   const { data: procedures } = useQuery({ ...proceduresQuery(id), enabled: runs })
-  // The head of the service's page has asked for these two.
+  // The service's page header has already fetched these two.
   const { data: pages } = useQuery({ ...pagesQuery(id), enabled: false })
   const { data: connection } = useQuery({ ...connectionQuery(id), enabled: false })
   const offered = { procedures: runs ? procedures?.results : [], pages, canShare: Boolean(connection?.domain) }
@@ -44,7 +42,7 @@ export default function CommandPalette({ org, onClose }: { org: string; onClose:
   const colors = useColorScheme()
   useRestoreFocus(true)
   const [text, setText] = useState('')
-  // What was chosen with the arrows stays chosen when more is found; until then the closest is.
+  // An arrow-key selection survives new results; without one, the best match is selected.
   const [selected, setSelected] = useState<string | null>(null)
   const list = useRef<HTMLDivElement>(null)
   const shown = matchingCommands(

@@ -1,4 +1,4 @@
-/** What is shown when there is no page to show. */
+/** Fallback pages. */
 import { type ErrorComponentProps, Link, useMatches, useRouter } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { PageHead } from '../components/page'

@@ -1,8 +1,8 @@
-/** The bars that stay in place never hide what has the focus. */
+/** Keeps sticky bars from covering the focused element. */
 import { useEffect } from 'react'
 
 const bars = '.top, .paybar, .bottom'
-/** So much is left between a bar and the ring around what has the focus. */
+/** The gap between a bar and the focus ring. */
 const gap = 8
 
 interface Edges {
@@ -10,19 +10,14 @@ interface Edges {
   bottom: number
 }
 
-/**
- * How far the page has to scroll so that no bar covers `element`; the upper edge counts when it is higher than what is
- * free.
- */
+/** The scroll distance that uncovers `element`; if it is taller than the free area, its top edge wins. */
 export function obscuredOffset(element: Edges, above: number, below: number): number {
   if (element.top < above + gap) return element.top - above - gap
   if (element.bottom > below - gap) return Math.min(element.bottom - below + gap, element.top - above - gap)
   return 0
 }
 
-/**
- * Scrolls what gets the focus out from under the bar at the top, the one with the main button, and the one of a phone.
- */
+/** Scrolls the focused element out from under the top bar, the action bar and the mobile navigation bar. */
 export function useFocusInView(): void {
   useEffect(() => {
     const onFocus = ({ target }: FocusEvent) => {

@@ -1,4 +1,4 @@
-/** All keys. */
+/** The list of keyboard shortcuts. */
 import { type ReactElement, useState } from 'react'
 import { Dialog } from '../components/dialog'
 import { setSingleKeys, singleKeysOn } from './keys'

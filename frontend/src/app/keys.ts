@@ -1,10 +1,10 @@
-/** Single keys go places; they are off while typing. */
+/** Single-key navigation shortcuts; disabled while typing. */
 import { useNavigate } from '@tanstack/react-router'
 import { useEffect, useRef } from 'react'
 
 const offKey = 'anywhere.single-keys-off'
 
-/** Whether single keys do something; a choice kept in this browser. */
+/** Whether single-key shortcuts are enabled; stored in this browser. */
 export function singleKeysOn(): boolean {
   try {
     return localStorage.getItem(offKey) === null
@@ -13,17 +13,17 @@ export function singleKeysOn(): boolean {
   }
 }
 
-/** Turns single keys on or off; Ctrl K always works. */
+/** Enables or disables single-key shortcuts; Ctrl K always works. */
 export function setSingleKeys(on: boolean): void {
   try {
     if (on) localStorage.removeItem(offKey)
     else localStorage.setItem(offKey, '1')
   } catch {
-    /* without storage they stay on */
+    /* without storage they stay enabled */
   }
 }
 
-/** What opens the palette on this computer, as its keys are labelled. */
+/** The label of the palette shortcut on this platform. */
 export const paletteKey = (platform: string = navigator.platform): string =>
   /Mac|iPhone|iPad/.test(platform) ? '⌘K' : 'Ctrl K'
 
@@ -50,7 +50,7 @@ const afterG: Record<string, KeyAction> = {
   a: 'activity',
 }
 
-/** What a key does, given whether `g` came just before; null for nothing. */
+/** The action for a key, given whether `g` preceded it; null if none. */
 export function keyAction(
   key: string,
   modified: boolean,
@@ -67,7 +67,7 @@ export function keyAction(
   return null
 }
 
-/** True when single keys belong to what has the focus. */
+/** True when the focused element handles single keys itself. */
 export function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false
   return (
@@ -88,7 +88,7 @@ const paths = {
   install: '/o/$org/catalogue',
 } as const
 
-/** Listens on the whole page. `/` moves the focus to the search field of the page. */
+/** Registers the global key listener. `/` focuses the page's search field. */
 export function useKeys(org: string, open: { palette: () => void; keys: () => void }): void {
   const navigate = useNavigate()
   const handlers = useRef(open)

@@ -1,4 +1,4 @@
-/** The outermost part of every page. */
+/** The root component of every page. */
 import { Outlet } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { Toasts } from '../components/toasts'

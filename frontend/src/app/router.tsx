@@ -1,4 +1,4 @@
-/** The router: addresses to pages, with the shell around everything behind the sign-in. */
+/** The router: maps URLs to pages and wraps authenticated pages in the shell. */
 import type { QueryClient } from '@tanstack/react-query'
 import { createRouter, type RouterHistory } from '@tanstack/react-router'
 import { appRoute, rootRoute } from '../lib/parent-routes'
@@ -23,7 +23,7 @@ export function buildRouter(queryClient: QueryClient, history?: RouterHistory) {
   })
 }
 
-/** Sends who is no longer signed in to the sign-in, and back afterwards. */
+/** Redirects a signed-out user to the sign-in page, and back afterwards. */
 export function askToSignIn(router: ReturnType<typeof buildRouter>, queryClient: QueryClient): void {
   const { pathname, href } = router.state.location
   if (pathname === '/sign-in') return

@@ -1,4 +1,4 @@
-/** Every feature's routes, registered. A new feature adds its import and one entry in the list of its parent. */
+/** Registers all feature routes. A new feature adds its import and one entry in its parent's list. */
 import { createRoute, redirect } from '@tanstack/react-router'
 import { accountRoutes, organizationsRoutes } from '../features/account/routes'
 import { activityRoutes } from '../features/activity/routes'
@@ -22,7 +22,7 @@ import { appRoute, orgRoute, providerRoute, rootRoute } from '../lib/parent-rout
 import { defaultOrg } from '../lib/session'
 import { NoOrganization } from './fallbacks'
 
-/** `/` goes to the organization the user worked in last. */
+/** `/` redirects to the last used organization. */
 const startRoute = createRoute({
   getParentRoute: () => appRoute,
   path: '/',

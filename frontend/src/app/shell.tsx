@@ -1,4 +1,4 @@
-/** Side bar on a desk, bottom bar in a hand, and the top bar. */
+/** The app shell: sidebar on desktop, bottom bar on mobile, and the top bar. */
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { Link, Outlet, useNavigate } from '@tanstack/react-router'
 import { lazy, type ReactElement, Suspense, useState } from 'react'

@@ -1,4 +1,4 @@
-/** What sets a package apart: curated, of a verified publisher, signed, deprecated. */
+/** Package badges: curated, verified publisher, signed, deprecated. */
 import type { ReactElement } from 'react'
 import type { PackageCard } from '../api/types'
 

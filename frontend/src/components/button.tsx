@@ -1,4 +1,4 @@
-/** Buttons: verbs. One filled (`main`) on a page. */
+/** Buttons are labelled with verbs. One primary (`main`) button per page. */
 import { Link, type LinkProps } from '@tanstack/react-router'
 import type { ButtonHTMLAttributes, MouseEvent, ReactElement, ReactNode } from 'react'
 
@@ -12,7 +12,7 @@ const variants: Record<Variant, string> = { plain: '', main: ' main-act', quiet:
 const classes = ({ variant = 'plain', small, wide }: Shape) =>
   `btn${variants[variant]}${small ? ' sm' : ''}${wide ? ' wide' : ''}`
 
-/** A button; `busy` disables it and shows that at once. The second click of a double click is the same click. */
+/** A button; `busy` disables it with immediate feedback. The second click of a double click is ignored. */
 export function Button({
   variant,
   small,

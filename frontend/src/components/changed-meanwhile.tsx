@@ -1,4 +1,4 @@
-/** What others changed of a service since it was seen, with the way to make one's own change on top. */
+/** Concurrent changes to a service, with the option to apply the user's change on top. */
 import type { ReactElement } from 'react'
 import { asProblem } from '../api/client'
 import type { Edit, FieldChange } from '../api/types'
@@ -10,7 +10,7 @@ import { Moment } from './time'
 const shown = (value: unknown): string =>
   value === null || value === '' ? 'nothing' : typeof value === 'string' ? value : JSON.stringify(value)
 
-/** "replicas: 1 → 3", one line a field. */
+/** "replicas: 1 → 3", one line per field. */
 export function FieldChanges({ changes }: { changes: FieldChange[] }): ReactElement {
   return (
     <ul className="small">
@@ -23,7 +23,7 @@ export function FieldChanges({ changes }: { changes: FieldChange[] }): ReactElem
   )
 }
 
-/** The problem of a refused change; when somebody else was faster it says who did what, and offers to go on. */
+/** The error of a rejected change; on a conflict it shows who changed what and offers to continue. */
 export function ChangeProblem({
   problem: thrown,
   onTop,

@@ -1,4 +1,4 @@
-/** What needs the chart of a version: one that is still in its repository is fetched first, with what is going on. */
+/** Wraps views that need a version's chart: fetches it from its repository first if needed, showing progress. */
 import { type UseQueryResult, useMutation } from '@tanstack/react-query'
 import { type ComponentProps, type ReactElement, useEffect, useEffectEvent } from 'react'
 import { api, Problem } from '../api/client'
@@ -11,7 +11,7 @@ import { Verdict } from './verdict'
 
 const isMissing = (error: unknown): error is Problem => error instanceof Problem && error.code === 'package.not_fetched'
 
-/** Has the chart fetched as soon as it is shown. */
+/** Starts fetching the chart on mount. */
 function Fetching({ org, missing, onDone }: { org: string; missing: Problem; onDone: () => void }): ReactElement {
   const { package: name, version } = missing.more
   const fetching = useMutation({

@@ -1,4 +1,4 @@
-/** Shown on a page whose live events stopped. */
+/** Shown when a page's event stream is disconnected. */
 import type { ReactElement } from 'react'
 
 export function ConnectionLost(): ReactElement {

@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useState } from 'react'
 import { Icon, type IconName } from './icon'
 
-/** Puts a text on the clipboard; false when the browser does not let us. */
+/** Copies text to the clipboard; false if the browser denies it. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text)
@@ -20,7 +20,7 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
-/** `text` may be fetched on the click (a secret never sent with the page). */
+/** `text` may be fetched on click (for a secret that is never sent with the page). */
 export function CopyButton({
   text,
   label,

@@ -1,11 +1,11 @@
-/** The way back, shown in the top bar: each page says where it is. */
+/** Breadcrumbs in the top bar; each page sets its own. */
 import { Link, type LinkProps } from '@tanstack/react-router'
 import { Fragment, type ReactElement, useLayoutEffect, useSyncExternalStore } from 'react'
 import { Icon } from './icon'
 
 export interface Crumb {
   label: string
-  /** Where it leads; the last crumb, the page itself, has none. */
+  /** The link target; the last crumb, the current page, has none. */
   link?: Pick<LinkProps, 'to' | 'params' | 'search'>
 }
 
@@ -18,7 +18,7 @@ const subscribe = (listener: () => void) => {
   }
 }
 
-/** Puts the crumbs of this page into the top bar. */
+/** Shows this page's breadcrumbs in the top bar. */
 export function useShowCrumbs(crumbs: Crumb[]): void {
   const key = JSON.stringify(crumbs)
   useLayoutEffect(() => {

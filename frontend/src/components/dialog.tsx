@@ -1,4 +1,4 @@
-/** Dialogs: begin at their first field, trap focus, give it back, close with Esc; fill the screen in a hand. */
+/** Dialogs: focus the first field, trap and restore focus, close on Esc; full screen on mobile. */
 import { Modal } from '@mantine/core'
 import '@mantine/core/styles/UnstyledButton.layer.css'
 import '@mantine/core/styles/CloseButton.css'
@@ -15,10 +15,7 @@ import { ProblemPanel } from './problem-panel'
 
 const fields = 'input:not([type="hidden"], [type="radio"]), input[type="radio"]:checked, textarea, select'
 
-/**
- * Marks what gets the focus first: what asks for it, else the first field, else the first button of the footer, which
- * changes nothing.
- */
+/** Sets the initial focus: the autofocus element, else the first field, else the first (harmless) footer button. */
 function Body({ children, footer }: { children: ReactNode; footer?: ReactNode }): ReactElement {
   const body = useRef<HTMLDivElement>(null)
   const foot = useRef<HTMLElement>(null)
@@ -75,7 +72,7 @@ export function Dialog({
   )
 }
 
-/** The end of a form in a dialog: the way out, and the button that sends it. */
+/** The footer of a dialog form: Cancel and the submit button. */
 export function FormFooter({
   busy,
   onCancel,
@@ -96,8 +93,8 @@ export function FormFooter({
 }
 
 /**
- * Asks before something touches a cluster. `children` says what will happen; buttons are verbs.
- * With `typeName` the button waits until the name is typed: only when data is lost for good.
+ * Confirms an action that affects a cluster. `children` describes the effect; buttons are verbs. `typeName` disables
+ * the button until the name is typed: use it only for permanent data loss.
  */
 export function ConfirmDialog({
   title,
@@ -121,11 +118,11 @@ export function ConfirmDialog({
   keep?: string
   danger?: boolean
   busy?: boolean
-  /** While a field among the children says what is wrong with it. */
+  /** Set while a child field has a validation error. */
   disabled?: boolean
   typeName?: string
   problem?: unknown
-  /** Goes by a newer state of the service, when the problem is that somebody has changed it. */
+  /** Rebases on the newer state of the service after a conflict. */
   onTop?: (generation: number) => void
   onConfirm: () => void
   children: ReactNode

@@ -1,4 +1,4 @@
-/** A difference in text: removed and added lines marked by sign and colour. */
+/** A text diff: removed and added lines are marked by sign and colour. */
 import type { ReactElement } from 'react'
 
 const kind = (line: string) => {
@@ -8,7 +8,7 @@ const kind = (line: string) => {
   return undefined
 }
 
-/** `text` is unified: lines start with "+", "-" or a space. File headers are left out. */
+/** `text` is a unified diff: lines start with "+", "-" or a space. File headers are omitted. */
 export function Diff({ text, label }: { text: string; label: string }): ReactElement {
   const lines = text.split('\n').filter((line) => !/^(---|\+\+\+) /.test(line))
   if (lines.at(-1) === '') lines.pop()

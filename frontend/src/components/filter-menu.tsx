@@ -1,4 +1,4 @@
-/** A filter that takes several values: a button that says what is chosen, and a menu to choose in. */
+/** A multi-select filter: a button that shows the selection, and a menu of options. */
 import { Menu as MantineMenu } from '@mantine/core'
 import '@mantine/core/styles/UnstyledButton.layer.css'
 import '@mantine/core/styles/Popover.css'
@@ -9,7 +9,7 @@ import { Icon } from './icon'
 export interface FilterOption {
   value: string
   label: string
-  /** How many there are of it. */
+  /** The number of matching items. */
   count?: number
   shape?: ReactNode
 }
@@ -31,14 +31,14 @@ export function FilterMenu({
 }: {
   label: string
   options: FilterOption[]
-  /** What the menu says when there is nothing to choose. */
+  /** The text shown when there are no options. */
   none?: string
   chosen: string[]
   onChange: (chosen: string[]) => void
 }): ReactElement {
   const toggle = (value: string) =>
     onChange(chosen.includes(value) ? chosen.filter((each) => each !== value) : [...chosen, value])
-  // A value that is chosen can be taken back, also when nothing of it is there any more.
+  // A selected value can be deselected even if it is no longer among the options.
   const gone = chosen
     .filter((value) => !options.some((option) => option.value === value))
     .map((value): FilterOption => ({ value, label: value, count: 0 }))

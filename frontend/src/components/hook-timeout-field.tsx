@@ -1,4 +1,4 @@
-/** How long each hook of a chart may run. */
+/** The timeout for each hook of a chart. */
 import { type ReactElement, useId } from 'react'
 import { hookTimeoutError } from '../lib/hook-timeout'
 
@@ -8,7 +8,7 @@ export function HookTimeoutField({
   onChange,
 }: {
   value: string
-  /** The sentence that says which limit holds without one. */
+  /** Explains which timeout applies when the field is empty. */
   whenEmpty: string
   onChange: (text: string) => void
 }): ReactElement {

@@ -1,4 +1,4 @@
-/** The drawings of every icon on a 16 px grid: line icons and the six verdict shapes. */
+/** SVG paths of all icons on a 16 px grid: line icons and the six verdict shapes. */
 import type { ReactNode } from 'react'
 
 export const linePaths = {

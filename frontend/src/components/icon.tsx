@@ -1,11 +1,11 @@
-/** Icons: line drawings by name, and the six verdict shapes. */
+/** Icons: line icons by name, and the six verdict shapes. */
 import type { ReactElement } from 'react'
 import type { VerdictName } from '../api/types'
 import { linePaths, verdictPaths } from './icon-paths'
 
 export type IconName = keyof typeof linePaths
 
-/** A line icon; hidden from readers unless it has a label. */
+/** A line icon; hidden from screen readers unless it has a label. */
 export function Icon({
   name,
   label,
@@ -28,7 +28,7 @@ export function Icon({
   )
 }
 
-/** The shape of a verdict; give a label when no word stands beside it. */
+/** The icon of a verdict; pass a label when there is no text beside it. */
 export function VerdictIcon({ verdict, label }: { verdict: VerdictName; label?: string }): ReactElement {
   return (
     <svg
@@ -43,7 +43,7 @@ export function VerdictIcon({ verdict, label }: { verdict: VerdictName; label?: 
   )
 }
 
-/** The mark of Anywhere. */
+/** The Anywhere logo. */
 export function Logo(): ReactElement {
   return (
     <svg viewBox="0 0 24 24" aria-hidden="true">

@@ -1,4 +1,4 @@
-/** The button that installs monitoring on a cluster: it says first what is created there, and what it takes. */
+/** The button that installs monitoring on a cluster; first shows what it creates and requests. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import { amounts } from '../lib/format'
@@ -8,7 +8,7 @@ import { Button } from './button'
 import { ConfirmDialog } from './dialog'
 import { QueryView, Skeleton } from './states'
 
-/** What the recommended plan, which is installed, asks the cluster for. */
+/** The resource requests of the recommended plan, which is the one installed. */
 function Cost(): ReactElement {
   const query = useQuery(packageQuery('monitoring'))
   return (

@@ -11,13 +11,13 @@ export interface MenuItem {
   label: string
   icon?: IconName
   danger?: boolean
-  /** Why it cannot be done now; shown under the label. */
+  /** Why the item is disabled; shown under the label. */
   disabled?: string
   selected?: boolean
   onSelect: () => void
 }
 
-/** `children` is the button; without it three dots are shown, named by `label`. */
+/** `children` is the trigger; defaults to a three-dot button labelled `label`. */
 export function Menu({
   label,
   items,

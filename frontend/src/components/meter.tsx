@@ -1,4 +1,4 @@
-/** Bars that say their words: "31 of 48 cores". */
+/** Meters with a text value: "31 of 48 cores". */
 import type { ReactElement } from 'react'
 
 export function Bar({
@@ -22,7 +22,7 @@ export function Bar({
   )
 }
 
-/** A named bar with its words at the right. */
+/** A labelled bar with its value on the right. */
 export function Meter({
   label,
   text,

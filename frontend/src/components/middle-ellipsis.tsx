@@ -1,4 +1,4 @@
-/** A long name cut in the middle: its end tells it from its neighbours. */
+/** Truncates a long name in the middle, since its end distinguishes it from similar names. */
 import type { ReactElement } from 'react'
 
 const tail = 6

@@ -1,9 +1,9 @@
-/** The end of connecting a cluster: monitoring is offered where the person is. */
+/** Offers monitoring in place, as the last step of connecting a cluster. */
 import type { ReactElement } from 'react'
 
 import { MonitoringState } from './monitoring-state'
 
-/** For a cluster of which `useLacksMonitoring` holds. */
+/** For a cluster where `useLacksMonitoring` is true. */
 export function MonitoringOffer({ cluster, org }: { cluster: string; org: string }): ReactElement {
   return (
     <section className="card" aria-labelledby="monitoring-offer">

@@ -1,4 +1,4 @@
-/** The monitoring of a cluster: whether there is one, and what somebody may do about it. */
+/** A cluster's monitoring status and the available actions. */
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -21,7 +21,7 @@ interface Of {
 
 const placeOf = ({ namespace, service, port }: PrometheusEndpoint): string => `${namespace}/${service}:${port}`
 
-/** Whom somebody asks who may only look. */
+/** Tells read-only users whom to ask. */
 function WhoMay({ org }: { org: string }): ReactElement {
   const owners = useOwnerNames(org)
   return (
@@ -68,7 +68,7 @@ function Ways({ cluster, org, found }: { cluster: string; org: string; found: Pr
   )
 }
 
-/** Where the figures come from. A practice cluster simulates them: there is nothing to stop. */
+/** The metrics source. A practice cluster simulates metrics, so there is nothing to stop. */
 function Source({ monitoring, cluster, org, isPractice }: Of & { monitoring: Monitoring }): ReactElement {
   const mayChange = useMayChange()
   const forget = useChooseEndpoint(cluster)

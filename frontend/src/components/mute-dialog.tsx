@@ -1,4 +1,4 @@
-/** Asks until when alerts are muted, and why. */
+/** Dialog for the end time and reason of a mute. */
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { asProblem } from '../api/client'
 import { type MuteTarget, useAlertActions } from '../lib/alerts'
@@ -7,7 +7,7 @@ import { Dialog, FormFooter } from './dialog'
 import { Field } from './field'
 import { ProblemPanel } from './problem-panel'
 
-/** `name` is what `target` matches, as a sentence has it. */
+/** `name` describes what `target` matches, for use in a sentence. */
 export function MuteDialog({
   org,
   name,

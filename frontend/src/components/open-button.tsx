@@ -1,11 +1,11 @@
-/** Opens the web page of a service in a new tab; a menu where it has several, or where something stands against it. */
+/** Opens a service's web page in a new tab; a menu if there are several or something prevents opening. */
 import type { ReactElement } from 'react'
 import type { ServicePages } from '../api/types'
 import { Button } from './button'
 import { Icon } from './icon'
 import { Menu, type MenuItem } from './menu'
 
-/** The pages as items of a menu. */
+/** The pages as menu items. */
 export const pageItems = (pages: ServicePages): MenuItem[] =>
   pages.results.map((page) => ({
     label: page.title,

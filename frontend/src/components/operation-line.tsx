@@ -1,4 +1,4 @@
-/** One operation as a line of a timeline. */
+/** One operation as a timeline row. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Operation } from '../api/types'
@@ -8,7 +8,7 @@ import { VerdictIcon } from './icon'
 import { Moment } from './time'
 import { operationVerdict } from './verdict'
 
-/** What was asked for in numbers and versions; a procedure's name stands in the title. */
+/** The requested counts and versions; a procedure's name is already in the title. */
 const summaryOf = (operation: Operation) => (operation.kind === 'procedure' ? '' : summaryDetail(operation.summary))
 
 /** Put it into `<ol className="time">`. */

@@ -1,4 +1,4 @@
-/** What only owners of the organization may do; others do not see it. */
+/** Renders its children only for organization owners. */
 import type { ReactNode } from 'react'
 import { useRole } from '../lib/session'
 

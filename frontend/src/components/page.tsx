@@ -1,4 +1,4 @@
-/** The head of a page, its document title, and focus on `h1` after a move. */
+/** The page header, the document title, and focus on `h1` after navigation. */
 import { type ReactElement, type ReactNode, useEffect, useRef } from 'react'
 import { type Crumb, useShowCrumbs } from './crumbs'
 
@@ -9,7 +9,7 @@ export function useTitle(title: string): void {
   }, [title])
 }
 
-/** The h1 alone: it names the document and the last crumb, and takes the focus after a move. */
+/** Only the h1: sets the document title and the last breadcrumb, and takes focus after navigation. */
 export function PageHeading({
   title,
   tab,
@@ -34,8 +34,7 @@ export function PageHeading({
 }
 
 /**
- * `title` is the h1, with `state` beside it; `tab` the document title when it differs; `crumbs` the places above this
- * page.
+ * `title` is the h1, with `state` beside it; `tab` is the document title if it differs; `crumbs` are the parent pages.
  */
 export function PageHead({
   title,
@@ -73,7 +72,7 @@ export function PageHead({
 }
 
 /**
- * Tabs are links: the chosen one lives in the URL. Pass router Links with `activeProps={{ 'aria-current': 'page' }}`.
+ * Tabs are links, so the active one is in the URL. Pass router Links with `activeProps={{ 'aria-current': 'page' }}`.
  */
 export function Tabs({ label, children }: { label: string; children: ReactNode }): ReactElement {
   return (

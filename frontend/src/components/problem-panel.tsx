@@ -8,12 +8,12 @@ import { CopyButton } from './copy-button'
 import { Icon, VerdictIcon } from './icon'
 import { PageHeading } from './page'
 
-/** The refusal of a long dialog would lie below its foot, where nobody sees it. */
+/** In a long dialog the error would otherwise be out of view, below the footer. */
 function revealInDialog(panel: HTMLElement | null): void {
   if (panel?.closest('[role="dialog"]')) panel.scrollIntoView({ block: 'center' })
 }
 
-/** `page`: the problem is all there is to see, so its title is the page's. */
+/** `page`: the error fills the page, so its title is the page title. */
 export function ProblemPanel({
   problem: thrown,
   onRetry,

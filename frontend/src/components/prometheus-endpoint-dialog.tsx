@@ -1,4 +1,4 @@
-/** The button that names a Prometheus which the portal did not find by itself. */
+/** The button for entering a Prometheus endpoint that the portal did not discover. */
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { asProblem } from '../api/client'
 import { useChooseEndpoint } from '../lib/monitoring'

@@ -1,4 +1,4 @@
-/** How much time a page shows. */
+/** The time range picker. */
 import type { ReactElement } from 'react'
 import { dayAndTime } from '../lib/format'
 import { type Range, rangeLabels, ranges, type TimeSpan } from '../lib/time-span'

@@ -1,4 +1,4 @@
-/** A search that follows what one types, a moment later. */
+/** A debounced search field. */
 import { useDebouncedCallback } from '@mantine/hooks'
 import { type ReactElement, useEffect, useState } from 'react'
 import { Icon } from './icon'
@@ -14,7 +14,7 @@ export function SearchField({
   placeholder: string
   value: string
   onChange: (text: string) => void
-  /** Told when Enter is pressed on a text that was searched; with Shift it is for the way back. */
+  /** Called on Enter once the text has been searched; Shift reverses the direction. */
   onEnter?: (isBack: boolean) => void
 }): ReactElement {
   const [text, setText] = useState(value)

@@ -1,7 +1,7 @@
-/** A list that does not re-sort under the pointer or the focus. */
+/** Keeps a list from re-sorting while it is hovered or focused. */
 import { type FocusEvent, useRef, useState } from 'react'
 
-/** `wanted` in the order last shown: what is new goes last, what is gone leaves. */
+/** `wanted` in the last shown order: new items are appended, removed ones dropped. */
 export function keepOrder<T>(shown: string[], wanted: T[], keyOf: (item: T) => string): T[] {
   const byKey = new Map(wanted.map((item) => [keyOf(item), item]))
   const kept = shown.flatMap((key) => {
@@ -14,10 +14,10 @@ export function keepOrder<T>(shown: string[], wanted: T[], keyOf: (item: T) => s
 
 export interface StableOrder<T> {
   items: T[]
-  /** How many stand elsewhere than they would; they move when asked, or when nobody is at the list. */
+  /** The number of items out of order; they move on request, or once the list loses hover and focus. */
   waiting: number
   show: () => void
-  /** To spread on the element around the list. */
+  /** Props to spread on the list's container. */
   watch: {
     onPointerEnter: () => void
     onPointerLeave: () => void

@@ -7,7 +7,7 @@ import { useIsSlow } from '../lib/use-is-slow'
 import { Button } from './button'
 import { ProblemPanel } from './problem-panel'
 
-/** A grey bar in the shape of what comes. */
+/** A grey placeholder in the shape of the loading content. */
 export function Skeleton({ width = '100%', height }: { width?: string; height?: string }): ReactElement {
   return <div className="skel" style={{ width, height } as CSSProperties} />
 }
@@ -25,7 +25,7 @@ export function SkeletonCard({ lines = 4 }: { lines?: number }): ReactElement {
   )
 }
 
-/** Shows its children after 200 ms; after 8 s says what is slow and offers to retry. */
+/** Shows its children after 200 ms; after 8 s names what is slow and offers to retry. */
 export function Loading({
   what,
   onRetry,
@@ -58,7 +58,7 @@ export function Loading({
   )
 }
 
-/** What would be here, why it is not, one button. */
+/** An empty state: what is missing, why, and one action. */
 export function Empty({
   title,
   children,
@@ -95,7 +95,7 @@ export function QueryView<T>({
   skeleton?: ReactNode
   isEmpty?: (data: T) => boolean
   empty?: ReactNode
-  /** The view is the whole page: a problem takes the place of its heading. */
+  /** The view is the whole page: an error replaces its heading. */
   page?: boolean
   children: (data: T) => ReactNode
 }): ReactElement {

@@ -1,4 +1,4 @@
-/** A number changed by two buttons, over the values that are allowed. */
+/** Two buttons that step a number through the allowed values. */
 import type { ReactElement } from 'react'
 import { Icon } from './icon'
 

@@ -1,4 +1,4 @@
-/** The head of a table whose last column has the actions of each row. */
+/** The header of a table whose last column has row actions. */
 import type { ReactElement } from 'react'
 
 export function TableHead({ columns }: { columns: string[] }): ReactElement {

@@ -1,4 +1,4 @@
-/** The picture of a package: its icon, or two letters in the hue of its category. */
+/** A package's tile: its icon, or two letters in its category's hue. */
 import { type ReactElement, useState } from 'react'
 
 const hues: Record<string, string> = {

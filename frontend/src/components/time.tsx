@@ -1,4 +1,4 @@
-/** Times and ages that keep counting without moving anything. */
+/** Live-updating times and ages that cause no layout shift. */
 import { type ReactElement, useSyncExternalStore } from 'react'
 import { age, ago, dayAndTime, duration, fullTime, inLocalTime, instant, moment, secondsBetween } from '../lib/format'
 
@@ -21,12 +21,12 @@ function subscribe(listener: () => void): () => void {
   }
 }
 
-/** The present, in milliseconds, once a second; one timer for the whole page. */
+/** The current time in milliseconds, updated every second; one timer for the whole page. */
 export function useNow(): number {
   return useSyncExternalStore(subscribe, () => now)
 }
 
-/** A sentence of the portal, with the times in it as the person's clock has them. */
+/** A server message with its times converted to the user's time zone. */
 export function TextWithTimes({ text }: { text: string }): ReactElement {
   return <>{inLocalTime(text, Date.now())}</>
 }
@@ -49,7 +49,7 @@ export function Moment({ at }: { at: string }): ReactElement {
   )
 }
 
-/** "14:02" today, else "12 Nov 14:02": for what is still to come. */
+/** "14:02" today, else "12 Nov 14:02": for future times. */
 export function Until({ at }: { at: string }): ReactElement {
   return (
     <time className="num" dateTime={at} title={fullTime(at)}>
@@ -67,7 +67,7 @@ export function Instant({ at }: { at: string }): ReactElement {
   )
 }
 
-/** "for 6 min": how long something has been so. */
+/** "for 6 min": how long a state has lasted. */
 export function Since({ at, prefix = 'for' }: { at: string; prefix?: string }): ReactElement {
   return (
     <time className="num" dateTime={at} title={fullTime(at)}>
@@ -76,7 +76,7 @@ export function Since({ at, prefix = 'for' }: { at: string; prefix?: string }): 
   )
 }
 
-/** "2 min 10 s" between two instants; counts while there is no end. */
+/** "2 min 10 s" between two instants; keeps counting while there is no end. */
 export function Duration({ from, to }: { from: string; to: string | null }): ReactElement {
   return <span className="num">{duration(secondsBetween(from, to, useNow()))}</span>
 }

@@ -1,4 +1,4 @@
-/** Short news in the corner, with a way back for 10 s. */
+/** Toast notifications, with Undo for 10 s. */
 import { type ReactElement, type ReactNode, useEffect, useSyncExternalStore } from 'react'
 import { Button } from './button'
 import { Icon } from './icon'
@@ -26,7 +26,7 @@ const subscribe = (listener: () => void) => {
 export function toast(text: ReactNode, action?: Toast['action']): void {
   change([...toasts.slice(-2), { id: nextId++, text, action }])
 }
-/** Closes every toast: who comes next is somebody else. */
+/** Closes all toasts, so that the next user does not see them. */
 export const clearToasts = (): void => change([])
 const dismiss = (id: number) => change(toasts.filter((each) => each.id !== id))
 

@@ -1,4 +1,4 @@
-/** A verdict in shape, colour and word, always together. */
+/** A verdict as icon, colour and label, always together. */
 import type { ReactElement, ReactNode } from 'react'
 import type { OperationState, VerdictName } from '../api/types'
 import { sharedTexts } from '../lib/texts'
@@ -30,7 +30,7 @@ const fits = {
   no: { verdict: 'failed', word: sharedTexts.doesNotFit },
 } as const
 
-/** "Does it fit" borrows three of the shapes. */
+/** The fit of a cluster reuses three of the verdict icons. */
 export function Fit({ verdict }: { verdict: keyof typeof fits }): ReactElement {
   return <Verdict verdict={fits[verdict].verdict}>{fits[verdict].word}</Verdict>
 }
@@ -46,12 +46,12 @@ const operationStyles: Record<OperationState, { verdict: VerdictName; word: stri
   superseded: { verdict: 'suspended', word: 'Superseded by a newer request' },
 }
 
-/** The state of an operation as shape and word. */
+/** An operation's state as icon and label. */
 export function OperationBadge({ state }: { state: OperationState }): ReactElement {
   return <Verdict verdict={operationStyles[state].verdict}>{operationStyles[state].word}</Verdict>
 }
 
-/** The verdict shape an operation's state borrows. */
+/** The verdict icon for an operation's state. */
 export function operationVerdict(state: OperationState): VerdictName {
   return operationStyles[state].verdict
 }

@@ -16,7 +16,7 @@ export function useChangeAccount() {
   })
 }
 
-/** Gives an account without a time zone that of the browser. */
+/** Sets the account's time zone from the browser if it has none. */
 export function useFillTimeZone(): void {
   const isMissing = useMe().time_zone === ''
   const { mutate } = useChangeAccount()

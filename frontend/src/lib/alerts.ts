@@ -1,4 +1,4 @@
-/** The alerts and mutes of an organization: what more than one feature reads and does. */
+/** An organization's alerts and mutes: queries and mutations shared between features. */
 import { infiniteQueryOptions, queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api, nextPath } from '../api/client'
 import type { Alert, AlertDetail, Mute, Page } from '../api/types'
@@ -10,7 +10,7 @@ export interface AlertQuery {
   service?: string
 }
 
-/** The alerts of an organization, newest first, page after page. */
+/** The alerts of an organization, newest first, paginated. */
 export const alertsQuery = (org: string, query: AlertQuery) =>
   infiniteQueryOptions({
     queryKey: ['org', org, 'alerts', query],
@@ -37,10 +37,10 @@ export const mutesQuery = (org: string) =>
       (await api.get<Page<Mute>>(`organizations/${org}/mutes/`, { query: { limit: 200 }, signal })).results,
   })
 
-/** What a mute matches; what is left out matches all. */
+/** What a mute matches; an omitted field matches everything. */
 export type MuteTarget = Partial<Pick<Mute, 'cluster' | 'service' | 'package' | 'severity'>>
 
-/** What a person does about alerts. */
+/** User actions on alerts. */
 export function useAlertActions(org: string) {
   const queryClient = useQueryClient()
   const done = {

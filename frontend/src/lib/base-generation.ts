@@ -1,7 +1,7 @@
-/** The state of a service that a dialog's change goes by: the one that was there when it opened. */
+/** The service generation that a dialog's change is based on: the one current when it opened. */
 import { useState } from 'react'
 
-/** Gives that generation, and how to go by a newer one once its changes were shown. */
+/** Returns that generation, and a function to rebase on a newer one once its changes were shown. */
 export function useBaseGeneration(opened: boolean, generation: number): [number, (generation: number) => void] {
   const [seen, setSeen] = useState(generation)
   const [wasOpened, setWasOpened] = useState(opened)

@@ -14,10 +14,10 @@ export const bindableQuery = (org: string, cluster: string | null, namespace: st
     staleTime: 15_000,
   })
 
-/** True for a service of another namespace: its credentials are copied for the one that uses it. */
+/** True for a service in another namespace: its credentials are copied for the consumer. */
 export const isInOtherNamespace = (each: Bindable): boolean =>
   each.namespace !== undefined && each.secret.endsWith(`.${each.namespace}`)
 
-/** What a person chooses: "orders-store, in shop-files"; a namespace that is called as its service is left out. */
+/** The option label: "orders-store, in shop-files"; the namespace is omitted if it equals the service name. */
 export const bindableLabel = (each: Bindable): string =>
   isInOtherNamespace(each) && each.namespace !== each.service ? `${each.service}, in ${each.namespace}` : each.service

@@ -1,26 +1,26 @@
-/** What changed in an organization, as its event stream tells it, and which cached answers that makes old. */
+/** Changes from an organization's event stream, and which cached queries they make stale. */
 import type { QueryKey } from '@tanstack/react-query'
 
 export interface Changes {
-  /** It is not known what changed, or it is too much to name. */
+  /** The changes are unknown or too many to list. */
   everything: boolean
   services: string[]
   operations: string[]
   stacks: string[]
   clusters: string[]
   alerts: string[]
-  /** Services of which their cluster has told something new. */
+  /** Services with new Kubernetes events. */
   events: string[]
   rollouts: string[]
   /** Support requests. */
   support: string[]
-  /** New entries of the audit trail: somebody has changed something, such as a member or a channel. */
+  /** New audit entries: somebody changed something, such as a member or a channel. */
   audit: string[]
   repositories: string[]
   joins: string[]
   /** Packages of the organization's providers whose installs changed. */
   installs: string[]
-  /** Operations within another one whose steps have advanced. */
+  /** Child operations whose steps have advanced. */
   steps: string[]
 }
 
@@ -46,7 +46,7 @@ export const allChanged: Changes = {
 const listOf = (value: unknown): string[] =>
   Array.isArray(value) ? value.filter((each): each is string => typeof each === 'string') : []
 
-/** The changes an event carries; everything when it cannot be read. */
+/** The changes in an event; `everything` if it cannot be parsed. */
 export function readChanges(data: string): Changes {
   try {
     const body = JSON.parse(data) as Record<string, unknown>
@@ -57,10 +57,7 @@ export function readChanges(data: string): Changes {
   }
 }
 
-/**
- * What each list of an organization shows; other answers below its key are questions, which are never asked by
- * themselves.
- */
+/** The kinds that each organization list depends on; other queries under its key are never refetched automatically. */
 const lists: Record<string, Kind[]> = {
   overview: ['services', 'operations', 'stacks', 'clusters', 'alerts'],
   services: ['services', 'stacks'],
@@ -84,7 +81,7 @@ const things: Record<string, Kind> = {
   alert: 'alerts',
   join: 'joins',
 }
-/** What is seen of a thing. Its values are left alone: somebody may be changing them. */
+/** A resource's observed state. Its values are excluded, since the user may be editing them. */
 const seen = new Set([
   undefined,
   'objects',
@@ -100,14 +97,14 @@ const seen = new Set([
   'monitoring',
 ])
 
-/** Lists below a provider or a service that are read again whichever of their rows changed. */
+/** Lists under a provider or service that are refetched when any of their rows changes. */
 const parts: Record<string, Kind> = {
   'provider/rollouts': 'rollouts',
   'provider/support': 'support',
   'service/support': 'support',
 }
 
-/** What shows more of a thing than its own row tells. */
+/** Queries that depend on more than the resource's own row. */
 const also: Record<string, (id: string, changes: Changes) => boolean> = {
   'service/events': (id, { events }) => events.includes(id),
   'service/timeline': (id, { events, alerts }) => events.includes(id) || alerts.length > 0,
@@ -116,22 +113,21 @@ const also: Record<string, (id: string, changes: Changes) => boolean> = {
   'operation/': (id, { steps }) => steps.includes(id),
 }
 
-/** What a provider sees of its packages, with every filter. */
+/** A provider's package queries, with any filter. */
 const ofProvider: Record<string, Kind[]> = {
   packages: ['installs', 'audit', 'operations'],
   installs: ['installs', 'audit'],
   uploads: ['operations'],
 }
 
-/** Whether the answer kept under a key shows something that changed. */
+/** Whether the query cached under a key is affected by the changes. */
 export function isStaleQuery([kind, id, part, ...rest]: QueryKey, org: string, changes: Changes): boolean {
   const anyOf = (kinds: Kind[] = []) => kinds.some((each) => changes.everything || changes[each].length > 0)
   if (kind === 'org') return id === org && anyOf(lists[String(part)])
   if (kind === 'provider' && anyOf(ofProvider[String(part)])) return true
   const place = `${String(kind)}/${String(part ?? '')}`
   const listed = parts[place]
-  // What is below a list, such as the look at a service that is shown to its provider, is recorded: it is never asked
-  // by itself.
+  // Queries under a list, such as a provider's view of a shared service, are audited: never refetch them automatically.
   if (listed) return rest.length === 0 && anyOf([listed])
   if (also[place]?.(String(id), changes)) return true
   const thing = things[String(kind)]

@@ -1,4 +1,4 @@
-/** What a cluster has to choose from: namespaces, storage classes, ingress classes. */
+/** A cluster's options: namespaces, storage classes, ingress classes. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { ClusterOptions } from '../api/types'

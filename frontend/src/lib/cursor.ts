@@ -1,11 +1,11 @@
-/** The one cursor of all plots of a page: a place on their common time axis. */
+/** The cursor shared by all plots of a page: a position on their common time axis. */
 import { useState, useSyncExternalStore } from 'react'
 
 export class SharedCursor {
   at: number | null = null
   private readonly listeners = new Set<() => void>()
 
-  /** Moves it; null takes it away. */
+  /** Moves the cursor; null hides it. */
   move(at: number | null): void {
     if (at === this.at) return
     this.at = at
@@ -22,7 +22,7 @@ export function useSharedCursor(): SharedCursor {
   return useState(() => new SharedCursor())[0]
 }
 
-/** The place of the cursor; the part that asks is drawn again when it moves. */
+/** The cursor position; the calling component re-renders when it moves. */
 export function useCursorAt(cursor: SharedCursor): number | null {
   return useSyncExternalStore(cursor.subscribe, () => cursor.at)
 }

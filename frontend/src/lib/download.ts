@@ -1,4 +1,4 @@
-/** Saves a text as a file, as if it had been downloaded. */
+/** Saves text as a file download. */
 export function downloadText(name: string, text: string): void {
   const url = URL.createObjectURL(new Blob([text], { type: 'text/plain' }))
   const link = document.createElement('a')

@@ -1,4 +1,4 @@
-/** Lists and pages follow the event stream of the organization: what changed is read again, nothing else is. */
+/** Keeps lists and pages in sync with the organization's event stream: only what changed is refetched. */
 import { type Query, type QueryClient, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useMemo } from 'react'
 import { apiUrl } from '../api/client'
@@ -6,40 +6,41 @@ import { allChanged, type Changes, isStaleQuery, readChanges } from './changes'
 import { isBeingRemoved } from './removals'
 import { type LineState, useEventStream } from './sse'
 
-/** Changes that come within this many milliseconds are read once. */
+/** Changes within this many milliseconds are batched into one refetch. */
 const gather = 30
-/** While much happens in an organization, the same answer is read again this often at most. */
+/** The minimum interval between refetches of one query in a busy organization. */
 const apart = 2_000
-/** After a quiet time so many reads do not wait for that: a crash comes as several changes within a second. */
+/** After a quiet period, this many refetches skip that interval: a crash causes several changes within a second. */
 const burst = 3
 /**
- * What no event tells, such as health nobody watches any more, is seen this late at most; without a line, everything.
+ * The polling interval for changes without an event, such as health that is no longer watched; while disconnected,
+ * polling covers everything.
  */
 const slow = 60_000
 const withoutLine = 15_000
 
 export interface Reader {
-  /** Reads again what these changes made old, soon. */
+  /** Schedules a refetch of the queries that these changes made stale. */
   take: (changes: Changes) => void
   stop: () => void
 }
 
-/** The document of a service, stack or other thing itself, which has its health. */
+/** The detail query of a service, stack or other resource, which includes its health. */
 const isThing = ({ queryKey }: Query) => queryKey.length === 2
-/** Its parts and the lists wait this long at most for it: requests that are sent together slow each other down. */
+/** Its subresources and the lists wait at most this long for it, since concurrent requests slow each other down. */
 const headStart = 300
-/** A request that is under way for longer is given up for a new one. */
+/** A request in flight for longer than this is cancelled and replaced. */
 const patience = 3_000
 
 /**
- * Has each answer that a change made old read again. One that changes all the time delays no other. A request that is
- * under way is not given up for a newer one, which follows when it has ended.
+ * Refetches each query that a change made stale. A constantly changing query delays no other. An in-flight request is
+ * not cancelled for a newer one, which follows when it completes.
  */
 export function createReader(queryClient: QueryClient, org: string): Reader {
   const cache = queryClient.getQueryCache()
-  /** Since when each answer is old. */
+  /** When each query became stale. */
   const waiting = new Map<string, number>()
-  /** When each answer will have its whole burst again. */
+  /** When each query's burst allowance is fully restored. */
   const restedAt = new Map<string, number>()
   let timer: ReturnType<typeof setTimeout> | undefined
   let timerAt = 0
@@ -81,7 +82,7 @@ export function createReader(queryClient: QueryClient, org: string): Reader {
   }
 }
 
-/** Keeps what is shown of an organization as it is; answers whether the line is live. */
+/** Keeps an organization's displayed data up to date; returns whether the stream is connected. */
 export function useFollowOrganization(org: string): LineState {
   const queryClient = useQueryClient()
   const reader = useMemo(() => createReader(queryClient, org), [queryClient, org])

@@ -1,9 +1,9 @@
-/** Going to the page of the operation a click began. */
+/** Navigation to the page of a newly started operation. */
 import { useNavigate } from '@tanstack/react-router'
 
 /**
- * Follows an operation once the portal has accepted it. It waits for the promise, not for a callback of the mutation:
- * the part of the page that asked may be gone by then. A refusal is shown by who asked.
+ * Navigates to an operation once the portal has accepted it. Awaits the promise instead of a mutation callback, since
+ * the calling component may have unmounted by then. The caller displays any error.
  */
 export function useFollow(org: string): (started: Promise<{ id: string }>) => void {
   const navigate = useNavigate()

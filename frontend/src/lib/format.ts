@@ -1,4 +1,4 @@
-/** Words for numbers and times. */
+/** Formatting of numbers and times. */
 
 const day = 86_400
 
@@ -55,7 +55,7 @@ export function moment(at: string, now: number): string {
   return date.getFullYear() === today.getFullYear() ? text : `${text} ${date.getFullYear()}`
 }
 
-/** Today "14:02:09", this year "12 Nov 14:02:09", else with the year: for what is told apart by seconds. */
+/** Today "14:02:09", this year "12 Nov 14:02:09", else with the year: for when seconds matter. */
 export function instant(at: string, now: number): string {
   return new Date(at).toDateString() === new Date(now).toDateString() ? clock(at) : `${moment(at, now)} ${clock(at)}`
 }
@@ -74,7 +74,7 @@ export function dayAndTime(date: Date, now: number): string {
 
 const utc = /(\d\d:\d\d) UTC on (\d{1,2}) ([A-Z][a-z]{2})[a-z]*|(\d{1,2}) ([A-Z][a-z]{2}) (\d{4}) (\d\d:\d\d) UTC/g
 
-/** A sentence of the portal with its times, which are in UTC, in the zone of who reads it. */
+/** A server message with its UTC times converted to the user's time zone. */
 export function inLocalTime(text: string, now: number): string {
   return text.replace(
     utc,
@@ -92,7 +92,7 @@ export function inLocalTime(text: string, now: number): string {
       const instantOf = (ofYear: number) =>
         new Date(Date.UTC(ofYear, months.indexOf(month ?? month2 ?? ''), Number(day ?? day2), hours, minutes))
       const thisYear = new Date(now).getUTCFullYear()
-      // Without a year it is the last such day.
+      // Without a year, assume the most recent such date.
       const date = year
         ? instantOf(Number(year))
         : instantOf(thisYear).getTime() > now + 86_400_000
@@ -105,7 +105,7 @@ export function inLocalTime(text: string, now: number): string {
 
 const fullFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'full', timeStyle: 'long' })
 
-/** The whole instant with its zone, for hovering. */
+/** The full timestamp with its zone, for tooltips. */
 export function fullTime(at: string): string {
   return fullFormat.format(new Date(at))
 }
@@ -130,7 +130,7 @@ export function cores(amount: number): string {
 }
 
 /**
- * What a plan asks for, amount by amount; "–" when nobody knows, or when nothing stands and all of it comes for a run.
+ * A plan's resource requests; "–" if unknown, or if nothing runs permanently and resources are only requested per run.
  */
 export function amounts(requests: { cpu: number; memory: number; storage: number } | null): {
   cpu: string
@@ -146,7 +146,7 @@ export function amounts(requests: { cpu: number; memory: number; storage: number
   }
 }
 
-/** "0.5 cores, 1 GiB memory, 8 GiB disk"; what a chart does not ask for is left out. */
+/** "0.5 cores, 1 GiB memory, 8 GiB disk"; resources that a chart does not request are omitted. */
 export function requestsText({ cpu, memory, storage }: { cpu: number; memory: number; storage: number }): string {
   const parts = [
     cpu > 0 && cores(cpu),
@@ -166,14 +166,14 @@ export function pluralize(n: number, one: string, many: string): string {
   return n === 1 ? one : many
 }
 
-/** "a", "a and b", "a, b and c"; or with another last word. */
+/** "a", "a and b", "a, b and c"; or with another conjunction. */
 export function formatList(names: string[], last: 'and' | 'or' = 'and'): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} ${last} ${names.at(-1)}`
 }
 
-/** A text that begins a sentence. */
+/** Uppercases the first letter. */
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
-/** "5 GiB" of the cluster's "5Gi" or "5368709120"; what is written otherwise is left as it is. */
+/** "5Gi" or "5368709120" → "5 GiB"; other formats are returned unchanged. */
 export const sizeText = (size: string): string =>
   /^\d+$/.test(size) ? bytes(Number(size)) : size.replace(/^([\d.]+)([KMGTPE]i)$/, '$1 $2B')

@@ -1,4 +1,4 @@
-/** The error of a query; while it is tried again, the one it had. */
+/** A query's error; keeps the previous error during a retry. */
 import type { UseQueryResult } from '@tanstack/react-query'
 import { useState } from 'react'
 
@@ -8,6 +8,6 @@ export function useLastError({ data, error, errorUpdateCount }: Tried): unknown 
   const [last, setLast] = useState<unknown>(null)
   if (error && error !== last) setLast(error)
   if (error || data !== undefined) return error
-  // Another query in the same place has not failed yet.
+  // A different query in the same component has not failed yet.
   return errorUpdateCount > 0 ? last : null
 }

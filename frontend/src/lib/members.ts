@@ -10,7 +10,7 @@ export const membersQuery = (org: string) =>
       (await api.get<Page<Member>>(`organizations/${org}/members/`, { query: { limit: 200 }, signal })).results,
   })
 
-/** Whom people can ask who have not the right themselves: the owners' names, once they are known. */
+/** The owners' names once loaded, so that users without permission know whom to ask. */
 export function useOwnerNames(org: string): string[] {
   const { data } = useQuery(membersQuery(org))
   return (data ?? []).filter(({ role }) => role === 'owner').map(({ name, email }) => name || email)

@@ -1,4 +1,4 @@
-/** Whether a cluster has a Prometheus that the portal asks, and how it gets one. */
+/** Whether a cluster has a Prometheus for the portal to query, and how to set one up. */
 import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { Cluster, Monitoring, Operation, PrometheusEndpoint } from '../api/types'
@@ -11,14 +11,14 @@ export const monitoringQuery = (cluster: string) =>
     queryFn: ({ signal }) => api.get<Monitoring>(`clusters/${cluster}/monitoring/`, { signal }),
   })
 
-/** Whether a real cluster has none yet. That holds while it is being installed, so that the offer shows how it goes. */
+/** Whether a real cluster has none yet. Stays true during the install, so that the offer shows its progress. */
 export function useLacksMonitoring(cluster: Pick<Cluster, 'id' | 'state' | 'is_practice'> | undefined): boolean {
   const enabled = cluster?.state === 'registered' && !cluster.is_practice
   const { data } = useQuery({ ...monitoringQuery(cluster?.id ?? ''), enabled })
   return enabled && (data?.state === 'not_installed' || data?.state === 'installing')
 }
 
-/** After a change of the monitoring every service of the cluster may have other metrics. */
+/** A monitoring change may affect the metrics of every service on the cluster. */
 function useRefresh(cluster: string): () => Promise<unknown> {
   const queryClient = useQueryClient()
   return () => {
@@ -40,7 +40,7 @@ export function useInstallMonitoring(cluster: string) {
   })
 }
 
-/** Chooses a Prometheus that the cluster has already. With null the chosen one is forgotten, not uninstalled. */
+/** Selects an existing Prometheus in the cluster. Null clears the selection without uninstalling anything. */
 export function useChooseEndpoint(cluster: string) {
   const queryClient = useQueryClient()
   const refresh = useRefresh(cluster)

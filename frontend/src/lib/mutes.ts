@@ -1,40 +1,40 @@
-/** Until when a mute lasts, and what it is about. */
+/** The duration and scope of mutes. */
 
 import type { Mute, Service } from '../api/types'
 import { capitalize, formatList, twoDigits } from './format'
 import { sharedTexts } from './texts'
 
 const hour = 3_600_000
-/** The lengths one click away. */
+/** The preset durations. */
 export const muteLengths = [
   { label: 'For 1 hour', ms: hour },
   { label: 'For 8 hours', ms: 8 * hour },
   { label: 'For 1 day', ms: 24 * hour },
 ]
-/** A mute ends after so many days at most. */
+/** The maximum duration of a mute, in days. */
 export const maxMuteLength = 90
 
-/** An instant as a field for date and time has it, in the zone of the browser. */
+/** An instant as a date-time input value, in the browser's time zone. */
 export function toLocalField(ms: number): string {
   const date = new Date(ms)
   const day = `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`
   return `${day}T${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}`
 }
 
-/** Tomorrow at eight: when work goes on. */
+/** Tomorrow at 08:00, the start of the working day. */
 export function tomorrowMorning(now: number): number {
   const date = new Date(now)
   return new Date(date.getFullYear(), date.getMonth(), date.getDate() + 1, 8).getTime()
 }
 
-/** Why a mute cannot end then; empty when it can. */
+/** The validation error for a mute's end time; empty if valid. */
 export function muteEndError(ms: number, now: number): string {
   if (Number.isNaN(ms)) return sharedTexts.muteWithoutEnd
   if (ms <= now) return sharedTexts.muteEndsInPast
   return ms > now + maxMuteLength * 24 * hour ? sharedTexts.muteTooLong(maxMuteLength) : ''
 }
 
-/** What a mute is about, with the names of its service and cluster. */
+/** A mute's scope, with the names of its service and cluster. */
 export function muteScopeText(mute: Mute, nameOf: (id: string) => string | undefined): string {
   const where = [
     mute.service && (nameOf(mute.service) ?? 'a service'),
@@ -47,7 +47,7 @@ export function muteScopeText(mute: Mute, nameOf: (id: string) => string | undef
   return mute.severity.length > 0 ? `${what}, ${formatList(mute.severity)} only` : what
 }
 
-/** The mute that keeps all alerts of a service quiet for the longest time; one for some severities only is none. */
+/** The longest-lasting mute that covers all alerts of a service; mutes limited to some severities do not count. */
 export function muteOf(service: Pick<Service, 'id' | 'cluster' | 'package'>, mutes: Mute[]): Mute | null {
   const [last] = mutes
     .filter(

@@ -1,11 +1,11 @@
-/** Waits for the end of an operation that a part of a page shows by itself. */
+/** Waits for the end of an operation that a component shows inline. */
 import { api } from '../api/client'
 import type { Operation } from '../api/types'
 import { isFinal } from './operations'
 
 const pause = 600
 
-/** The operation as it ended. A portal that is away for a moment is asked again by who waits. */
+/** Polls until the operation has finished. If the portal is briefly unreachable, the caller retries. */
 export async function operationEnd<Result>(operation: Operation<Result>): Promise<Operation<Result>> {
   let found = operation
   while (!isFinal(found.state)) {

@@ -1,9 +1,9 @@
-/** What an operation is called, by its kind and state. */
+/** Operation labels, by kind and state. */
 
 import type { Operation, OperationState, Step } from '../api/types'
 import { faultTexts, operationVerbs, sharedTexts, type Verb } from './texts'
 
-/** What an operation is called by. */
+/** The fields that an operation's label is built from. */
 export type NamedOperation = Pick<Operation, 'kind'> & Partial<Pick<Operation, 'summary'>>
 const verbs: Record<string, Verb> = operationVerbs
 
@@ -13,17 +13,17 @@ function verb(kind: string): Verb {
   return verbs[kind] ?? { doing: `${noun}:`, done: `: ${plain} is done`, undone: `: ${plain} was not done`, noun }
 }
 
-/** "Install", "Roll back": the kind as the button that starts it says it. */
+/** "Install", "Roll back": the kind, labelled like the button that starts it. */
 export function kindLabel(kind: string): string {
   return verb(kind).noun
 }
 
-/** "Scale", or the name of the procedure: what an operation is called on a line of its own. */
+/** "Scale", or the procedure's name: an operation's standalone label. */
 export function operationLabel(operation: NamedOperation): string {
   return verbOf(operation).noun
 }
 
-/** What a procedure is called by its package: it is named, not told by its kind. */
+/** A procedure is labelled with its title from the package, not with its kind. */
 function procedure(title: string): Verb {
   const named = `“${title}”`
   return { doing: `Running ${named} of`, done: `has run ${named}`, undone: `did not finish ${named}`, noun: title }
@@ -34,8 +34,8 @@ function verbOf(operation: NamedOperation): Verb {
 }
 
 /**
- * "Installing orders-db", "orders-db is installed", "orders-db was not installed"; and of what was applied and does not
- * work "orders-db is changed, but does not work".
+ * "Installing orders-db", "orders-db is installed", "orders-db was not installed"; if applied but broken, "orders-db is
+ * changed, but does not work".
  */
 export function operationTitle(
   operation: NamedOperation & Pick<Operation, 'state' | 'subject'> & Partial<Pick<Operation, 'applied'>>,
@@ -61,17 +61,17 @@ export function operationTitle(
 
 const final: OperationState[] = ['succeeded', 'failed', 'cancelled', 'superseded']
 
-/** Whether nothing more will happen in this operation. */
+/** Whether the operation is in a terminal state. */
 export function isFinal(state: OperationState): boolean {
   return final.includes(state)
 }
 
-/** Whether it is being carried out or waits to be. */
+/** Whether it is running or queued. */
 export function isActive(operation: Pick<Operation, 'state'> | null | undefined): boolean {
   return operation ? !isFinal(operation.state) : false
 }
 
-/** The step people look at: the running one, else the failed one, else the last one done. */
+/** The step to show: the running one, else the failed one, else the last completed one. */
 export function currentStep(steps: Step[]): { step: Step; position: number } | null {
   const byState = (state: Step['state']) => steps.findIndex((step) => step.state === state)
   const lastDone = steps.reduce((last, step, index) => (step.state === 'done' ? index : last), -1)

@@ -3,16 +3,16 @@ import { queryOptions } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { Package, PackageForm } from '../api/types'
 
-/** The provider of the packages that come with the portal. */
+/** The provider of the built-in packages. */
 export const PORTAL = 'anywhere'
 
-/** What names a package in addresses: the portal's own by its name alone, others as provider/name. */
+/** A package's reference in URLs: the name alone for built-in packages, else provider/name. */
 export function referenceOf(item: { name: string; provider?: string | { slug: string } }): string {
   const provider = typeof item.provider === 'object' ? item.provider.slug : item.provider
   return provider && provider !== PORTAL ? `${provider}/${item.name}` : item.name
 }
 
-/** The address of a package, named as above, below that of the API. */
+/** The API path of a package, by the reference above. */
 export function packageAddress(reference: string): string {
   const at = reference.lastIndexOf('/')
   const name = encodeURIComponent(reference.slice(at + 1))

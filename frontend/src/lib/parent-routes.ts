@@ -1,4 +1,4 @@
-/** The parents every feature hangs its routes on; the shell is put around `appRoute` in src/app. */
+/** The parent routes of all features; src/app wraps `appRoute` in the shell. */
 
 import type { QueryClient } from '@tanstack/react-query'
 import { createRootRouteWithContext, createRoute, redirect } from '@tanstack/react-router'
@@ -10,7 +10,7 @@ export interface RouterContext {
 
 export const rootRoute = createRootRouteWithContext<RouterContext>()()
 
-/** Everything for people who are signed in; others are sent to /sign-in and come back. */
+/** The routes that require sign-in; other users are redirected to /sign-in and back. */
 export const appRoute = createRoute({
   getParentRoute: () => rootRoute,
   id: 'app',

@@ -1,4 +1,4 @@
-/** Asks every cluster whether something fits, and waits for the answer. */
+/** Runs preflight on every cluster and waits for the result. */
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { api, newIdempotencyKey, Problem } from '../api/client'
 import type { Finding, Operation, PreflightResult, Values } from '../api/types'
@@ -11,14 +11,14 @@ export interface PreflightRequest {
   values?: Values
   name: string
   namespace?: string
-  /** Members of a stack that are left out. */
+  /** The excluded members of a stack. */
   without?: string[]
   clusters?: string[]
 }
 
 const ofValues = new Set(['chart.invalid', 'chart.values_refused'])
 
-/** The finding that refuses the values themselves: it says nothing of the cluster, which was not looked at. */
+/** The finding that rejects the values themselves; it implies nothing about the cluster, which was not checked. */
 export const valuesRefusal = (findings: Finding[]): Finding | undefined =>
   findings.find((each) => each.level === 'error' && ofValues.has(each.code))
 
@@ -35,7 +35,7 @@ const pause = (ms: number, signal: AbortSignal) =>
     )
   })
 
-/** The result of a question once its operation ended; a failed one is thrown as a problem. */
+/** The result of a check once its operation has ended; a failure is thrown as a Problem. */
 export async function waitForResult<T>(requested: Operation<T>, signal: AbortSignal): Promise<T> {
   let operation = requested
   for (let waited = 150; isActive(operation); waited = Math.min(waited * 1.5, 1500)) {

@@ -15,7 +15,7 @@ export const pricesQuery = (provider: string, name: string) =>
     staleTime: 60_000,
   })
 
-/** "€12.50": an amount in its currency; small prices keep the digits that matter. */
+/** "€12.50": an amount in its currency; small prices keep their significant digits. */
 export function money(amount: number | string, currency: string, digits = 2): string {
   try {
     return new Intl.NumberFormat('en', {
@@ -25,11 +25,11 @@ export function money(amount: number | string, currency: string, digits = 2): st
       maximumFractionDigits: digits,
     }).format(Number(amount))
   } catch {
-    return `${amount} ${currency}` // three letters that are no currency
+    return `${amount} ${currency}` // not a valid currency code
   }
 }
 
-/** The price of a plan that holds at a moment: its own, else that of all plans. */
+/** A plan's price at a given time: its own, else the price for all plans. */
 export function priceOf(prices: Price[], plan: string, now: number): Price | undefined {
   const held = prices.filter((each) => Date.parse(each.since) <= now)
   const newest = (name: string) =>
@@ -37,7 +37,7 @@ export function priceOf(prices: Price[], plan: string, now: number): Price | und
   return newest(plan) ?? newest('')
 }
 
-/** What a plan costs in a month of 730 hours with what it asks for. */
+/** A plan's cost for a 730-hour month, based on its resource requests. */
 export function monthly(price: Price, requests: { cpu: number; memory: number; storage: number } | null): number {
   const { cpu, memory, storage } = requests ?? { cpu: 0, memory: 0, storage: 0 }
   const hourly =

@@ -1,14 +1,14 @@
-/** How server state is kept: shown at once from the cache, fetched again when stale. */
+/** Server state caching: render from the cache immediately, refetch when stale. */
 import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query'
 import { Problem } from '../api/client'
 
-/** Refusals are final; a lost line or a restart of the portal is tried again. */
+/** Rejected requests are final; network errors and portal restarts are retried. */
 export function shouldRetry(failures: number, error: unknown): boolean {
   if (error instanceof Problem && error.status >= 400 && error.status < 500) return false
   return failures < 2
 }
 
-/** True when the session has ended; a refused sign-in is something else. */
+/** True when the session has ended, as opposed to a failed sign-in. */
 export function isSignedOut(error: unknown): boolean {
   return error instanceof Problem && error.status === 401 && error.code !== 'auth.invalid_credentials'
 }

@@ -1,9 +1,9 @@
-/** What an uninstall deletes and what it leaves, asked for before the click. */
+/** What an uninstall deletes and keeps, fetched before confirming. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { Removal } from '../api/types'
 
-/** Read again each time a dialog opens: what is listed is what will happen. */
+/** Refetched each time a dialog opens, so that the list matches what will happen. */
 export const removalQuery = (noun: 'services' | 'stacks', id: string) =>
   queryOptions({
     queryKey: ['removal', noun, id],
@@ -17,7 +17,7 @@ export interface RemovalOutcome {
   items: Removal['deleted']
 }
 
-/** The objects by what becomes of them; what holds data goes with it only when that is chosen. */
+/** The objects by outcome; those that hold data are deleted only if that is selected. */
 export function removalOutcomes(removal: Removal, deleteData: boolean): RemovalOutcome[] {
   const gone = deleteData ? [...removal.data, ...removal.deleted] : removal.deleted
   const kept = deleteData ? removal.kept : [...removal.data, ...removal.kept]

@@ -1,13 +1,13 @@
-/** Things that this tab is removing. The event of a removal may come while their page is still open. */
+/** Resources that this tab is removing. The removal event may arrive while their page is still open. */
 import type { QueryClient, QueryKey } from '@tanstack/react-query'
 
-/** Options of the mutation that removes a thing; it is forgotten as soon as its dialog is gone. */
+/** Options for a removal mutation; it leaves the cache as soon as its dialog unmounts. */
 export const removalOf = (thing: readonly [kind: string, id: string]) => ({
   mutationKey: ['remove', ...thing],
   gcTime: 0,
 })
 
-/** Whether an answer is of a thing that is being removed: to ask for it again would end in 404. */
+/** Whether a query is for a resource being removed; refetching it would return 404. */
 export const isBeingRemoved = (queryClient: QueryClient, [kind, id]: QueryKey): boolean =>
   queryClient
     .getMutationCache()

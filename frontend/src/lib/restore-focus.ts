@@ -1,4 +1,4 @@
-/** Gives the focus back to what had it before a dialog, whether the dialog closes or is unmounted with its question. */
+/** Restores focus to the previously focused element when a dialog closes or unmounts. */
 import { useEffect, useRef } from 'react'
 
 let chosenFrom: HTMLElement | null = null
@@ -8,12 +8,12 @@ function menuButton(item: Element): HTMLElement | null {
   return document.getElementById(item.closest('[role="menu"]')?.getAttribute('aria-labelledby') ?? '')
 }
 
-/** An item of a menu was chosen: it is gone when what it opens closes, the button of its menu is not. */
+/** Remembers the menu button of a selected item: the item is unmounted by the time its dialog closes. */
 export function rememberMenu(item: Element): void {
   chosenFrom = menuButton(item)
 }
 
-/** What may have the focus back; a menu that has just closed has left it to nobody. */
+/** The element to restore focus to; a menu that has just closed leaves nothing focused. */
 function opener(): HTMLElement | null {
   const focused = document.activeElement
   const menu = chosenFrom
@@ -32,7 +32,7 @@ export function useRestoreFocus(opened: boolean): void {
     return () => {
       const to = before.current
       const last = document.activeElement
-      // Later, so that a page that opens can take the focus for its heading first.
+      // Deferred, so that a newly opened page can focus its heading first.
       setTimeout(() => {
         const now = document.activeElement
         if (to?.isConnected && (now === last || now === document.body)) to.focus()

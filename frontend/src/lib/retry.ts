@@ -1,4 +1,4 @@
-/** Tries the last failed operation of a service or a stack again; `way` is what this time is allowed beside. */
+/** Retries the last failed operation of a service or stack; `way` is what this attempt may additionally do. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api, asProblem } from '../api/client'
 import type { Operation } from '../api/types'
@@ -6,7 +6,7 @@ import { hookTimeoutBody } from './hook-timeout'
 import { useMe } from './session'
 import { invalidateSubject } from './subjects'
 
-/** Ways out that a retry of a service can be allowed to go. */
+/** The remedies that a retry of a service can be allowed to use. */
 const RETRY_WAYS = ['adopt', 'recreate_jobs', 'skip_hooks'] as const
 export type RetryAction = (typeof RETRY_WAYS)[number]
 
@@ -16,13 +16,13 @@ export function isRetryAction(action: string): action is RetryAction {
 
 export interface RetryChoice {
   way?: RetryAction
-  /** The generation to go by in place of the operation's own. */
+  /** The base generation to use instead of the operation's own. */
   newer?: number
-  /** Seconds that each hook may run from now on, as typed. */
+  /** The new hook timeout in seconds, as typed. */
   hookTimeout?: string
 }
 
-/** The newest generation, when a request was refused only for edits of this person; else null. */
+/** The newest generation if a request conflicted only with this user's own edits; else null. */
 function afterOwnEdits(error: unknown, email: string): number | null {
   const { code, more } = asProblem(error)
   const { generation, edits = [] } = more as { generation?: number; edits?: { by: string | null }[] }
@@ -31,8 +31,8 @@ function afterOwnEdits(error: unknown, email: string): number | null {
 }
 
 /**
- * It is refused when somebody has changed its subject after the operation, until told to go by a newer generation. Who
- * fixes a member of a stack and then retries the stack is not asked about their own change.
+ * A retry is rejected if its subject changed after the operation, unless it is rebased on a newer generation. A user
+ * who fixes a stack member and then retries the stack is not prompted about their own change.
  */
 export function useRetry({ subject: { type, id }, generation }: Pick<Operation, 'subject' | 'generation'>) {
   const queryClient = useQueryClient()

@@ -1,4 +1,4 @@
-/** Saving the fields of a form, without overwriting what somebody else changed while it was open. */
+/** Saves a form without overwriting concurrent changes. */
 import { api, asProblem, lastTag, Problem } from '../api/client'
 import type { Json } from '../api/types'
 import { sameJson } from './form/values'
@@ -18,25 +18,25 @@ const ATTEMPTS = 3
 const at = (fields: object, name: string) => (fields as Record<string, Json | undefined>)[name] ?? null
 
 export interface Form<T> {
-  /** The fields as the person has seen them. */
+  /** The fields as the user saw them. */
   opened: object
   body?: object
-  /** The fields as they are to become, where the body has another shape. */
+  /** The desired fields, if the body has a different shape. */
   wanted?: object
-  /** Reads the fields from the document, where that has another shape. */
+  /** Extracts the fields from the resource, if it has a different shape. */
   fieldsOf?: (document: T) => object
 }
 
-/** The same form, refused also when the secrets that its document does not show have been replaced. */
+/** The same form, but also rejected if the resource's hidden secrets have been replaced. */
 export const withSecrets = <T>(form: Form<T> & { opened: { secrets_version: string } }): Form<T> => ({
   ...form,
   wanted: { ...form.body, secrets_version: form.opened.secrets_version },
 })
 
 /**
- * Sends `body` unless a field of `wanted` is by now neither what the form was `opened` with nor what it is to become.
- * Only these are compared, since a document also tells what changes by itself, such as the last delivery. `If-Match`
- * covers the time since comparing.
+ * Sends `body` unless a field of `wanted` now differs from both its `opened` and its desired value. Only these fields
+ * are compared, since a resource also has fields that change on their own, such as the last delivery. `If-Match` covers
+ * the time since the comparison.
  */
 export async function saveForm<T extends object>(
   method: 'put' | 'patch' | 'post' | 'delete',

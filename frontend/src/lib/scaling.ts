@@ -12,14 +12,14 @@ export function sizes(part: Pick<Scaling, 'minimum' | 'maximum' | 'allowed'>): n
   )
 }
 
-/** The sizes that may be chosen from the present one; the present one is always among them. */
+/** The sizes selectable from the current one, which is always included. */
 export function choices(part: Scaling): number[] {
   return sizes(part).filter(
     (n) => n === part.replicas || (n < part.replicas ? part.in !== 'refused' : part.out !== 'refused'),
   )
 }
 
-/** Why the stepper ends where it does with `wanted` chosen; empty when it can go both ways. */
+/** Why the stepper is at its limit with `wanted` selected; empty if it can go both ways. */
 export function limitSentence(part: Scaling, wanted: number = part.replicas): string {
   const all = choices(part)
   const down = all.some((n) => n < wanted)

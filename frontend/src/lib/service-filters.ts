@@ -1,7 +1,4 @@
-/**
- * The filters and the order of the list of services, as the address has them: values of one filter are joined by
- * commas.
- */
+/** The service list's filters and sorting in the URL; multiple values are comma-separated. */
 
 const several = ['verdict', 'cluster', 'package', 'namespace', 'stack', 'label'] as const
 export type MultiValueFilter = (typeof several)[number]
@@ -15,7 +12,7 @@ export const sorts = {
 export type Sort = keyof typeof sorts | `-${keyof typeof sorts}`
 
 export type ServiceFilters = { [key in MultiValueFilter]?: string } & {
-  /** Words that must all be found. */
+  /** Search terms; all must match. */
   q?: string
   state?: 'uninstalled'
   sort?: Sort
@@ -25,7 +22,7 @@ const word = (value: unknown): string | undefined =>
   typeof value === 'string' && value !== '' ? value : typeof value === 'number' ? String(value) : undefined
 const isSort = (value: unknown): value is Sort => typeof value === 'string' && value.replace(/^-/, '') in sorts
 
-/** The filters an address holds; what is not known is left out. */
+/** Parses the filters from the URL, ignoring unknown values. */
 export function readServiceFilters(search: Record<string, unknown>): ServiceFilters {
   const found: ServiceFilters = {}
   for (const key of several) if (word(search[key])) found[key] = word(search[key])
@@ -38,10 +35,10 @@ export function readServiceFilters(search: Record<string, unknown>): ServiceFilt
 /** The values of one filter. */
 export const valuesOf = (joined: string | undefined): string[] => (joined ? joined.split(',').filter(Boolean) : [])
 
-/** Values joined for the address; undefined for none. */
+/** Values joined for the URL; undefined for none. */
 export const joinValues = (values: string[]): string | undefined => (values.length > 0 ? values.join(',') : undefined)
 
-/** What the portal is asked for. */
+/** The API query parameters. */
 export function serviceQueryOf({
   q,
   state,
@@ -56,10 +53,10 @@ export function serviceQueryOf({
   }
 }
 
-/** Whether anything is left out of the list; its order leaves out nothing. */
+/** Whether any filter is active; sorting does not count. */
 export const isFiltered = ({ sort: _, ...filters }: ServiceFilters): boolean => Object.values(filters).some(Boolean)
 
-/** The order after a click on a column: its own, and the other way round when it is that already. */
+/** The sort after a click on a column: by that column, reversed if it already was. */
 export function nextSort(now: Sort | undefined, column: keyof typeof sorts): Sort | undefined {
   const next: Sort = (now ?? 'severity') === column ? `-${column}` : column
   return next === 'severity' ? undefined : next

@@ -1,4 +1,4 @@
-/** The user's values and what they became; secrets are masked. */
+/** The user's values and the effective values; secrets are masked. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { ServiceValues } from '../api/types'

@@ -1,7 +1,4 @@
-/**
- * The services of an organization as lists show them, sorted and filtered by the portal, and how many there are of each
- * kind.
- */
+/** An organization's service list, sorted and filtered on the server, with counts by kind. */
 import { infiniteQueryOptions, queryOptions } from '@tanstack/react-query'
 import { api, nextPath } from '../api/client'
 import type { Operation, Page, Service, ServiceSummary, ServiceTotals } from '../api/types'
@@ -9,12 +6,12 @@ import { isActive } from './operations'
 import { type ServiceFilters, serviceQueryOf } from './service-filters'
 import { sharedTexts } from './texts'
 
-/** Its install was refused or stopped before anything was applied, so the cluster has nothing of it. */
+/** Its install was rejected or stopped before anything was applied, so it has no objects in the cluster. */
 export const isNotInstalled = (
   service: Pick<Service, 'state' | 'installed'> & { operation: Pick<Operation, 'state'> | null },
 ): boolean => service.state === 'present' && service.installed === false && !isActive(service.operation)
 
-/** The word in place of the verdict's for a service that the cluster does not have. */
+/** The label shown instead of a verdict for a service that is not in the cluster. */
 export function absenceText(service: Parameters<typeof isNotInstalled>[0]): string | undefined {
   if (service.state === 'uninstalled') return 'Uninstalled'
   return isNotInstalled(service) ? sharedTexts.notInstalled : undefined

@@ -1,4 +1,4 @@
-/** Who is signed in, what the portal allows, and which organization the page is about. */
+/** The current user, what the portal allows, and the current organization. */
 import { queryOptions, useQuery, useSuspenseQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
 import { api } from '../api/client'
@@ -11,24 +11,24 @@ export const sessionQuery = queryOptions({
   staleTime: 60_000,
 })
 
-/** The session; there once a page below `appRoute` is shown. */
+/** The session; available on any page under `appRoute`. */
 export function useSession(): Session {
   return useSuspenseQuery(sessionQuery).data
 }
 
-/** The user of a page below `appRoute`. */
+/** The current user, on a page under `appRoute`. */
 export function useMe(): Me {
   const { user } = useSession()
   if (!user) throw new Error('Nobody is signed in.')
   return user
 }
 
-/** Where the user works when the URL names no organization: the organization used last, else the first. */
+/** The default when the URL has no organization: the last used one, else the first. */
 export function defaultOrg(me: Me): string | undefined {
   return me.organizations.find((each) => each.slug === me.organization)?.slug ?? me.organizations[0]?.slug
 }
 
-/** The organization in the address, that of the provider there, or the one the user works in. */
+/** The organization in the URL, that of the provider in the URL, or the user's default. */
 export function useOrg(): string {
   const { org, provider } = useParams({ strict: false }) as { org?: string; provider?: string }
   const me = useMe()
@@ -42,7 +42,7 @@ export function useRole(): Role | null {
   return useMe().organizations.find((each) => each.slug === org)?.role ?? null
 }
 
-/** True when the role may change things; viewers may only look. */
+/** True when the role may make changes; viewers are read-only. */
 export function useMayChange(): boolean {
   const role = useRole()
   return role === 'owner' || role === 'member'

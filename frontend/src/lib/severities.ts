@@ -1,4 +1,4 @@
-/** How severe an alert is: its order, word and shape. */
+/** Alert severities: order, label and icon. */
 import type { Severity, VerdictName } from '../api/types'
 
 /** Worst first. */
@@ -10,7 +10,7 @@ export const severityLabels: Record<Severity, string> = {
   info: 'Information',
 }
 
-/** The shape that a severity borrows from the verdicts; information has none. */
+/** The verdict icon for a severity; informational alerts have none. */
 export const severityVerdict: Record<Severity, VerdictName | null> = {
   critical: 'failed',
   warning: 'degraded',

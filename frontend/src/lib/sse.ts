@@ -1,4 +1,4 @@
-/** Server-sent events over fetch, so a lost line resumes with Last-Event-ID. */
+/** Server-sent events over fetch, so that a dropped connection resumes with Last-Event-ID. */
 import { useEffect, useReducer, useRef, useState } from 'react'
 import { type Problem, toProblem } from '../api/client'
 
@@ -9,11 +9,11 @@ export interface ServerEvent {
 }
 
 /**
- * Splits a stream into events: feed text chunks, get the events they complete. An id may come without an event: `onId`
- * hears of each.
+ * Splits a stream into events: feed text chunks, get the events they complete. An ID may come without an event: `onId`
+ * is called for each.
  */
 export function createEventParser(onId: (id: string) => void = () => undefined): (chunk: string) => ServerEvent[] {
-  /** The line that has begun. It is not searched again, which would copy it for each chunk of a long event. */
+  /** The incomplete line. It is not rescanned, which would copy it for each chunk of a long event. */
   let begun = ''
   let halfEnd = ''
   let current: ServerEvent = { id: null, event: 'message', data: '' }
@@ -23,7 +23,7 @@ export function createEventParser(onId: (id: string) => void = () => undefined):
     // A "\r" at the very end may be half of "\r\n": wait for the rest.
     halfEnd = text.endsWith('\r') ? '\r' : ''
     const whole = text.slice(0, text.length - halfEnd.length)
-    const lines = whole.split(whole.includes('\r') ? /\r\n?|\n/ : '\n') // a pattern takes many times as long
+    const lines = whole.split(whole.includes('\r') ? /\r\n?|\n/ : '\n') // a regular expression is many times slower
     lines[0] = begun + lines[0]
     begun = lines.pop() ?? ''
     const done: ServerEvent[] = []
@@ -53,14 +53,14 @@ export type LineState = 'connecting' | 'live' | 'lost' | 'ended'
 
 export interface EventStreamOptions {
   enabled?: boolean
-  /** Where to go on from, such as the last event already shown. */
+  /** The event to resume after, such as the last one already shown. */
   lastEventId?: string | null
-  /** Events of this name end the stream for good. */
+  /** Events of this name end the stream permanently. */
   endsWith?: string
   onEvent: (event: ServerEvent) => void
-  /** Called when the line is back after it was lost: fetch once, then live. */
+  /** Called after a reconnect: refetch once, then continue live. */
   onReconnect?: () => void
-  /** Told why the portal refuses the stream; true gives it up. */
+  /** Called when the server rejects the stream; return true to stop retrying. */
   onRefusal?: (problem: Problem) => boolean
 }
 
@@ -77,10 +77,10 @@ const wait = (ms: number, signal: AbortSignal) =>
     )
   })
 
-/** Bytes of a stream that are handled in a row, before the page may draw a frame. */
+/** The bytes to process before yielding, so that the browser can paint a frame. */
 const turnLength = 128 * 1024
 
-/** Yields the text of a stream. Reading what has arrived already never lets the page draw, so a flood gets pauses. */
+/** Yields the text of a stream. Reading buffered data never lets the browser paint, so a flood gets pauses. */
 async function* readInTurns(body: NonNullable<Response['body']>, signal: AbortSignal): AsyncGenerator<string> {
   const reader = body.getReader()
   const decoder = new TextDecoder()
@@ -101,9 +101,9 @@ async function* readInTurns(body: NonNullable<Response['body']>, signal: AbortSi
 const isHidden = () => document.visibilityState === 'hidden'
 
 /**
- * Listens to `url` while enabled; answers whether the line is live. `lost` is reported after 10 s without a line.
- * A hidden page hangs up, since browsers open only six lines to a portal for all their tabs, and goes on where it was
- * when it is seen.
+ * Listens to `url` while enabled; returns the connection state. `lost` is reported after 10 s without a connection. A
+ * hidden page disconnects, since browsers allow only six connections per host across all tabs, and resumes when it is
+ * visible again.
  */
 export function useEventStream(url: string, options: EventStreamOptions): LineState {
   const { enabled = true, lastEventId = null, endsWith = 'done' } = options
@@ -118,7 +118,7 @@ export function useEventStream(url: string, options: EventStreamOptions): LineSt
   // biome-ignore lint/correctness/useExhaustiveDependencies: each turn is a new line
   useEffect(() => {
     const abort = new AbortController()
-    // At once, not with the next render: a page that is left is frozen before that, and would keep its line.
+    // Immediately, not on the next render: a page being left is frozen before that and would keep its connection.
     const change = () => {
       if (isHidden()) abort.abort()
       nextTurn()

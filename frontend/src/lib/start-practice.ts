@@ -1,4 +1,4 @@
-/** Makes a practice cluster; answers the operation that does it. */
+/** Creates a practice cluster; returns its operation. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { Operation } from '../api/types'

@@ -1,7 +1,4 @@
-/**
- * Services and clusters as server state: the reads more than one feature needs. What is shown follows the
- * organization's events.
- */
+/** Service and cluster queries shared between features. The organization's events keep them up to date. */
 import { type QueryClient, queryOptions } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { Cluster, Operation, Page, Service, Stack } from '../api/types'
@@ -35,7 +32,7 @@ export const clusterQuery = (id: string) =>
     queryFn: ({ signal }) => api.get<Cluster>(`clusters/${id}/`, { signal }),
   })
 
-/** After an operation began or ended: what it touches is read again. */
+/** Invalidates the affected queries after an operation starts or ends. */
 export function invalidateSubject(queryClient: QueryClient, operation: Pick<Operation, 'subject'>): void {
   const { type, id } = operation.subject
   for (const part of ['services', 'stacks', 'volumes', 'clusters', 'overview', 'operations', 'audit']) {

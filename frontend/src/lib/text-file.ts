@@ -1,4 +1,4 @@
-/** The text of a file as people save it: UTF-8, or UTF-16 as Windows PowerShell writes it. */
+/** Decodes a text file: UTF-8, or UTF-16 as Windows PowerShell writes it. */
 export async function textOf(file: Blob): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer())
   return new TextDecoder(encodingOf(bytes)).decode(bytes)

@@ -1,4 +1,4 @@
-/** The sentences of what several features show. */
+/** UI strings shared between features. */
 import { count } from './format'
 
 export const sharedTexts = {
@@ -28,7 +28,7 @@ export const sharedTexts = {
   notInstalled: 'Not installed',
 }
 
-/** Who can fix a failure, by whose it is. */
+/** Who can fix a failure, by its cause. */
 export const faultTexts = {
   yours: 'A value caused this. Change it, then retry.',
   cluster: 'The cluster caused this: capacity, permissions or storage. Contact its administrator.',
@@ -43,7 +43,7 @@ export interface Verb {
   noun: string
 }
 
-/** What each kind of operation is called while it runs and after it. */
+/** Labels for each operation kind, while running and afterwards. */
 export const operationVerbs = {
   install: { doing: 'Installing', done: 'is installed', undone: 'was not installed', noun: 'Install' },
   change: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },

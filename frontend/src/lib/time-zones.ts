@@ -1,4 +1,4 @@
-/** Time zones, with that of the browser. */
+/** Time zones, including the browser's. */
 
 export const localTimeZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone || 'UTC'
 

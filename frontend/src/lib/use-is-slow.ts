@@ -1,4 +1,4 @@
-/** Whether something has been waited for longer than people expect: 8 s. */
+/** Whether a wait has taken longer than users expect: 8 s. */
 import { useEffect, useState } from 'react'
 
 export function useIsSlow(waiting: boolean): boolean {

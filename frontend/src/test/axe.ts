@@ -1,8 +1,8 @@
-/** Checks a page for what keeps people out; colours are computed from the tokens elsewhere. */
+/** Checks a page for accessibility violations; colour contrast is computed from the tokens elsewhere. */
 import { act } from '@testing-library/react'
 import axe, { type AxeResults } from 'axe-core'
 
-/** The violations of WCAG 2.2 AA and good practice, as "rule: element"; empty when there are none. */
+/** The violations of WCAG 2.2 AA and best practices, as "rule: element"; empty when there are none. */
 export async function violations(root: Element = document.body): Promise<string[]> {
   const violated: AxeResults['violations'] = []
   await act(async () => {

@@ -1,4 +1,4 @@
-/** Renders the whole app at an address, as a browser would show it. */
+/** Renders the whole app at a URL, as a browser would. */
 import { MantineProvider } from '@mantine/core'
 import { QueryClientProvider } from '@tanstack/react-query'
 import { createMemoryHistory, RouterProvider } from '@tanstack/react-router'

@@ -1,4 +1,4 @@
-/** The fake API of the tests: `answer` declares what one address returns, for one test. */
+/** The mock API for tests: `answer` declares one endpoint's response for one test. */
 
 import { HttpResponse, http, type JsonBodyType } from 'msw'
 import { setupServer } from 'msw/node'
@@ -27,7 +27,7 @@ export function announce(changes: Partial<Changes>): void {
 
 const page = (results: JsonBodyType[]) => ({ results, next: null, previous: null })
 
-/** What the shell asks for on every page. */
+/** The requests that the shell makes on every page. */
 const always = [
   http.get('*/api/v1/auth/session/', () => HttpResponse.json(session as unknown as JsonBodyType)),
   http.get(
@@ -83,7 +83,7 @@ export interface Call {
   headers: Headers
 }
 
-/** Makes `method path` answer; gives back the calls it got. `path` starts after /api/v1/. */
+/** Mocks `method path`; returns the recorded calls. `path` starts after /api/v1/. */
 export function answer(
   method: 'get' | 'post' | 'put' | 'patch' | 'delete',
   path: string,
@@ -106,7 +106,7 @@ export function answer(
   return calls
 }
 
-/** A page of results as lists answer it. */
+/** A page of results, as list endpoints return it. */
 export const listOf = (results: unknown[]) => ({ results, next: null, previous: null })
 
 /** Problem details. */

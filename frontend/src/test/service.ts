@@ -1,6 +1,6 @@
 import { answer, listOf } from './server'
 
-/** A service as the API shows it, for the tests of its tabs. */
+/** A service as the API returns it, for the tests of its tabs. */
 export const service = {
   id: 's1',
   name: 'orders',
@@ -21,7 +21,7 @@ export const service = {
   created_by: 'mira@tern.example',
 }
 
-/** Answers what the page of this service asks for, as of one that has nothing yet. */
+/** Mocks the requests of this service's page with empty responses. */
 export function answerService(shown: object = service): void {
   answer('get', 'services/s1/', shown)
   answer('get', 'services/s1/procedures/', { results: [] })

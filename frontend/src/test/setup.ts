@@ -1,4 +1,4 @@
-/** Before every test: a fake API that refuses what no test declared, and the parts of a browser jsdom lacks. */
+/** Before every test: a mock API that rejects undeclared requests, and the browser APIs that jsdom lacks. */
 import '@testing-library/jest-dom/vitest'
 import { cleanup, configure } from '@testing-library/react'
 import { afterAll, afterEach, beforeAll, vi } from 'vitest'

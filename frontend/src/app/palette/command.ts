@@ -1,4 +1,4 @@
-/** A command of the palette, and which of them a text means. */
+/** Palette commands and query matching. */
 import type { LinkProps } from '@tanstack/react-router'
 import type { IconName } from '../../components/icon'
 
@@ -7,7 +7,7 @@ export interface Command {
   label: string
   hint: string
   icon: IconName
-  /** Other names of the same, such as "dark" for "Dark theme". */
+  /** Aliases, such as "dark" for "Dark theme". */
   names?: string[]
   link?: Pick<LinkProps, 'to' | 'params' | 'search' | 'hash'>
   run?: () => void
@@ -20,8 +20,8 @@ const wordsOf = (text: string): string[] =>
     .filter(Boolean)
 
 /**
- * How well a text means a command, 0 is best: it is the command's name, the name begins with it, every word begins a
- * word of the name, every word is somewhere in what is shown. Null when it does not mean it.
+ * Ranks a match, 0 is best: exact name, name prefix, every word is a word prefix in the name, every word occurs in the
+ * displayed text. Null if there is no match.
  */
 export function matchRank(
   { label, hint, names = [] }: Pick<Command, 'label' | 'hint' | 'names'>,
@@ -37,9 +37,7 @@ export function matchRank(
   return wanted.every((word) => shown.includes(word)) ? 3 : null
 }
 
-/**
- * The commands a text means, closest first. `found` were found by the portal, which may have matched what is not shown.
- */
+/** The matching commands, best first. `found` are server results, which may match on fields that are not shown. */
 export function matchingCommands(commands: Command[], found: Command[], text: string): Command[] {
   if (text.trim() === '') return commands
   const ranked = [

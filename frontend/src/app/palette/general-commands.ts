@@ -1,9 +1,9 @@
-/** The commands that are there on every page: places, what can be begun, how it looks. */
+/** Commands available on every page: navigation, actions and theme. */
 import type { IconName } from '../../components/icon'
 import type { ColorScheme } from '../color-scheme'
 import type { Command } from './command'
 
-/** `mayChange` is false for viewers, who can begin nothing. */
+/** `mayChange` is false for viewers, who get no actions. */
 export function generalCommands(
   org: string,
   mayChange: boolean,

@@ -1,4 +1,4 @@
-/** What the portal finds for a text: services with their actions, stacks, clusters, people and packages. */
+/** Server search results: services with their actions, stacks, clusters, people and packages. */
 
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
@@ -9,23 +9,20 @@ import { useMayChange } from '../../lib/session'
 import { type Command, matchRank } from './command'
 import { serviceCommands } from './service-commands'
 
-/**
- * "install kafka", "scale orders": the name is what the portal is asked for, the verb chooses among what can be done
- * with it.
- */
+/** "install kafka", "scale orders": the name is sent to the server, and the verb selects the action. */
 const verb = new RegExp(
   '^(install|connect(?: to)?|open|events of|values of|history of|change|upgrade|scale|roll ?back|retry|restart|' +
     'export|uninstall|delete|remove)\\s+',
   'i',
 )
 
-/** The text without the verb before it, and whether there was one that means an action of a service. */
+/** The query without its leading verb, and whether that verb is a service action. */
 export function parseQuery(text: string): { name: string; acts: boolean } {
   const found = verb.exec(text.trim())
   return { name: text.trim().replace(verb, ''), acts: found !== null && !/^(install|open)/i.test(found[0]) }
 }
 
-/** Commands for what has the text in its name; empty while it is shorter than two letters. */
+/** Commands for resources whose name contains the query; empty below two characters. */
 export function useSearchResults(org: string, text: string): Command[] {
   const [{ name: q, acts }] = useDebouncedValue(parseQuery(text), 150)
   const mayChange = useMayChange()

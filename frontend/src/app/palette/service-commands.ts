@@ -1,16 +1,16 @@
-/** Everything that can be done with a service, as commands. */
+/** All service actions, as commands. */
 import type { Procedure, Scaling, ServicePages, ServiceSummary } from '../../api/types'
 import { isActive, operationTitle } from '../../lib/operations'
 import type { Command } from './command'
 
-/** A list does not say how a service may be scaled; its page does. */
+/** List items lack the scaling options; the service's page has them. */
 type Subject = Pick<ServiceSummary, 'id' | 'name' | 'package' | 'state' | 'operation' | 'update' | 'desired'> & {
   cluster: { name: string }
   scaling?: Scaling[]
   installed?: boolean
 }
 
-/** What the package offers beside the actions every service has; known on the service's page. */
+/** Package-specific actions; only known on the service's page. */
 interface Offered {
   procedures?: Procedure[]
   pages?: ServicePages

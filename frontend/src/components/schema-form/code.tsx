@@ -1,4 +1,4 @@
-/** Long texts: a program, or settings as YAML. */
+/** Multi-line controls: source code, or settings as YAML. */
 import { type ReactElement, useState } from 'react'
 import { useReportParseError } from '../../lib/form/parse-errors'
 import { isTree } from '../../lib/form/values'
@@ -7,7 +7,7 @@ import { useSchemaForm } from './context'
 import { aria, type ControlProps, shownText } from './control-props'
 import { Editor } from './editor'
 
-/** A program or another long text. */
+/** Source code or other long text. */
 export function ProgramControl(props: ControlProps): ReactElement {
   const { onChange } = useSchemaForm()
   return (
@@ -22,7 +22,7 @@ export function ProgramControl(props: ControlProps): ReactElement {
   )
 }
 
-/** Names with values as YAML. A syntax error is shown with its line, and keeps the form from being sent. */
+/** Key-value pairs as YAML. A syntax error is shown with its line and blocks submission. */
 export function SettingsControl(props: ControlProps): ReactElement {
   const { onChange, baseOf, report } = useSchemaForm()
   const { path, title } = props.field

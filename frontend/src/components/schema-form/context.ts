@@ -1,4 +1,4 @@
-/** What every part of the schema form can ask for. */
+/** The context shared by all parts of the schema form. */
 import { createContext, type ReactNode, useContext } from 'react'
 import type { Bindable, ClusterOptions, Json } from '../../api/types'
 import type { FormField } from '../../lib/form/fields'
@@ -10,14 +10,14 @@ export interface SchemaFormState {
   fields: Map<string, FormField>
   errors: FieldErrors
   options: ClusterOptions | null
-  /** The services of the cluster that this one can be bound to; null while they are not known. */
+  /** The cluster's services that this one can be bound to; null until loaded. */
   bindable: Bindable[] | null
   clusterName: string | null
-  /** "change": an empty secret keeps what it was. */
+  /** "change": an empty secret keeps its current value. */
   mode: 'install' | 'change'
-  /** Whether what is immutable cannot be changed any more. */
+  /** Whether immutable fields are locked. */
   isInstalled: boolean
-  /** Whether the form was derived from a chart of others, which does not say what it needs. */
+  /** Whether the form was derived from a third-party chart, which does not declare what it requires. */
   isDerived: boolean
   secrets: SecretValues
   isChanged: (path: string) => boolean
@@ -25,9 +25,9 @@ export interface SchemaFormState {
   onChange: (path: string, value: Json | undefined) => void
   onSecret: (path: string, value: string) => void
   onUndo: (path: string) => void
-  /** What stands below each field for the form's maintainer. */
+  /** Maintainer tools rendered below each field. */
   tools?: (field: FormField) => ReactNode
-  /** Reports that the text of a field cannot be read. */
+  /** Reports a parse error in a field. */
   report: ReportParseError
 }
 

@@ -1,4 +1,4 @@
-/** What every control is given. */
+/** The props of every control. */
 import type { Json } from '../../api/types'
 import type { FormField } from '../../lib/form/fields'
 
@@ -16,6 +16,6 @@ export const aria = ({ described, invalid }: ControlProps) => ({
   'aria-invalid': invalid || undefined,
 })
 
-/** A value in a field of text. */
+/** A value as shown in a text input. */
 export const shownText = (value: Json | undefined): string =>
   value === undefined || value === null ? '' : typeof value === 'object' ? JSON.stringify(value) : String(value)

@@ -1,4 +1,4 @@
-/** Chooses the control of a field: its widget, else its type; pickers are fed by the cluster chosen. */
+/** Selects a field's control by widget, else by type; pickers get their options from the selected cluster. */
 
 import type { ReactElement } from 'react'
 import type { Bindable, Json } from '../../api/types'
@@ -81,17 +81,14 @@ function NamespaceControl(props: ControlProps): ReactElement {
   )
 }
 
-/**
- * Services of the cluster that publish what the field takes; a name of another Secret that stands there already stays
- * to be chosen.
- */
+/** The cluster's services with a matching binding; an existing reference to another Secret stays selectable. */
 function BindingControl(props: ControlProps): ReactElement {
   const { bindable } = useSchemaForm()
   const accepts = props.field.form.accepts
   const fitting = (bindable ?? []).filter((each) => !accepts || each.type === accepts)
   const now = typeof props.value === 'string' ? props.value : ''
   if (bindable === null) return <TextControl {...props} />
-  // A service beside this one can be named with its namespace too.
+  // A service in the same namespace may also be referenced with its namespace.
   const secretOf = (each: Bindable) => (now === `${each.secret}.${each.namespace}` ? now : each.secret)
   const chosen = fitting.find((each) => secretOf(each) === now)
   return (
@@ -113,12 +110,12 @@ function BindingControl(props: ControlProps): ReactElement {
   )
 }
 
-/** A list of texts one a line; one of things with several values each as rows. */
+/** A list of strings, one per line; a list of objects as rows. */
 function EntriesControl(props: ControlProps): ReactElement {
   return hasFields(props.field) ? <RowsControl {...props} control={Control} /> : <ListControl {...props} />
 }
 
-/** A program, or settings as YAML. */
+/** Source code, or settings as YAML. */
 function CodeControl(props: ControlProps): ReactElement {
   return typeOf(props.field.schema) === 'string' ? <ProgramControl {...props} /> : <SettingsControl {...props} />
 }

@@ -1,4 +1,4 @@
-/** A text of many lines with their numbers; those with errors stand out. */
+/** A multi-line editor with line numbers; lines with errors are highlighted. */
 import { type ComponentProps, type ReactElement, useRef } from 'react'
 
 export interface EditorProps extends Omit<ComponentProps<'textarea'>, 'value' | 'onChange' | 'rows'> {

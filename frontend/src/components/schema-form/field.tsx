@@ -1,4 +1,4 @@
-/** One field: label, control, help or error, and the way back to the default. */
+/** One field: label, control, help or error, and reset to default. */
 
 import type { FieldProps } from '@rjsf/utils'
 import type { ReactElement } from 'react'
@@ -17,7 +17,7 @@ function before(value: Json | undefined, field: FormField): string {
   return valueText(value, field) || 'the package default'
 }
 
-/** Many charts render without a password, and only their containers refuse to start: no check finds that. */
+/** Many charts render without a password and only their containers fail to start, which no check detects. */
 function lacksPassword(field: FormField, form: SchemaFormState): boolean {
   const isAsked = field.form.widget === 'password' && field.form.group === 'Basics' && !field.form.generate
   return form.mode === 'install' && form.isDerived && isAsked && !form.secrets[field.path] && !form.baseOf(field.path)

@@ -1,4 +1,4 @@
-/** A list of things with several values each, such as users or topics: one group of fields an entry. */
+/** A list of objects, such as users or topics: one field group per entry. */
 import type { ComponentType, ReactElement } from 'react'
 import type { Json, Values } from '../../api/types'
 import { entryFields, exampleOf } from '../../lib/form/entries'
@@ -10,7 +10,7 @@ import type { ControlProps } from './control-props'
 
 const idOf = (list: ControlProps, path: string) => `${list.id}${path.slice(list.field.path.length)}`
 
-/** `control` draws a field of an entry; it is handed in because it draws lists too. */
+/** `control` renders a field of an entry; it is passed in because it also renders lists. */
 interface RowsProps extends ControlProps {
   control: ComponentType<ControlProps>
 }

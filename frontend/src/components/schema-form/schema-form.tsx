@@ -1,6 +1,6 @@
 /**
- * The form of a package, made from its schema: groups folded with their current values on the fold,
- * conditional fields, pickers fed by the cluster. It is a view of the user's difference to the base.
+ * A package's form, generated from its schema: collapsed groups that summarize their values, conditional fields, and
+ * pickers with options from the cluster. It is a view of the user's overrides of the base values.
  */
 import Form from '@rjsf/core/lib/components/Form.js'
 import type { FieldProps, ObjectFieldTemplateProps, RJSFSchema, UiSchema } from '@rjsf/utils'
@@ -24,9 +24,9 @@ export interface SchemaFormProps {
   schema: Schema
   /** Paths the package declares secret. */
   secretPaths?: string[]
-  /** The values below the user's: the package's defaults with the plan. */
+  /** The base values: the package's defaults merged with the plan. */
   base: Values
-  /** The user's difference to the base, without secrets. */
+  /** The user's overrides of the base, without secrets. */
   values: Values
   secrets: SecretValues
   errors?: FieldErrors
@@ -34,25 +34,25 @@ export interface SchemaFormProps {
   bindable?: Bindable[] | null
   clusterName?: string | null
   mode?: 'install' | 'change'
-  /** Whether the service is in the cluster, so that what is immutable is locked. */
+  /** Whether the service is installed, which locks immutable fields. */
   isInstalled?: boolean
   /** Paths that another control of the page sets, such as the replicas a plan decides. */
   hiddenPaths?: string[]
-  /** What stands below each field for the form's maintainer. */
+  /** Maintainer tools rendered below each field. */
   tools?: SchemaFormState['tools']
   onChange: (values: Values) => void
   onSecrets: (secrets: SecretValues) => void
-  /** Told while the text of a field cannot be read: then nothing may be sent. */
+  /** Reports parse errors in fields, which block submission. */
   onUnreadable: ReportParseError
 }
 
-/** The user's difference with `value` at the path; the base's own value is no difference. */
+/** The user's overrides with `value` set at the path; a value equal to the base is no override. */
 export function changeValue(base: Values, values: Values, path: string, value: Json | undefined): Values {
   if (value === undefined || sameJson(getPath(base, path), value)) return unsetPath(values, path)
   return setPath(unsetPath(values, path), path, value)
 }
 
-/** The summary of a fold with nothing but untouched secrets. */
+/** The summary of a collapsed group that has only untouched secrets. */
 function secretText(group: FormGroup, mode: 'install' | 'change'): string {
   const secret = group.fields.filter((field) => field.secret)
   if (secret.length === 0) return ''
@@ -72,7 +72,7 @@ function Group({
   const { isChanged, errors, secrets, mode } = useSchemaForm()
   const bad = group.fields.some((field) => errorsAt(errors, field.path).length > 0)
   const changed = (path: string) => isChanged(path) || Boolean(secrets[path])
-  // Opened by what is wrong, it stays open when that is fixed.
+  // A group opened by an error stays open once the error is fixed.
   const [opened, setOpened] = useState(false)
   const [wasBad, setWasBad] = useState(false)
   if (bad !== wasBad) {
@@ -105,12 +105,12 @@ function Group({
 
 interface Search {
   text: string
-  /** How many values there are to search. */
+  /** The number of searchable values. */
   count: number
   onText: (text: string) => void
 }
 
-/** Everything that the form does not ask for, found by a search. */
+/** A search over all values that have no form field. */
 function AllValues({ search, children }: { search: Search; children: ReactElement[] }): ReactElement {
   return (
     <details className="more" open={search.text !== '' || undefined}>

@@ -1,4 +1,4 @@
-/** The user's values as text beside the form: difference, everything, or editing. Both are one state. */
+/** The user's values as YAML beside the form: diff, all values, or editor. Form and text share one state. */
 import { type ReactElement, useEffect, useEffectEvent, useMemo, useState } from 'react'
 import type { Json, Values } from '../../api/types'
 import { diffLines } from '../../lib/form/diff-lines'
@@ -17,21 +17,21 @@ import { Editor } from './editor'
 type View = 'difference' | 'all' | 'edit'
 
 export interface ValuesPanelProps {
-  /** A line above the text: which package and version. */
+  /** A heading above the text: package and version. */
   heading: string
   base: Values
   values: Values
   secrets: SecretValues
   secretPaths: string[]
   errors: FieldErrors
-  /** What the values are of, when there is no form beside the text. */
+  /** The names of the services that the values belong to, when there is no form beside the text. */
   parts?: string[]
   onChange: (values: Values, secrets: SecretValues) => void
-  /** Told while the text cannot be read: then nothing may be sent. */
+  /** Reports parse errors in the text, which block submission. */
   onUnreadable: ReportParseError
 }
 
-/** Everything merged, secrets as dots. */
+/** The merged values, with secrets masked. */
 export function maskedYaml(merged: Values, secretPaths: string[]): string {
   return toYaml(redactPaths(merged, secretPaths))
 }
@@ -49,7 +49,7 @@ export function ValuesPanel({
 }: ValuesPanelProps): ReactElement {
   const [view, setView] = useState<View>('difference')
   const [draft, setDraft] = useState<string | null>(null)
-  // Secrets in the entries of lists are marks in the text; these stand behind the marks.
+  // Secrets in list entries appear as placeholders in the text; these are their real values.
   const [hidden, setHidden] = useState<Json[]>([])
   const entrySecrets = useMemo(() => secretPaths.filter((path) => path.includes('*')), [secretPaths])
   const parsed = useMemo(() => (draft === null ? null : parseYaml(draft, secretPaths)), [draft, secretPaths])
@@ -89,7 +89,7 @@ export function ValuesPanel({
 
   const open = (next: View) => {
     setView(next)
-    if (problems.length > 0) return // the text stays to be fixed
+    if (problems.length > 0) return // keep the text so that it can be fixed
     if (next === 'edit') write(values)
     else setDraft(null)
   }

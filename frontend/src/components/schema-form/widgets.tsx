@@ -1,4 +1,4 @@
-/** How each kind of value is asked for. */
+/** The input widgets for each value type. */
 import { type ChangeEvent, type ReactElement, useState } from 'react'
 import type { Json } from '../../api/types'
 import type { FormField } from '../../lib/form/fields'
@@ -41,7 +41,7 @@ export function TextControl(props: ControlProps): ReactElement {
   )
 }
 
-/** A value whose package declares no type: a number stays one, and "500m" is text. */
+/** A value without a declared type: a number stays a number, and "500m" is a string. */
 export function FreeControl(props: ControlProps): ReactElement {
   const { onChange } = useSchemaForm()
   const [draft, setDraft] = useState<string | null>(null)
@@ -80,7 +80,7 @@ export function TextareaControl(props: ControlProps): ReactElement {
   )
 }
 
-/** Numbers keep what was typed while it is not one yet; validation reports it. */
+/** Keeps input that is not a valid number yet; validation reports it. */
 export function NumberControl(props: ControlProps): ReactElement {
   const { onChange } = useSchemaForm()
   const { schema, form, path } = props.field
@@ -111,7 +111,7 @@ export function NumberControl(props: ControlProps): ReactElement {
   )
 }
 
-/** "5Gi" as a number with its unit; what is not a quantity in this unit can still be typed as text. */
+/** "5Gi" as a number with a unit; anything that is not a quantity in this unit can still be typed as text. */
 export function QuantityControl(props: ControlProps): ReactElement {
   const { onChange, baseOf } = useSchemaForm()
   const { form, path } = props.field
@@ -222,7 +222,7 @@ export function SelectControl({
   )
 }
 
-/** Never shown unless asked; empty means generated, or kept when there is one. */
+/** Hidden until revealed; empty means generate one, or keep the existing one. */
 export function SecretControl(props: ControlProps): ReactElement {
   const { secrets, onSecret, mode } = useSchemaForm()
   const [open, setOpen] = useState(false)
@@ -254,7 +254,7 @@ export function SecretControl(props: ControlProps): ReactElement {
   )
 }
 
-/** A list of texts, one a line. */
+/** A list of strings, one per line. */
 export function ListControl(props: ControlProps): ReactElement {
   const { onChange } = useSchemaForm()
   const items = Array.isArray(props.value) ? props.value : []

@@ -1,4 +1,4 @@
-/** You and your API tokens. */
+/** The user's profile and API tokens. */
 import type { ReactElement } from 'react'
 import { PageHead } from '../../components/page'
 import { useMe, useOrg, useRole } from '../../lib/session'

@@ -22,7 +22,7 @@ const organizationsRoute = createRoute({
   component: lazyRouteComponent(() => import('./organizations-page'), 'OrganizationsPage'),
 })
 
-/** What an invited person is sent. */
+/** The link that is sent to an invited person. */
 const invitationsRoute = createRoute({
   getParentRoute: () => appRoute,
   path: '/invitations',

@@ -1,4 +1,4 @@
-/** Alerts: open ones first, by severity; then what is muted, then what is over. */
+/** Alerts: open ones first, by severity; then muted, then resolved. */
 import '../../styles/ops.css'
 import './alerts.css'
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
@@ -23,7 +23,7 @@ import { ResolvedAlerts } from './components/resolved-alerts'
 import { type AlertFilters, alertQueryOf } from './rules/filters'
 import { alertTexts } from './rules/texts'
 
-/** The channels that get messages now; `names` is null for people who may not see channels. */
+/** The channels that currently get messages; `names` is null for users who may not see channels. */
 function useWorkingChannels(org: string): { names: string[] | null; isLoading: boolean } {
   const { data, isLoading } = useQuery({ ...channelsQuery(org), enabled: useRole() === 'owner' })
   return { names: data ? data.filter((channel) => channel.enabled).map((channel) => channel.name) : null, isLoading }
@@ -83,7 +83,7 @@ export function AlertsPage(): ReactElement {
   const openAlerts = rowsOf(open)
   const past = rowsOf(resolved)
   const filtered = Object.values(filters).some(Boolean)
-  // All parts come before any is shown, so that nothing moves afterwards.
+  // Wait for all queries before rendering, to avoid layout shift.
   const ready = open.data !== undefined && resolved.data !== undefined && !isLoading && !mutes.isLoading
   const names = new Map([
     ...clusters.map(({ id, name }) => [id, name] as const),

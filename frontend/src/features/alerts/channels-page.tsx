@@ -1,4 +1,4 @@
-/** The channels over which an organization is told of alerts; owners set them up. */
+/** An organization's alert notification channels; owners configure them. */
 import '../../styles/ops.css'
 import './alerts.css'
 import { useQuery } from '@tanstack/react-query'
@@ -18,7 +18,7 @@ import { ChannelDialog } from './components/channel-dialog'
 import { ChannelTable } from './components/channel-table'
 import { alertTexts } from './rules/texts'
 
-/** Who can be asked, for people who may not see channels. */
+/** Whom to ask, for users who may not see channels. */
 function AskAnOwner({ org }: { org: string }): ReactElement {
   const owners = useOwnerNames(org)
   return (
@@ -35,7 +35,7 @@ export function ChannelsPage(): ReactElement {
   const isOwner = useRole() === 'owner'
   const mayChange = useMayChange()
   const query = useQuery({ ...channelsQuery(org), enabled: isOwner })
-  // The form needs them: it opens with its fields when they are there already.
+  // Prefetch for the form, so that it opens with its fields.
   useQuery({ ...channelKindsQuery(org), enabled: isOwner })
   const [editing, setEditing] = useState<Channel | null>(null)
   const ask = (open: boolean) =>

@@ -1,4 +1,4 @@
-/** Sign in: email, password, and back to where one wanted to go. */
+/** Sign in with email and password, then return to the requested URL. */
 
 import { useNavigate, useRouter, useSearch } from '@tanstack/react-router'
 import { type FormEvent, type ReactElement, useRef, useState } from 'react'
@@ -37,7 +37,7 @@ export function SignInPage(): ReactElement {
       {
         onSuccess: () => {
           if (next?.startsWith('/open/'))
-            window.location.assign(next) // a page of a service, not of this app
+            window.location.assign(next) // a service's page, outside this app
           else if (next) router.history.push(next)
           else void navigate({ to: '/' })
         },

@@ -1,4 +1,4 @@
-/** The catalogue: search as you type, categories, order; shelves by purpose while nothing is searched. */
+/** The catalogue: search as you type, categories, sorting; sections by category when there is no search. */
 import { useDebouncedValue } from '@mantine/hooks'
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useRouter, useSearch } from '@tanstack/react-router'
@@ -16,7 +16,7 @@ import { FilterChips, Filters } from './components/filters'
 import type { CatalogueSearch } from './rules/search'
 import { sectionsOf } from './rules/sections'
 
-/** Fewer than this fit on one shelf. */
+/** Fewer packages than this are shown in one section. */
 const manyPackages = 8
 const from = '/app/o/$org/catalogue'
 const orders: { sort: CatalogueSearch['sort']; label: string }[] = [

@@ -1,4 +1,4 @@
-/** /o/<org>/catalogue: what can I have. */
+/** /o/<org>/catalogue: the package catalogue. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { orgRoute } from '../../lib/parent-routes'
 import { readCatalogueSearch } from './rules/search'

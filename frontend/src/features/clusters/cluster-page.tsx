@@ -1,4 +1,4 @@
-/** One cluster: does it answer, is there room, what can it do. */
+/** One cluster: reachability, capacity and capabilities. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'

@@ -1,4 +1,4 @@
-/** Clusters: reachable since when, how much is asked for, and connecting another. */
+/** The cluster list: reachability, requested resources, and connecting a cluster. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate } from '@tanstack/react-router'

@@ -1,4 +1,4 @@
-/** Home: what needs me, what runs where, what happened; short however much there is. */
+/** Home: what needs attention, what runs where, recent operations; stays short at any scale. */
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -21,7 +21,7 @@ import { TotalsCard, type TotalsLine } from './components/totals-card'
 import { clusterNote, isNew } from './rules/first'
 import { homeTitle } from './rules/title'
 
-/** So many operations are shown; the others have their own page. */
+/** The number of operations shown; the rest are on their own page. */
 const recent = 6
 
 function HomeSkeleton(): ReactElement {
@@ -42,7 +42,7 @@ export function HomePage(): ReactElement {
   const org = useOrg()
   const overview = useQuery(overviewQuery(org))
   const totals = useQuery(totalsQuery(org))
-  // Both come before anything is shown, so that nothing moves afterwards.
+  // Wait for both queries before rendering, to avoid layout shift.
   return (
     <QueryView page query={overview} what="the overview" skeleton={<HomeSkeleton />}>
       {(seen) => (

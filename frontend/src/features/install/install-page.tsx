@@ -1,4 +1,4 @@
-/** Install: name, plan and cluster are enough; everything else is folded with its value on the fold. */
+/** The install page: name, plan and cluster suffice; everything else is collapsed with a summary of its values. */
 import { useQuery } from '@tanstack/react-query'
 import { useParams, useSearch } from '@tanstack/react-router'
 import { lazy, type ReactElement, Suspense } from 'react'
@@ -55,7 +55,7 @@ export function InstallPage(): ReactElement {
   )
 }
 
-/** Waits for the values of the service that is installed again; without them it is a form like any other. */
+/** Waits for the previous values of a service being reinstalled; without them it is the normal form. */
 function WithFormer({ org, item }: { org: string; item: Package }): ReactElement {
   const { from } = useSearch({ from: '/app/o/$org/catalogue/$package/install' })
   const values = useQuery({ ...serviceValuesQuery(from ?? ''), enabled: from !== undefined && item.kind === 'package' })

@@ -1,4 +1,4 @@
-/** /o/<org>/catalogue/<package>/install: give it to me. */
+/** /o/<org>/catalogue/<package>/install: the install form. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { orgRoute } from '../../lib/parent-routes'
 
@@ -8,7 +8,7 @@ export interface InstallSearch {
   cluster?: string
   name?: string
   namespace?: string
-  /** The uninstalled service or stack that is installed again: its values are taken over. */
+  /** The uninstalled service or stack to reinstall; its values are reused. */
   from?: string
 }
 

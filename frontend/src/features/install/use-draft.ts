@@ -1,4 +1,4 @@
-/** The draft in this browser's storage, kept while the tab lives. */
+/** Keeps the draft in browser storage for the lifetime of the tab. */
 import { useCallback, useState } from 'react'
 import { withoutSecrets } from '../../lib/form/masks'
 import { type InstallDraft, initialDraft } from './rules/draft'
@@ -14,8 +14,8 @@ function stored(id: string): string | null {
 }
 
 /**
- * The draft and a way to change it: what was stored, else `former`; `wished` from the address wins over both.
- * Values at `secretPaths` are not stored.
+ * The draft and its setter: the stored draft, else `former`; `wished` from the URL overrides both. Values at
+ * `secretPaths` are not stored.
  */
 export function useDraft(
   id: string,
@@ -33,7 +33,7 @@ export function useDraft(
             JSON.stringify({ ...after, values: withoutSecrets(after.values, secretPaths) }),
           )
         } catch {
-          /* a full or forbidden storage loses only the draft */
+          /* full or blocked storage only loses the draft */
         }
         return after
       }),
@@ -42,11 +42,11 @@ export function useDraft(
   return [draft, change]
 }
 
-/** Forgets the draft once it became a service. */
+/** Clears the draft once the service is created. */
 export function clearDraft(id: string): void {
   try {
     sessionStorage.removeItem(keyOf(id))
   } catch {
-    /* nothing to forget */
+    /* nothing to clear */
   }
 }

@@ -1,4 +1,4 @@
-/** The state of the install page: choices, checks of name and clusters, values, and the click. */
+/** The state of the install page: selections, name and cluster checks, values, and submission. */
 
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
@@ -42,20 +42,17 @@ export interface InstallFormState {
   plan: Plan | null
   base: Values
   values: Values
-  /** Members of a stack that are left out. */
+  /** The excluded members of a stack. */
   without: string[]
   hookTimeout: string
   secrets: SecretValues
   clusters: Checked[] | undefined
   checked: Checked | null
-  /**
-   * The chart's error for the values that were checked last; null while the form itself reports what is
-   * wrong.
-   */
+  /** The chart's error for the last checked values; null while the form has its own validation errors. */
   refusal: string | null
-  /** False while the form itself reports what is wrong. */
+  /** False while the form has its own validation errors. */
   valid: boolean
-  /** What it would take of the cluster; null while that is not known. */
+  /** The resources it would request; null while unknown. */
   takes: Checked['requests']
   checking: boolean
   checkError: string | null
@@ -65,14 +62,14 @@ export interface InstallFormState {
   options: ClusterOptions | null
   bindable: Bindable[] | null
   fieldErrors: FieldErrors
-  /** The same without the chart's error, which names its value itself. */
+  /** The same without the chart's error, which already names its value. */
   pathErrors: FieldErrors
   ownErrors: Record<string, string[]>
   problem: unknown
   installing: boolean
-  /** For the parts of the form to say that a text cannot be read. */
+  /** Lets form controls report parse errors. */
   onUnreadable: ReportParseError
-  /** Why the button cannot be pressed; null when it can. */
+  /** Why the submit button is disabled; null if it is enabled. */
   blocked: string | null
   setName: (name: string) => void
   setNamespace: (namespace: string) => void
@@ -99,7 +96,7 @@ export function useInstallForm({
   item: Package
   form: PackageForm
   version: string
-  /** What the draft is stored under. */
+  /** The draft's storage key. */
   draftId: string
   draft: InstallDraft
   setDraft: (change: Partial<InstallDraft>, secretPaths: string[]) => void
@@ -123,10 +120,10 @@ export function useInstallForm({
     ...(typed ? { name: typed } : {}),
     ...(space ? { namespace: space } : {}),
   }
-  // Names are free or taken on a cluster: the one that is chosen, by the user or for them.
+  // Name availability is per cluster: check the selected one, whether picked by the user or by default.
   const [chosen, setChosen] = useState(draft.cluster)
   const names = useQuery(nameCheckQuery(org, { ...asked, ...(chosen ? { cluster: chosen } : {}) }))
-  // The cluster with kept data is asked for without a cluster: each one may suggest another name.
+  // Look up the cluster with kept data without passing a cluster, since each may suggest a different name.
   const keptOn = useQuery(nameCheckQuery(org, asked)).data?.kept?.cluster
   const kept = names.data?.kept
   const keptPlan = kept && (!chosen || kept.cluster === chosen) ? kept.plan : null
@@ -173,8 +170,8 @@ export function useInstallForm({
   const picked = pickedCluster(draft.cluster, keptOn, clusters ?? [])
   const taken = clusters ? chooseCluster(picked, clusters) : null
   const fitting = taken && canInstallOn(taken) ? taken : null
-  // While nobody picked one, the one that did fit is meant still, and so is an only one: what can be chosen there
-  // stays, and a name taken there is shown at its field.
+  // Until the user picks a cluster, keep using the one that fitted before, or the only one: its options stay available,
+  // and a name conflict there is shown at the field.
   const before = clusters?.find(({ cluster }) => cluster.id === chosen || cluster.name === chosen)
   const meant = taken ?? (picked === null ? (before ?? (clusters?.length === 1 ? (clusters[0] ?? null) : null)) : null)
   if (meant && meant.cluster.id !== chosen) setChosen(meant.cluster.id)
@@ -285,7 +282,7 @@ export function useInstallForm({
     },
     setWithout: (next) => changed({ without: next }),
     setHookTimeout: (next) => changed({ hookTimeout: next }),
-    // A first question that is still being answered is asked again only once it is given up.
+    // An initial fetch that is still in flight must be cancelled before it can be refetched.
     checkAgain: () => {
       void queryClient.cancelQueries({ queryKey: preflight.queryKey }).then(() => check.refetch())
       void names.refetch()

@@ -1,4 +1,4 @@
-/** One operation: live while it runs, then kept as it was. */
+/** One operation: live while it runs, then a static record. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
@@ -68,7 +68,7 @@ function Cancel({ operation }: { operation: Operation }): ReactElement | null {
   )
 }
 
-/** The link to what the operation is about. */
+/** The link to the operation's subject. */
 function SubjectLink({ operation, org }: { operation: Operation; org: string }): ReactElement | null {
   const { type, id, name } = operation.subject
   if (type === 'none') return null
@@ -96,7 +96,7 @@ function SubjectLink({ operation, org }: { operation: Operation; org: string }):
   )
 }
 
-/** What one does with a service that has just come: open its web page, if it has one, or connect. */
+/** Next steps for a newly installed service: open its web page, if any, or connect. */
 function Installed({ service, org }: { service: string; org: string }): ReactElement {
   const { data: pages } = useQuery(pagesQuery(service))
   const opens = Boolean(pages?.results.length && !pages.refusal)
@@ -158,13 +158,13 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
   return null
 }
 
-/** What is worth doing with a cluster that has just come. */
+/** Next steps for a newly connected cluster. */
 function Connected({ cluster, org }: { cluster: string; org: string }): ReactElement | null {
   const { data } = useQuery(clusterQuery(cluster))
   return useLacksMonitoring(data) ? <MonitoringOffer cluster={cluster} org={org} /> : null
 }
 
-/** What a cancel left behind, and how to go on. */
+/** What a cancellation left behind, and how to continue. */
 function Cancelled({ operation, org }: { operation: Operation; org: string }): ReactElement {
   const mayChange = useMayChange()
   const follow = useFollow(org)
@@ -220,7 +220,7 @@ function Cancelled({ operation, org }: { operation: Operation; org: string }): R
   )
 }
 
-/** Who asked for something else meanwhile, and where that is. */
+/** Who superseded the operation, with a link to the newer one. */
 function Replaced({ operation, org }: { operation: Operation; org: string }): ReactElement {
   return (
     <section className="note v-suspended">

@@ -1,4 +1,4 @@
-/** A package: what you get, plans side by side, what it creates, what it needs. */
+/** A package: description, plans side by side, the resources it creates, and its requirements. */
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams, useSearch } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
@@ -33,7 +33,7 @@ function PackageSkeleton(): ReactElement {
   )
 }
 
-/** The read me with its headings below the section's `h2`, and what may scroll within reach of the keyboard. */
+/** The README with its headings demoted below the section's `h2`, and scrollable blocks made focusable. */
 function below(html: string): string {
   const levels = [...html.matchAll(/<h([1-6])[\s>]/g)].map((found) => Number(found[1]))
   const lower = 3 - Math.min(...levels, 3)
@@ -97,7 +97,7 @@ function Plans({ item }: { item: Package }): ReactElement {
   )
 }
 
-/** The newest few; who looks for an older one opens the others. */
+/** Only the newest few are shown until the list is expanded. */
 const newest = 3
 
 function Versions({ item }: { item: Package }): ReactElement {
@@ -147,7 +147,7 @@ function Versions({ item }: { item: Package }): ReactElement {
   )
 }
 
-/** Why its publisher advises against the version, and what to use in its place: another version, or a package. */
+/** Why the publisher deprecated the version, and its successor: another version or a package. */
 function Deprecated({ org, item, cluster }: { org: string; item: Package; cluster: string | undefined }): ReactElement {
   const isVersion = item.versions.some((each) => each.version === item.successor)
   return (
@@ -168,7 +168,7 @@ function Deprecated({ org, item, cluster }: { org: string; item: Package; cluste
 function Ready({ org, item }: { org: string; item: Package }): ReactElement {
   const mayChange = useMayChange()
   const isMaintainer = useIsMaintainer(org, item.provider.slug)
-  // The cluster it is chosen for goes on to the install.
+  // Pass the preselected cluster on to the install page.
   const { cluster } = useSearch({ from: '/app/o/$org/catalogue/$package' })
   const current = item.versions.find((each) => each.version === item.version)
   return (

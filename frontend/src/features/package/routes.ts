@@ -1,4 +1,4 @@
-/** /o/<org>/catalogue/<package>: what is it. */
+/** /o/<org>/catalogue/<package>: the package details. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { orgRoute } from '../../lib/parent-routes'
 

@@ -1,4 +1,4 @@
-/** For administrators of the portal: packages that are to be listed for everybody. */
+/** For portal administrators: packages awaiting approval for public listing. */
 
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'

@@ -1,6 +1,5 @@
 /**
- * A version as people will see it, before or after it is published: its publisher corrects card, form and Connect page
- * in place.
+ * A preview of a version, before or after publishing: its publisher corrects the card, form and Connect page in place.
  */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
@@ -89,7 +88,7 @@ function Ready({ place, start }: { place: CorrectionTarget; start: Corrected }):
     state.save().then(
       () => true,
       () => {
-        window.scrollTo({ top: 0 }) // the panel there says why
+        window.scrollTo({ top: 0 }) // the error panel shows why
         return false
       },
     )

@@ -1,4 +1,4 @@
-/** Makes the provider under whose name an organization publishes packages. */
+/** Creates the provider under which an organization publishes packages. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import { type FormEvent, type ReactElement, useState } from 'react'
@@ -11,7 +11,7 @@ import { ProblemPanel } from '../../components/problem-panel'
 import { providersQuery } from '../../lib/providers'
 import { useMe, useOrg, useRole } from '../../lib/session'
 
-/** "acme-labs" of "Acme Labs!": what the name is in addresses and commands. */
+/** "Acme Labs!" → "acme-labs": the name in URLs and commands. */
 export const slugOf = (name: string): string =>
   name
     .normalize('NFKD')

@@ -1,4 +1,4 @@
-/** One package for its provider: states of its versions, channels, release notes, and who finds it. */
+/** A provider's view of one package: version states, channels, release notes and visibility. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
@@ -17,7 +17,7 @@ import { ChannelsCard } from './components/channels-card'
 import { NotesDialog, StateDialog, type VersionState } from './components/version-dialogs'
 import { VisibilityCard } from './components/visibility-card'
 
-/** The states that a person may give a version from the one it has, as the portal allows them. */
+/** The version state transitions that the portal allows. */
 const next: Record<PackageVersion['state'], VersionState[]> = {
   draft: ['withdrawn'],
   checked: ['listed', 'withdrawn'],

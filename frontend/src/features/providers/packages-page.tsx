@@ -80,7 +80,7 @@ function Failures({ entry, org }: { entry: ProviderPackage; org: string | undefi
   )
 }
 
-/** Who finds the package, and the way to everybody. */
+/** The package's visibility, and how to request public listing. */
 function Listed({ provider, entry }: { provider: string; entry: ProviderPackage }): ReactElement {
   const ask = useListing()
   const { name, title } = entry.package

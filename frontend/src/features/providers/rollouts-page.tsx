@@ -1,4 +1,4 @@
-/** For providers: versions that are offered in stages, how far they are, and why upgrades failed. */
+/** For providers: staged rollouts, their progress, and why upgrades failed. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'

@@ -1,7 +1,4 @@
-/**
- * /p/<provider>/packages, the pages of one package below it, /rollouts, and /approvals for administrators of the
- * portal.
- */
+/** /p/<provider>/packages, the pages of one package below it, /rollouts, and /approvals for portal administrators. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { appRoute, orgRoute, providerRoute } from '../../lib/parent-routes'
 

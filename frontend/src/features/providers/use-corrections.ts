@@ -1,4 +1,4 @@
-/** The corrections while they are made: each change can be undone, and how it looks is asked of the portal. */
+/** The corrections being edited: each change can be undone, and the preview comes from the server. */
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useBlocker } from '@tanstack/react-router'

@@ -1,4 +1,4 @@
-/** Repositories of charts: what they bring into the catalogue, and how they are. */
+/** Chart repositories: what they add to the catalogue, and their status. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'

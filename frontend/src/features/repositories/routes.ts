@@ -1,4 +1,4 @@
-/** /o/<org>/repositories: where packages of others come from. */
+/** /o/<org>/repositories: the sources of third-party packages. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { orgRoute } from '../../lib/parent-routes'
 

@@ -1,4 +1,4 @@
-/** Connect: the way from one's own machine, addresses, credentials hidden until asked for, snippets to copy. */
+/** Connect: local access, addresses, credentials hidden until revealed, and snippets to copy. */
 
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'

@@ -1,4 +1,4 @@
-/** The overview of a service: three facts, its pods, scale, addresses, recent operations. */
+/** A service's overview: three summary facts, pods, scaling, addresses, recent operations. */
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -94,7 +94,7 @@ function Endpoints({ service, org }: { service: Service; org: string }): ReactEl
   )
 }
 
-/** What it takes address and credentials from, and who takes its own. */
+/** Bindings: the services that this one is bound to, and those bound to it. */
 function Bonds({ service, org }: { service: Service; org: string }): ReactElement | null {
   const sides = [
     { title: 'Uses', list: service.bound_to ?? [] },

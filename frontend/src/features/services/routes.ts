@@ -14,7 +14,7 @@ export const servicesRoute = createRoute({
   component: lazyRouteComponent(() => import('./services-page'), 'ServicesPage'),
 })
 
-/** What a link to a service can open at once. */
+/** The dialogs that a link to a service can open directly. */
 const dialogs = ['uninstall', 'change', 'retry', 'restart', 'mute', 'label', 'export', 'share'] as const
 type DialogName = (typeof dialogs)[number]
 
@@ -61,7 +61,7 @@ const timelineRoute = createRoute({
   validateSearch: readTimelineView,
   component: lazyRouteComponent(() => import('./timeline/timeline-page'), 'TimelinePage'),
 })
-/** Where links to the events of a service lead. */
+/** The target of links to a service's events. */
 const eventsRoute = createRoute({
   getParentRoute: () => serviceRoute,
   path: '/events',

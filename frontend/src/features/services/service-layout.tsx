@@ -1,4 +1,4 @@
-/** The head and tabs of a service; the tab's page is below. */
+/** A service's header and tabs, with the active tab's page below. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { Link, Outlet, useLocation, useNavigate, useParams, useSearch } from '@tanstack/react-router'
@@ -160,7 +160,7 @@ function Acts({ service, org }: { service: Service; org: string }): ReactElement
   )
 }
 
-/** "installed", unless its install has not ended well: then it was only asked for. */
+/** "installed", or "requested" while its install has not succeeded. */
 function since(service: Service): string {
   const install = service.operation?.kind === 'install' || service.operation?.kind === 'install_stack'
   return install && service.operation?.state !== 'succeeded' ? serviceTexts.requested : serviceTexts.installed

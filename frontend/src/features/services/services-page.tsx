@@ -1,4 +1,4 @@
-/** The list of services: sorted and filtered by the portal, with actions on several at once. */
+/** The service list: sorted and filtered on the server, with bulk actions. */
 import '../../styles/ops.css'
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router'
@@ -74,7 +74,7 @@ export function ServicesPage(): ReactElement {
         </section>
       )}
       {services.length > 0 && (
-        // Another order or filter is another list: nothing of the one before is kept in place.
+        // A different sort or filter is a new list: the previous order is not preserved.
         <Listing
           key={JSON.stringify(filters)}
           org={org}
@@ -95,7 +95,7 @@ export function ServicesPage(): ReactElement {
   )
 }
 
-/** The order waits while the pointer or the focus is in the list. */
+/** Re-sorting is deferred while the list is hovered or focused. */
 function Listing({
   org,
   services,

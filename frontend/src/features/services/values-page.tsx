@@ -1,4 +1,4 @@
-/** Values: what the user chose, what it became, and the way to change it. */
+/** Values: the user's values, the effective values, and the form to change them. */
 import { useQuery } from '@tanstack/react-query'
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import { lazy, type ReactElement, Suspense } from 'react'
@@ -14,7 +14,7 @@ import { useMayChange } from '../../lib/session'
 import { serviceQuery } from '../../lib/subjects'
 import { customValues } from './rules/custom-values'
 
-/** The form is large: it comes when somebody wants to change something. */
+/** The form is large, so it is lazy-loaded. */
 const ChangeForm = lazy(() => import('./components/change-form').then((module) => ({ default: module.ChangeForm })))
 
 export function ValuesPage(): ReactElement | null {

@@ -1,4 +1,4 @@
-/** A stack: three facts, its services, what each is bound to. */
+/** A stack: three summary facts, its services and their bindings. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'

@@ -1,4 +1,4 @@
-/** /status, for administrators of the portal. */
+/** /status, for portal administrators. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { appRoute } from '../../lib/parent-routes'
 

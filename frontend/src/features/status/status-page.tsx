@@ -1,4 +1,4 @@
-/** For administrators of the portal: does it run itself, and what to do when it does not. */
+/** For portal administrators: the portal's own health, and what to do about problems. */
 
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement, ReactNode } from 'react'

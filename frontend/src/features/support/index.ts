@@ -1,2 +1,2 @@
-/** What other features show of support requests. */
+/** The support components that other features use. */
 export { SupportCard } from './components/support-card'

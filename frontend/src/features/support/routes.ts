@@ -1,4 +1,4 @@
-/** /p/<provider>/support: the services that others show to a provider. */
+/** /p/<provider>/support: the services that customers share with a provider. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { providerRoute } from '../../lib/parent-routes'
 

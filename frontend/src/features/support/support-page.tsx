@@ -1,4 +1,4 @@
-/** For providers: who asks for support, and what they show of their service. */
+/** For providers: support requests, and the service details shared with them. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'

@@ -1,4 +1,4 @@
-/** Volumes that outlived their service: how large, how old, whose they were; each can be deleted for good. */
+/** Volumes that outlived their service: size, age and former service; each can be deleted permanently. */
 import '../../styles/ops.css'
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'

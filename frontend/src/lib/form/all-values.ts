@@ -1,6 +1,4 @@
-/**
- * The values of a chart that its form does not ask for: found by a search over their names and descriptions.
- */
+/** Chart values without a form field, searchable by name and description. */
 import { type FormField, resolveRef, type Schema } from './fields'
 
 export const allValues = 'All values'
@@ -36,7 +34,7 @@ export function otherValues(root: Schema, secrets: string[] = []): FormField[] {
   return found
 }
 
-/** Those that have every word of the search; without one, those that a person has changed. */
+/** The fields that match every search word; without a search, those that the user changed. */
 export function filterFields(fields: FormField[], search: string, isChanged: (path: string) => boolean): FormField[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean)
   if (words.length === 0) return fields.filter((field) => isChanged(field.path))

@@ -1,4 +1,4 @@
-/** What differs from a base, as lines of YAML with "+", "-" and unchanged parents between. */
+/** The diff from a base, as YAML lines with "+", "-" and unchanged parents as context. */
 import type { Json, Values } from '../../api/types'
 import { isSecretPath } from './secrets'
 import { isTree, sameJson } from './values'
@@ -12,8 +12,8 @@ function lines(sign: '+' | '-' | ' ', indent: number, key: string, value: Json):
 }
 
 /**
- * Lines for every key of `user` that differs from `base`. Paths in `secrets` show dots.
- * A null in `user` is a key taken away.
+ * Lines for every key of `user` that differs from `base`. Paths in `secrets` are masked. A null in `user` removes a
+ * key.
  */
 export function diffLines(base: Values, user: Values, secrets: string[] = [], indent = 0, prefix = ''): string[] {
   const result: string[] = []

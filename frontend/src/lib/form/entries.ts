@@ -5,11 +5,11 @@ import { isTree } from './values'
 
 const itemsOf = (list: FormField): Schema => (isTree(list.schema.items) ? (list.schema.items as Schema) : {})
 
-/** True when the list holds things with several values each. */
+/** True for a list of objects. */
 export const hasFields = (list: FormField): boolean =>
   itemsOf(list).type === 'object' && isTree(itemsOf(list).properties)
 
-/** The fields of the entry with this number, what it needs first. */
+/** The fields of the entry at this index, required ones first. */
 export function entryFields(list: FormField, number: number): FormField[] {
   const items = itemsOf(list)
   const required = Array.isArray(items.required) ? items.required : []

@@ -25,7 +25,7 @@ export interface XForm {
   showIf?: { path: string; equals: Json }
   immutable: boolean
   generate?: string
-  /** Of a bindingRef: the type of binding it takes. */
+  /** For a bindingRef: the binding type it accepts. */
   accepts?: string
 }
 export type Schema = Record<string, unknown>
@@ -83,7 +83,7 @@ function toXForm(raw: Schema): XForm {
   }
 }
 
-/** The type a value has: the schema's first, else that of its default, which is a hint and no rule. */
+/** A value's type: the schema's first type, else that of its default, which is only a hint. */
 export function typeOf(schema: Schema): string | undefined {
   const declared: unknown = [schema.type].flat()[0]
   if (typeof declared === 'string') return declared
@@ -92,7 +92,7 @@ export function typeOf(schema: Schema): string | undefined {
   return Array.isArray(value) ? 'array' : typeof value
 }
 
-/** True for fields that need the whole width: long texts, settings, and lists of things with values of their own. */
+/** True for full-width fields: long texts, settings, and lists of objects. */
 export function isWide({ schema, form, secret }: FormField): boolean {
   if (secret) return false
   const items = isSchema(schema.items) ? schema.items : {}
@@ -101,7 +101,7 @@ export function isWide({ schema, form, secret }: FormField): boolean {
   )
 }
 
-/** The items of a list, and their properties, with their references followed. */
+/** A list's items and their properties, with references resolved. */
 function withItems(schema: Schema, root: Schema): Schema {
   if (!isSchema(schema.items)) return schema
   const items = resolveRef(schema.items, root)
@@ -179,7 +179,7 @@ export function groupsOf(fields: FormField[]): FormGroup[] {
   }))
 }
 
-/** The summary of a fold's contents: the first values in words. */
+/** The summary of a collapsed group: its first values as text. */
 export function groupSummary(group: FormGroup, values: Values, changed: (path: string) => boolean): string {
   const changes = group.fields.filter((field) => changed(field.path)).length
   const parts = group.fields
@@ -197,7 +197,7 @@ export function groupSummary(group: FormGroup, values: Values, changed: (path: s
   return [parts, count].filter(Boolean).join(' · ')
 }
 
-/** A value as people say it: "5 GiB", "0.1 cores"; empty text for what has no short form. */
+/** A value for display: "5 GiB", "0.1 cores"; empty if it has no short form. */
 export function valueText(value: Json | undefined, field: FormField): string {
   if (value === undefined || value === null || value === '') return ''
   if (typeof value === 'boolean') return value ? field.title : ''

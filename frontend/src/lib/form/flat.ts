@@ -1,4 +1,4 @@
-/** One level of properties for the form library: "auth.database" becomes the key "auth/database". */
+/** Flattens properties for the form library: "auth.database" becomes the key "auth/database". */
 import type { Json, Values } from '../../api/types'
 import type { FormField, Schema } from './fields'
 import { getPath } from './values'
@@ -6,7 +6,7 @@ import { getPath } from './values'
 export const keyOf = (path: string): string => path.replaceAll('.', '/')
 export const pathOf = (key: string): string => key.replaceAll('/', '.')
 
-/** The flat schema of these fields, names only: checks are left to validateValues, which sees the whole tree. */
+/** The flat schema of these fields, names only: validation is left to validateValues, which sees the whole tree. */
 export function flatSchema(fields: FormField[]): Schema {
   return {
     type: 'object',

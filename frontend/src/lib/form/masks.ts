@@ -1,12 +1,12 @@
-/** Secret values are answered as marks; sending one back would make the mark the value. */
+/** The API returns secrets as masks; sending one back would store the mask as the value. */
 import type { Json, Values } from '../../api/types'
 
-/** Whether `value` stands for a secret that is set. */
+/** Whether `value` is the mask of a secret that is set. */
 export function isMask(value: Json | undefined): boolean {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && value.$secret === true
 }
 
-/** The values without any mark: left out, a secret stays as it is. */
+/** The values without masks: an omitted secret stays unchanged. */
 export function withoutMasks(values: Values): Values {
   const kept: Values = {}
   for (const [key, value] of Object.entries(values)) {
@@ -22,24 +22,24 @@ export function withoutMasks(values: Values): Values {
 const dots = '••••••'
 const isEmpty = (value: Json) => value === null || value === ''
 
-/** The values with dots at these places; `*` in a path stands for every entry. */
+/** The values with dots at these paths; `*` matches every entry. */
 export function redactPaths(values: Values, paths: string[]): Values {
   return replacedAt(values, paths, (value) => (isEmpty(value) ? value : dots))
 }
 
-/** The values without what stands at these places. */
+/** The values without these paths. */
 export function withoutSecrets(values: Values, paths: string[]): Values {
   return replacedAt(values, paths, () => undefined)
 }
 
-/** The values with a numbered mark for each secret at these places, and the secrets in the order of their numbers. */
+/** The values with a numbered placeholder for each secret at these paths, and the secrets in that order. */
 export function hideSecrets(values: Values, paths: string[]): { values: Values; hidden: Json[] } {
   const hidden: Json[] = []
   const mark = (value: Json) => (isEmpty(value) ? value : `${dots} ${hidden.push(value)}`)
   return { values: replacedAt(values, paths, mark), hidden }
 }
 
-/** The values with the secrets in place of their marks; a mark without a secret is left out. */
+/** The values with placeholders replaced by their secrets; a placeholder without a secret is dropped. */
 export function showSecrets(values: Values, paths: string[], hidden: Json[]): Values {
   return replacedAt(values, paths, (value) => {
     const number = typeof value === 'string' ? /^•+ ?(\d*)$/.exec(value)?.[1] : undefined
@@ -71,7 +71,7 @@ function replaced(value: Json, keys: string[], replace: Replace): Json | undefin
   )
 }
 
-/** The same values with each mark as dots, for showing. */
+/** The values with each mask as dots, for display. */
 export function redactMasks(values: Values): Values {
   return Object.fromEntries(
     Object.entries(values).map(([key, value]): [string, Json] => {

@@ -1,4 +1,4 @@
-/** A validator for the form library that needs no `eval`, so the strict content policy holds. */
+/** A validator for the form library that needs no `eval`, to comply with the strict Content Security Policy. */
 import { Validator } from '@cfworker/json-schema'
 import {
   type CustomValidator,

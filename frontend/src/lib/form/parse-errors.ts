@@ -1,13 +1,10 @@
-/**
- * Texts of a form that cannot be read: while there is one, nothing may be sent, since the last values that could be
- * read are older.
- */
+/** Parse errors in a form: any of them blocks submission, since the last parsed values are out of date. */
 import { useCallback, useEffect, useState } from 'react'
 
-/** Reports what is wrong at a place of the form, null when it is fixed. */
+/** Reports a parse error at a form location; null clears it. */
 export type ReportParseError = (place: string, problem: string | null) => void
 
-/** What cannot be read now, null for nothing, and the way for the parts of the form to say it. */
+/** The current parse error, or null, and the callback for controls to report one. */
 export function useParseErrors(): [string | null, ReportParseError] {
   const [problems, setProblems] = useState<Record<string, string>>({})
   const report = useCallback<ReportParseError>(
@@ -22,7 +19,7 @@ export function useParseErrors(): [string | null, ReportParseError] {
   return [Object.values(problems)[0] ?? null, report]
 }
 
-/** Reports it for as long as the part of the form is there. */
+/** Reports the error while the component is mounted. */
 export function useReportParseError(report: ReportParseError, place: string, problem: string | null): void {
   useEffect(() => {
     report(place, problem)

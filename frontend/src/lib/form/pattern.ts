@@ -1,4 +1,4 @@
-/** A pattern in words, when it is one of the plain kind that names are made of; the server says the same. */
+/** Describes a simple name pattern in words; the server uses the same wording. */
 import { formTexts } from './texts'
 
 const signs: Record<string, string> = { _: 'underscores', '-': 'hyphens', '.': 'dots' }
@@ -11,7 +11,7 @@ const plain = /^\^(?:\[([^\][^]+)\])?\[([^\][^]+)\](\*|\+|\{\d+,(\d+)\})\$$/
 
 const one = (plural: string) => `${/^[aeiou]/.test(plural) ? 'an' : 'a'} ${plural.slice(0, -1)}`
 
-/** What stands between brackets in words; nothing when there is something else among it. */
+/** Describes a character class; empty if it contains anything unsupported. */
 function wordsOf(text: string): string[] {
   const words: string[] = []
   let rest = text

@@ -1,4 +1,4 @@
-/** Kubernetes quantities as a number with a unit a person reads. */
+/** Kubernetes quantities as a number with a human-readable unit. */
 
 const factors: Record<string, number> = {
   '': 1,
@@ -43,10 +43,7 @@ export function toQuantity(shown: number, unit: string | undefined): string {
   return Number.isInteger(shown) ? String(shown) : `${Math.round(shown * 1000)}m`
 }
 
-/**
- * The unit to ask in: amounts that begin below 1 GiB are asked for in MiB. It follows the base value, so it stays while
- * one types.
- */
+/** The input unit: MiB for amounts below 1 GiB. It depends on the base value, so it is stable while typing. */
 export function inputUnit(base: unknown, unit: string | undefined): string | undefined {
   const amount = quantity(base)
   return unit === 'GiB' && amount !== null && amount > 0 && amount < 2 ** 30 ? 'MiB' : unit

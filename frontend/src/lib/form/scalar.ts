@@ -1,4 +1,4 @@
-/** What a plain YAML scalar stands for in Helm: YAML 1.1 with Go's numbers. The server's reader has the same rules. */
+/** How Helm parses a plain YAML scalar: YAML 1.1 with Go's numbers. The server's parser has the same rules. */
 export type Scalar = string | number | boolean | null
 
 const words = new Map<string, boolean | null>([
@@ -14,7 +14,7 @@ const integers: [RegExp, number][] = [
 const decimal = /^[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$/
 const notFinite = /^([-+]?\.(inf|Inf|INF)|\.(nan|NaN|NAN))$/
 
-/** The value of a scalar without quotes; throws for infinity and NaN, which a chart cannot be given. */
+/** The value of an unquoted scalar; throws for infinity and NaN, which cannot be passed to a chart. */
 export function plainScalar(text: string): Scalar {
   const word = words.get(text)
   if (word !== undefined) return word
@@ -33,7 +33,7 @@ export function plainScalar(text: string): Scalar {
   return Number.isFinite(number) ? number || 0 : text
 }
 
-/** True when the text has to stand in quotes to stay text. */
+/** True when the text must be quoted to stay a string. */
 export function needsQuotes(text: string): boolean {
   try {
     return plainScalar(text) !== text

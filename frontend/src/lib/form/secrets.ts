@@ -1,14 +1,14 @@
-/** Secret values live beside the text, never in it. */
+/** Secret values are stored separately from the YAML text, never in it. */
 import type { Values } from '../../api/types'
 import { getPath, isTree, leafPaths, setPath, unsetPath } from './values'
 
 export type SecretValues = Record<string, string>
 
 /**
- * The tree without its secrets, and the secrets by path. Marks of kept secrets are dropped.
+ * The tree without its secrets, and the secrets by path. Masks of unchanged secrets are dropped.
  *
- * Some charts take a map at such a place, as in `password: {value: …}`: each text in it is a secret. What is no text
- * stays in the tree, where the portal says what is wrong with it.
+ * Some charts take a map at such a path, as in `password: {value: …}`: each string in it is a secret. Non-strings stay
+ * in the tree, so that the portal can report the error.
  */
 export function extractSecrets(values: Values, paths: string[]): { values: Values; secrets: SecretValues } {
   let rest = values
@@ -25,11 +25,11 @@ export function extractSecrets(values: Values, paths: string[]): { values: Value
   return { values: rest, secrets }
 }
 
-/** Whether a value is one of the secrets, or stands inside of a map that is one. */
+/** Whether a path is a secret, or is inside a map that is one. */
 export const isSecretPath = (place: string, paths: string[]): boolean =>
   paths.some((path) => place === path || place.startsWith(`${path}.`))
 
-/** The secrets with those that were typed now; they take the place of all that stood at the same paths before. */
+/** Merges in newly typed secrets; they replace all previous ones at the same paths. */
 export function replaceSecrets(before: SecretValues, typed: SecretValues, paths: string[]): SecretValues {
   const renewed = paths.filter((path) => Object.keys(typed).some((place) => isSecretPath(place, [path])))
   const kept = Object.entries(before).filter(([place]) => !isSecretPath(place, renewed))

@@ -1,4 +1,4 @@
-/** The sentences of forms and their checks. */
+/** UI strings for forms and validation. */
 import { formatList } from '../format'
 
 export const formTexts = {

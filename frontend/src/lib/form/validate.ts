@@ -1,4 +1,4 @@
-/** Values checked against the package's schema, without eval; messages by dotted path in plain words. */
+/** Validates values against the package's schema, without eval; plain messages by dotted path. */
 
 import { type OutputUnit, Validator } from '@cfworker/json-schema'
 import type { Values } from '../../api/types'
@@ -68,7 +68,7 @@ function message(unit: OutputUnit, schema: Schema): string {
     case 'enum':
       return formTexts.oneOf(schema.enum as unknown[] | undefined)
     case 'const': {
-      // What stands in `else` says in words what a value has to be, where a pattern would say nothing to a person.
+      // The `else` branch describes the expected value in words, where a pattern would mean nothing to the user.
       const wording = unit.keywordLocation.endsWith('/else/const')
         ? (schema.else as Schema | undefined)?.const
         : undefined
@@ -114,7 +114,7 @@ function message(unit: OutputUnit, schema: Schema): string {
   }
 }
 
-/** Every violation by dotted path; empty when the values are fine. */
+/** Every violation by dotted path; empty when the values are valid. */
 export function validateValues(schema: Schema, values: Values): FieldErrors {
   const errors: FieldErrors = {}
   const add = (path: string[], text: string) => {
@@ -123,7 +123,7 @@ export function validateValues(schema: Schema, values: Values): FieldErrors {
   }
   const result = new Validator(schema as ConstructorParameters<typeof Validator>[0], '7', false).validate(values)
   for (const unit of result.errors) {
-    // What is wrong with a name is reported once, on the group that it stands in.
+    // An invalid property name is reported once, on its parent.
     if (quiet.has(unit.keyword) || unit.keywordLocation.includes('/propertyNames/')) continue
     const path = pointer(unit.instanceLocation)
     if (unit.keyword === 'required') {
@@ -135,7 +135,7 @@ export function validateValues(schema: Schema, values: Values): FieldErrors {
   return errors
 }
 
-/** "Entry 1, weight": where in a field something is. */
+/** "Entry 1, weight": a location within a field. */
 function within(rest: string): string {
   const wording = rest
     .split('.')
@@ -144,7 +144,7 @@ function within(rest: string): string {
   return wording.charAt(0).toUpperCase() + wording.slice(1)
 }
 
-/** What is wrong at the path and with what lies below it, such as an entry of a list. */
+/** The errors at the path and below it, such as in a list entry. */
 export function errorsAt(errors: FieldErrors, path: string): string[] {
   return Object.entries(errors).flatMap(([at, messages]) => {
     if (at === path) return messages

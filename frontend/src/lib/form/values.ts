@@ -22,7 +22,7 @@ export function setPath(values: Values, path: string, value: Json): Values {
   return { ...values, [head]: setPath(isTree(below) ? below : {}, rest.join('.'), value) }
 }
 
-/** A copy without the dotted path; parents left empty go too. */
+/** A copy without the dotted path; parents left empty are removed too. */
 export function unsetPath(values: Values, path: string): Values {
   const [head = '', ...rest] = path.split('.')
   const copy = { ...values }
@@ -59,7 +59,7 @@ export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
   return false
 }
 
-/** What of `wanted` differs from `base`, as a tree of its own; null where a key of the base is taken away. */
+/** The parts of `wanted` that differ from `base`, as a tree; null where a base key is removed. */
 export function difference(base: Values, wanted: Values): Values {
   const result: Values = {}
   for (const [key, value] of Object.entries(wanted)) {
@@ -73,7 +73,7 @@ export function difference(base: Values, wanted: Values): Values {
   return result
 }
 
-/** The user's difference with what already is so in the base left out. */
+/** The user's overrides without those that equal the base. */
 export function prune(base: Values, user: Values): Values {
   const result: Values = {}
   for (const [key, value] of Object.entries(user)) {
@@ -87,7 +87,7 @@ export function prune(base: Values, user: Values): Values {
   return result
 }
 
-/** The dotted paths of everything that is not a tree. */
+/** The dotted paths of all leaves. */
 export function leafPaths(values: Values, prefix = ''): string[] {
   return Object.entries(values).flatMap(([key, value]) => {
     const path = prefix ? `${prefix}.${key}` : key

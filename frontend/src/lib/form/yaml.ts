@@ -23,7 +23,7 @@ class Unreadable extends Error {
   }
 }
 
-/** Whether a path with `*` for any entry names this place. */
+/** Whether a path pattern, with `*` for any entry, matches this location. */
 function matches(path: string, keys: string[]): boolean {
   const parts = path.split('.')
   return parts.length === keys.length && parts.every((part, i) => part === '*' || part === keys[i])
@@ -111,7 +111,7 @@ function overlay(below: Values, above: Values): Values {
   return result
 }
 
-/** The tree a text holds; an empty text is an empty tree. What stands at `texts`, paths of secrets, has to be text. */
+/** Parses YAML into a tree; empty text is an empty tree. Values at `texts`, the secret paths, must be strings. */
 export function parseYaml(text: string, texts: string[] = []): Parsed {
   const lines = new LineCounter()
   const parsed = parseAllDocuments(text, {
@@ -150,7 +150,7 @@ export function parseYaml(text: string, texts: string[] = []): Parsed {
   return { ok: true, values }
 }
 
-/** YAML of any value, with quotes wherever Helm would read text as something else. */
+/** YAML of any value, quoting strings that Helm would parse as another type. */
 export function yamlOf(value: Json): string {
   const document = new Document(value)
   visit(document, {

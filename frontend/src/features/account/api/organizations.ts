@@ -1,4 +1,4 @@
-/** Makes an organization, which the user owns, and changes what its owners decide. */
+/** Creates an organization owned by the user, and updates its settings. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Organization } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Who may open consoles of the organization's services: owners decide. */
+/** The owners' setting for who may open consoles of the organization's services. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { type ReactElement, useId } from 'react'
 import type { Organization } from '../../../api/types'

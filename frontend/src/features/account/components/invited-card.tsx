@@ -1,4 +1,4 @@
-/** Who is invited to the organization and has not answered yet. */
+/** The organization's pending invitations. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Invitation } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Name, time zone and password of the one who is signed in. */
+/** The current user's name, time zone and password. */
 import { type FormEvent, type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import { Button } from '../../../components/button'

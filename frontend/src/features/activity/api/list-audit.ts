@@ -1,4 +1,4 @@
-/** The audit trail of an organization, newest first, page after page. */
+/** The audit trail of an organization, newest first, paginated. */
 import { infiniteQueryOptions } from '@tanstack/react-query'
 import { api, nextPath } from '../../../api/client'
 import type { AuditEntry, Page } from '../../../api/types'

@@ -1,15 +1,15 @@
-/** The filters of the activity, as the address has them: values of one filter are joined by commas. */
+/** The activity filters in the URL; multiple values are comma-separated. */
 
 export interface ActivityFilters {
-  /** Words that must all be found. */
+  /** Search terms; all must match. */
   q?: string
-  /** E-mail addresses. */
+  /** Email addresses. */
   actor?: string
-  /** Kinds of things, such as service. */
+  /** Subject kinds, such as service. */
   subject?: string
 }
 
-/** The kinds of things that something is done to. */
+/** The subject kinds of audit entries. */
 export const subjects = [
   { value: 'service', label: 'Services' },
   { value: 'stack', label: 'Stacks' },
@@ -25,7 +25,7 @@ export const subjects = [
 
 const keys = ['q', 'actor', 'subject'] as const
 
-/** The filters an address holds; what is not known is left out. */
+/** Parses the filters from the URL, ignoring unknown values. */
 export function readActivityFilters(search: Record<string, unknown>): ActivityFilters {
   return Object.fromEntries(
     keys.flatMap((key) => {

@@ -1,4 +1,4 @@
-/** An audit entry as words: "installed orders-db". */
+/** An audit entry as text: "installed orders-db". */
 import type { AuditEntry } from '../../../api/types'
 import type { IconName } from '../../../components/icon'
 import { capitalize } from '../../../lib/format'
@@ -6,8 +6,7 @@ import { summaryDetail } from '../../../lib/summary'
 import { actionTexts, activityTexts } from './texts'
 
 /**
- * "Install", "Reveal the credentials of": what was done, as its button says it; unknown ones are spelled out from their
- * code.
+ * "Install", "Reveal the credentials of": the action as its button labels it; unknown ones are derived from their code.
  */
 export function actionText(action: string): string {
   return actionTexts[action] ?? capitalize((action.split('.').at(-1) ?? action).replaceAll('_', ' '))
@@ -18,13 +17,13 @@ export function actorName(entry: Pick<AuditEntry, 'actor'>): string {
   return entry.actor?.email ?? 'Anywhere'
 }
 
-/** The same done several times in a row is one line, with the newest of them. */
+/** Consecutive identical entries collapse into one line, represented by the newest. */
 export interface ActivityLine {
   entry: AuditEntry
   times: number
-  /** When it was done first. */
+  /** The time of the first entry. */
   since: string
-  /** Null when the line above, of the same day, is of the same person. */
+  /** Null when the previous line has the same day and actor. */
   actor: string | null
 }
 export interface ActivityDay {
@@ -82,7 +81,7 @@ const icons: [RegExp, IconName][] = [
   [/change|rename/, 'edit'],
 ]
 
-/** The drawing for an action. */
+/** The icon for an action. */
 export function actionIcon(action: string): IconName {
   if (action.includes('uninstall')) return 'trash'
   return icons.find(([pattern]) => pattern.test(action))?.[1] ?? 'clock'
@@ -90,15 +89,15 @@ export function actionIcon(action: string): IconName {
 
 const uuid = /^[0-9a-f]{8}-[0-9a-f-]{27}$/
 
-/** The operation an entry began; null when it began none. */
+/** The operation that an entry started; null if none. */
 export function operationOf(detail: unknown): string | null {
   if (typeof detail !== 'object' || detail === null || !('operation' in detail)) return null
   return typeof detail.operation === 'string' && uuid.test(detail.operation) ? detail.operation : null
 }
 
 /**
- * The plain parts of an entry's detail: "Valkey 1.0.0 on prod-eu". Ids and digests say nothing to people, and the
- * action is shown already.
+ * The readable parts of an entry's detail: "Valkey 1.0.0 on prod-eu". Omits IDs and digests, which mean nothing to
+ * users, and the action, which is already shown.
  */
 export function detailText(detail: unknown): string {
   if (typeof detail === 'string') return detail

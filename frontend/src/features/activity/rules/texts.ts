@@ -1,4 +1,4 @@
-/** The sentences of the activity page. */
+/** UI strings for the activity page. */
 
 export const activityTexts = {
   empty: 'No activity yet',
@@ -8,7 +8,7 @@ export const activityTexts = {
   onCluster: (cluster: string) => `on ${cluster}`,
 }
 
-/** What an action is called, where its own name does not say it. */
+/** Labels for actions whose code is not self-explanatory. */
 export const actionTexts: Record<string, string> = {
   'service.rollback': 'Roll back',
   'service.choose_updates': 'Change the update policy of',

@@ -18,7 +18,7 @@ export const channelKindsQuery = (org: string) =>
     staleTime: 60_000,
   })
 
-/** What is sent to add or change a channel; a secret that is left out stays. */
+/** The request body to add or change a channel; an omitted secret is kept. */
 export type ChannelDraft = Pick<
   Channel,
   'name' | 'settings' | 'severities' | 'clusters' | 'packages' | 'labels' | 'quiet_hours'

@@ -1,4 +1,4 @@
-/** The filters of the alerts; all of them live in the address. */
+/** The alert filters; all are stored in the URL. */
 import type { ReactElement } from 'react'
 import { FilterMenu } from '../../../components/filter-menu'
 import { Icon } from '../../../components/icon'

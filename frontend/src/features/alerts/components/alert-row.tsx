@@ -1,4 +1,4 @@
-/** An open alert: cause, what to do, who was told, and what a person can do about it. */
+/** An open alert: cause, remedy, who was notified, and actions. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { asProblem } from '../../../api/client'
@@ -15,7 +15,7 @@ import { MuteMenu } from './mute-menu'
 import { NoticesLine } from './notices-line'
 import { Subject } from './subject'
 
-/** The services that an alert of a whole cluster covers. */
+/** The services affected by a cluster-wide alert. */
 function Affected({ alert, org }: { alert: Alert; org: string }): ReactElement | null {
   if (alert.affected_count === 0 || alert.service) return null
   const more = alert.affected_count - alert.affected.length

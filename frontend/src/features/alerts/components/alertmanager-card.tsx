@@ -1,4 +1,4 @@
-/** How alerts of an Alertmanager come to the portal. */
+/** How to forward Alertmanager alerts to the portal. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { CodeBlock } from '../../../components/code-block'

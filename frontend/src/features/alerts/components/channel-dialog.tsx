@@ -50,7 +50,7 @@ function KindField({
   )
 }
 
-/** The one time that a signing secret is seen. */
+/** Shows a signing secret, only this once. */
 function NewSecret({ secret, onClose }: { secret: string; onClose: () => void }): ReactElement {
   return (
     <Dialog
@@ -85,7 +85,7 @@ function ChannelFields({
   channel: Channel | null
   offered: ChannelKind[]
   onClose: () => void
-  /** Gets the signing secret that was generated for a new channel. */
+  /** Called with the signing secret generated for a new channel. */
   onSecret: (secret: string) => void
 }): ReactElement {
   const { add, edit } = useChannels(org)
@@ -97,7 +97,7 @@ function ChannelFields({
   const secretsSet = channel?.secrets_set ?? []
   const failed = add.error ?? edit.error
   const problem = failed ? asProblem(failed) : null
-  // The portal names a field of the settings with its path.
+  // The API identifies a settings field by its path.
   const refused = Object.fromEntries(
     Object.entries(problem?.fields ?? {}).map(([path, messages]) => [path.replace(/^settings\./, ''), messages]),
   )
@@ -105,7 +105,7 @@ function ChannelFields({
   const known = new Set(['name', 'severities', ...kinds[form.kind].fields.map((field) => field.name)])
   const isAtField = Object.keys(refused).length > 0 && Object.keys(refused).every((name) => known.has(name))
   const update = (part: Partial<ChannelForm>) => setForm((now) => ({ ...now, ...part }))
-  // To the first field that is wrong, once it is marked.
+  // Focus the first invalid field once it is marked.
   useEffect(() => {
     if (failed || Object.keys(wrong).length > 0) element.current?.querySelector<HTMLElement>('.err input')?.focus()
   }, [failed, wrong])

@@ -1,4 +1,4 @@
-/** Which alerts a channel gets, and when it is quiet. */
+/** Which alerts a channel gets, and its quiet hours. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useId } from 'react'
 import { Field } from '../../../components/field'

@@ -1,4 +1,4 @@
-/** The channels: what each gets, how it works, and a test that shows its result. */
+/** The channels: routing, status, and a test that shows its result. */
 import { type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import type { Channel } from '../../../api/types'

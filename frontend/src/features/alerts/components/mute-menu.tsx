@@ -1,4 +1,4 @@
-/** Mutes what an alert is about: for a while with one click, or until a date. */
+/** Mutes an alert's subject: for a preset duration, or until a date. */
 import { type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import { Button } from '../../../components/button'

@@ -1,4 +1,4 @@
-/** What is muted now, until when and why; a mute can be ended early. */
+/** Active mutes with their end and reason; a mute can be ended early. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import { asProblem } from '../../../api/client'
@@ -11,7 +11,7 @@ import { useAlertActions } from '../../../lib/alerts'
 import { muteScopeText } from '../../../lib/mutes'
 import { serviceQuery } from '../../../lib/subjects'
 
-/** The name of a service or cluster, as far as the page knows it. */
+/** The name of a service or cluster, if the page has it. */
 type NameOf = (id: string) => string | undefined
 
 function MuteRow({

@@ -1,4 +1,4 @@
-/** Who was told of an open alert, and who could not be. */
+/** Who was notified of an open alert, and which notifications failed. */
 
 import { useQuery } from '@tanstack/react-query'
 import { Fragment, type ReactElement } from 'react'
@@ -26,7 +26,7 @@ export function NoticesLine({ id }: { id: string }): ReactElement {
   const notices = lastNotices(data?.notices ?? [])
   return (
     <p className="small notices">
-      {/* The line keeps its height while it is read. */}
+      {/* The line keeps its height while loading. */}
       {data ? notices.length === 0 && 'No notification was sent.' : '\u00a0'}
       {notices.map((notice, i) => (
         <Fragment key={notice.channel.id}>

@@ -1,4 +1,4 @@
-/** The open alerts by severity; new ones do not move what is under the pointer. */
+/** Open alerts by severity; new ones do not shift the row under the pointer. */
 import type { ReactElement, ReactNode } from 'react'
 import type { Alert } from '../../../api/types'
 import { Button } from '../../../components/button'

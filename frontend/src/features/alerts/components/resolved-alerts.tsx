@@ -1,4 +1,4 @@
-/** The alerts that are over, newest first. */
+/** Resolved alerts, newest first. */
 import type { ReactElement, ReactNode } from 'react'
 import type { Alert } from '../../../api/types'
 import { Duration, Moment, TextWithTimes } from '../../../components/time'

@@ -1,7 +1,4 @@
-/**
- * What an alert is about: links to its service and its cluster, and to the metrics that an alert rule of a package
- * reads.
- */
+/** An alert's subject: links to its service, its cluster and the metrics that a package's alert rule reads. */
 
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'

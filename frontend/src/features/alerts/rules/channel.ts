@@ -1,4 +1,4 @@
-/** A channel as its form has it, and what the list says of it. */
+/** A channel's form state, and its description in the list. */
 
 import type { Channel, ChannelKindName, QuietHours, Severity } from '../../../api/types'
 import { capitalize, formatList } from '../../../lib/format'
@@ -11,7 +11,7 @@ import { alertTexts } from './texts'
 export interface ChannelForm {
   name: string
   kind: ChannelKindName
-  /** Texts by the name of their field; secrets are empty until somebody types one. */
+  /** Values by field name; secrets are empty until typed. */
   settings: Record<string, string>
   severities: Severity[]
   clusters: string[]
@@ -22,7 +22,7 @@ export interface ChannelForm {
 
 const usual: Severity[] = ['critical', 'warning']
 
-/** What the form begins with. */
+/** The initial form values. */
 export function formOf(channel: Channel | null, kind: ChannelKindName): ChannelForm {
   if (!channel)
     return { name: '', kind, settings: {}, severities: usual, clusters: [], packages: [], labels: {}, quiet: null }
@@ -42,7 +42,7 @@ export function formOf(channel: Channel | null, kind: ChannelKindName): ChannelF
   }
 }
 
-/** What is wrong in the form, by field. */
+/** Validation errors by field. */
 export function formErrors(form: ChannelForm, secretsSet: string[]): Record<string, string[]> {
   const errors: Record<string, string[]> = {}
   if (!form.name.trim()) errors.name = [alertTexts.noName]
@@ -58,7 +58,7 @@ export function formErrors(form: ChannelForm, secretsSet: string[]): Record<stri
   return errors
 }
 
-/** What is sent: a secret that nobody typed is left out, so the stored one stays. */
+/** The request body: an untouched secret is omitted, so the stored one is kept. */
 export function draftOf(form: ChannelForm): Omit<ChannelDraft, 'kind'> {
   const settings: Channel['settings'] = {}
   for (const { name, type, secret } of kinds[form.kind].fields) {
@@ -77,7 +77,7 @@ export function draftOf(form: ChannelForm): Omit<ChannelDraft, 'kind'> {
   }
 }
 
-/** "Critical and warning, 2 clusters, quiet from 22:00 to 07:00": what reaches a channel. */
+/** "Critical and warning, 2 clusters, quiet from 22:00 to 07:00": a channel's routing. */
 export function routeText(channel: Channel): string {
   const { clusters, packages, labels, quiet_hours: quiet } = channel
   const chosen = channel.severities.map((severity) => severityLabels[severity].toLowerCase())
@@ -91,7 +91,7 @@ export function routeText(channel: Channel): string {
   return parts.filter(Boolean).join(', ')
 }
 
-/** Where a channel leads, as far as it is no secret. */
+/** The non-secret part of a channel's destination. */
 export function addressText({ kind, settings }: Channel): string {
   const shown = kinds[kind].fields
     .filter((field) => !field.secret && field.name !== 'user')

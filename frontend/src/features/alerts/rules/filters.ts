@@ -1,19 +1,19 @@
-/** The filters of the alerts, as the address has them: values of one filter are joined by commas. */
+/** The alert filters in the URL; multiple values are comma-separated. */
 import type { AlertQuery } from '../../../lib/alerts'
 import { valuesOf } from '../../../lib/service-filters'
 import { severities } from '../../../lib/severities'
 
 export interface AlertFilters {
   severity?: string
-  /** Ids of clusters. */
+  /** Cluster IDs. */
   cluster?: string
-  /** The id of one service. */
+  /** The ID of one service. */
   service?: string
 }
 
 const text = (value: unknown): string | undefined => (typeof value === 'string' && value !== '' ? value : undefined)
 
-/** The filters an address holds; what is not known is left out. */
+/** Parses the filters from the URL, ignoring unknown values. */
 export function readAlertFilters(search: Record<string, unknown>): AlertFilters {
   const known = valuesOf(text(search.severity)).filter((each) => severities.some((severity) => severity === each))
   const found: AlertFilters = {}
@@ -23,7 +23,7 @@ export function readAlertFilters(search: Record<string, unknown>): AlertFilters 
   return found
 }
 
-/** What the portal is asked for. */
+/** The API query parameters. */
 export const alertQueryOf = ({ severity, cluster, service }: AlertFilters, state: AlertQuery['state']): AlertQuery => ({
   state,
   severity: valuesOf(severity),

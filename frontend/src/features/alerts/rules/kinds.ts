@@ -1,4 +1,4 @@
-/** The kinds of channels: how each is called, what it needs, and where a person finds that. */
+/** Channel kinds: their labels, required fields, and where to find the values. */
 import type { ChannelKindName } from '../../../api/types'
 
 export interface KindField {
@@ -6,7 +6,7 @@ export interface KindField {
   label: string
   help: string
   type: 'text' | 'url' | 'emails'
-  /** It is never read back: left empty, a stored one stays. */
+  /** Write-only: if left empty, the stored value is kept. */
   secret?: boolean
   optional?: boolean
   placeholder?: string
@@ -139,5 +139,5 @@ export const kinds: Record<ChannelKindName, ChannelKindInfo> = {
   },
 }
 
-/** The addresses in a text that separates them with commas, semicolons or spaces. */
+/** Splits addresses separated by commas, semicolons or spaces. */
 export const addressesOf = (text: string): string[] => text.split(/[\s,;]+/).filter(Boolean)

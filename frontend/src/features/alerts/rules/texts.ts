@@ -1,4 +1,4 @@
-/** The sentences of alerts and channels. */
+/** UI strings for alerts and channels. */
 import { count, formatList } from '../../../lib/format'
 
 export const alertTexts = {

@@ -1,4 +1,4 @@
-/** The sentences of signing in. */
+/** UI strings for sign-in. */
 
 export const authTexts = {
   noEmail: 'Enter your email address.',

@@ -1,10 +1,10 @@
-/** Pages of packages that fit a search and its filters, with counts of what each filter would leave. */
+/** Paginated packages that match a search and its filters, with facet counts. */
 import { infiniteQueryOptions, keepPreviousData } from '@tanstack/react-query'
 import { api, nextPath } from '../../../api/client'
 import type { PackageList } from '../../../api/types'
 import type { CatalogueSearch } from '../rules/search'
 
-/** One card a name; the packages of one name have a card each. */
+/** One card per name; when filtered by name, one card per package. */
 export const packagesQuery = ({ q, name, category, badge, sort }: CatalogueSearch) =>
   infiniteQueryOptions({
     queryKey: ['packages', 'list', { q, name, category, badge, sort }],
@@ -17,7 +17,7 @@ export const packagesQuery = ({ q, name, category, badge, sort }: CatalogueSearc
           }),
     initialPageParam: '',
     getNextPageParam: (last) => nextPath(last.next) ?? undefined,
-    // The counts are those of the page that was read last.
+    // The counts come from the last fetched page.
     select: ({ pages }): PackageList =>
       pages.reduce((before, page) => ({ ...page, results: [...before.results, ...page.results] })),
     placeholderData: keepPreviousData,

@@ -1,4 +1,4 @@
-/** The card of a package, or of all packages of one name. */
+/** The card of a package, or of all packages with the same name. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { PackageCard } from '../../../api/types'

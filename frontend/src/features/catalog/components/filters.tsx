@@ -1,4 +1,4 @@
-/** Categories and badges to narrow the catalogue by, each with what it would leave. */
+/** Category and badge filters for the catalogue, each with its result count. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { PackageList } from '../../../api/types'
@@ -88,7 +88,7 @@ export function FilterChips({ org, search, list }: Props): ReactElement {
   )
 }
 
-/** Those that some package has, and those chosen, which can be taken back. */
+/** The badges that some package has, plus the selected ones so that they can be deselected. */
 function badgesOf(search: CatalogueSearch, list: PackageList): PackageList['facets']['badges'] {
   const known = list.facets.badges
   const gone = (search.badge ?? []).filter((name) => !known.some((each) => each.name === name))

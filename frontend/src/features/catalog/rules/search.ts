@@ -1,18 +1,18 @@
 /** The search parameters in the catalogue's URL. */
 export interface CatalogueSearch {
   q?: string
-  /** Of which name all publishers are shown. */
+  /** Shows all publishers of the package with this name. */
   name?: string
   category?: string
   badge?: string[]
   sort?: 'name' | 'newest'
-  /** The cluster that something is chosen for. */
+  /** The cluster that a package is being chosen for. */
   cluster?: string
 }
 
 const text = (value: unknown): string | undefined => (typeof value === 'string' && value ? value : undefined)
 
-/** Only what is known is kept; the default order is left out. */
+/** Drops unknown parameters and the default order. */
 export function readCatalogueSearch(search: Record<string, unknown>): CatalogueSearch {
   const result: CatalogueSearch = {}
   for (const key of ['q', 'name', 'category', 'cluster'] as const) {
@@ -25,7 +25,7 @@ export function readCatalogueSearch(search: Record<string, unknown>): CatalogueS
   return result
 }
 
-/** The search with a badge added, or without it when it was there. */
+/** The search with a badge toggled. */
 export function withBadge(search: CatalogueSearch, badge: string): CatalogueSearch {
   const now = search.badge ?? []
   const next = now.includes(badge) ? now.filter((each) => each !== badge) : [...now, badge]

@@ -1,4 +1,4 @@
-/** Packages by purpose, in the order of the facets. */
+/** Packages by category, in facet order. */
 import type { PackageCard, PackageList } from '../../../api/types'
 import { catalogTexts } from './texts'
 
@@ -8,7 +8,7 @@ export interface CatalogSection {
   packages: PackageCard[]
 }
 
-/** One shelf a category; packages of a category without a facet come last. */
+/** One section per category; categories without a facet come last. */
 export function sectionsOf(list: Pick<PackageList, 'results' | 'facets'>): CatalogSection[] {
   const shelves: CatalogSection[] = list.facets.categories.map(({ name, title }) => ({
     name,

@@ -1,4 +1,4 @@
-/** The sentences of the catalogue. */
+/** UI strings for the catalogue. */
 import { count } from '../../../lib/format'
 
 export const catalogTexts = {

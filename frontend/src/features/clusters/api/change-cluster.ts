@@ -1,4 +1,4 @@
-/** Changes the name of a cluster or the address of its log store. */
+/** Changes a cluster's name or log store URL. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { Cluster } from '../../../api/types'
 import { saveForm } from '../../../lib/save-form'

@@ -1,4 +1,4 @@
-/** Tells a practice cluster how to behave. */
+/** Configures a practice cluster's behaviour. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { PracticeSettings } from '../../../api/types'
 import { saveForm } from '../../../lib/save-form'

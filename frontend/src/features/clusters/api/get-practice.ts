@@ -1,4 +1,4 @@
-/** How a practice cluster behaves. */
+/** A practice cluster's behaviour settings. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { PracticeSettings } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Reads a kubeconfig on the server 400 ms after the last change. Kept in memory only, never in a cache. */
+/** Inspects a kubeconfig on the server, debounced by 400 ms. Kept in memory only, never cached. */
 import { useEffect, useState } from 'react'
 import { api, asProblem, type Problem } from '../../../api/client'
 import type { KubeconfigInspection } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Connecting a cluster by a command: asking for it, what became of it, and taking it back. */
+/** Connecting a cluster by command: create the join, get its status, cancel it. */
 import { queryOptions, useMutation } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Join, NewJoin } from '../../../api/types'
@@ -6,7 +6,7 @@ import type { Join, NewJoin } from '../../../api/types'
 export interface JoinRequest {
   name?: string
   namespace?: string
-  /** The id of a cluster that gets another credential. */
+  /** The ID of a cluster whose credential is being replaced. */
   cluster?: string
   agent?: boolean
   agent_options?: { proxy?: string; ca?: string }

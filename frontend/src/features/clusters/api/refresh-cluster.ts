@@ -1,4 +1,4 @@
-/** Looks at a cluster now instead of at the next turn. */
+/** Checks a cluster now instead of at the next scheduled check. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'

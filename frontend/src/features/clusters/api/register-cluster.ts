@@ -1,4 +1,4 @@
-/** Registers a cluster; the kubeconfig goes with this call and is kept nowhere else. */
+/** Connects a cluster; the kubeconfig is sent with this request and kept nowhere else. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Removes a cluster; `forget` lets go of the services on it too. */
+/** Removes a cluster; `forget` also drops the records of its services. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'
@@ -11,7 +11,7 @@ export function useRemoveCluster(cluster: string) {
     ...removalOf(['cluster', cluster]),
     mutationFn: (forget: boolean) =>
       api.delete<Operation>(`clusters/${cluster}/`, forget ? { forget: true } : undefined),
-    // The cluster itself is on its way out: what the page still shows of it is not asked for again.
+    // The cluster is being removed: do not refetch what the page still shows of it.
     onSuccess: async (operation) => {
       await queryClient.cancelQueries({ queryKey: ['cluster', cluster] })
       invalidateSubject(queryClient, { subject: { ...operation.subject, type: 'none' } })

@@ -1,4 +1,4 @@
-/** Gives a cluster a new credential; the kubeconfig is kept nowhere else. */
+/** Replaces a cluster's credential; the kubeconfig is kept nowhere else. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'

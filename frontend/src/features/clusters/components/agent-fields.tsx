@@ -1,4 +1,4 @@
-/** How the agent of a cluster gets to the portal, folded away: most clusters need none of it. */
+/** How a cluster's agent reaches the portal; collapsed, since most clusters need none of it. */
 import type { ReactElement } from 'react'
 import { Icon } from '../../../components/icon'
 
@@ -9,7 +9,7 @@ export interface AgentFieldsValue {
 }
 export const noAgentOptions: AgentFieldsValue = { always: false, proxy: '', ca: '' }
 
-/** The part of the request for these settings; nothing for a cluster without such needs. */
+/** The request fields for these settings; empty if none are set. */
 export function agentBody({ always, proxy, ca }: AgentFieldsValue) {
   const options = { ...(proxy.trim() && { proxy: proxy.trim() }), ...(ca.trim() && { ca }) }
   return { ...(always && { agent: true }), ...(Object.keys(options).length > 0 && { agent_options: options }) }

@@ -1,4 +1,4 @@
-/** Room: requested by services, of what the nodes offer. */
+/** Capacity: what services request, out of what the nodes offer. */
 import type { ReactElement } from 'react'
 import type { Cluster } from '../../../api/types'
 import { TimeAgo } from '../../../components/time'

@@ -1,4 +1,4 @@
-/** Rename, replace the credential, remove: each says what will happen. */
+/** Dialogs to rename, replace the credential and remove; each describes its effect. */
 import { type ReactElement, useState } from 'react'
 import { asProblem, newIdempotencyKey } from '../../../api/client'
 import type { Cluster } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** The ways to connect a cluster, as a choice. */
+/** The choice of connection method. */
 import type { ReactElement, ReactNode } from 'react'
 
 export type ConnectMethod = 'command' | 'kubeconfig' | 'practice'

@@ -1,4 +1,4 @@
-/** The command that connects a cluster, and what has become of it: live until the cluster has come. */
+/** The command that connects a cluster, with live status until the cluster has joined. */
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate } from '@tanstack/react-router'
 import { type ReactElement, useEffect, useRef } from 'react'

@@ -1,4 +1,4 @@
-/** Paste, drop or choose a kubeconfig; what was read is shown below; several contexts are a choice. */
+/** Paste, drop or choose a kubeconfig; shows a preview below, and a choice if there are several contexts. */
 import { type DragEvent, type ReactElement, useId, useRef, useState } from 'react'
 import { Button } from '../../../components/button'
 import { FindingItem } from '../../../components/finding'
@@ -7,7 +7,7 @@ import { textOf } from '../../../lib/text-file'
 import type { Inspection } from '../api/inspect-kubeconfig'
 import { choicesOf, contextsOf, type KubeconfigPreview, previewKubeconfig } from '../rules/kubeconfig'
 
-/** The preview that is shown for a state: the old one stays, dimmed, while the new one is read. */
+/** The preview for a state: the previous one stays, dimmed, while the next one loads. */
 export function previewOf(inspection: Inspection, context: string | null): KubeconfigPreview | null {
   if (inspection.kind === 'read') return previewKubeconfig(inspection.answer, context)
   if (inspection.kind === 'reading' && inspection.before) return previewKubeconfig(inspection.before, context)

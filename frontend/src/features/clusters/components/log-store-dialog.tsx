@@ -1,4 +1,4 @@
-/** The address of the log store that keeps a cluster's older logs. */
+/** The URL of the log store that keeps a cluster's older logs. */
 import type { ReactElement } from 'react'
 import type { Cluster } from '../../../api/types'
 import { TextDialog } from './text-dialog'

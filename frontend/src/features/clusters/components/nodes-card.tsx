@@ -1,4 +1,4 @@
-/** The nodes of a cluster with what is asked of each. */
+/** A cluster's nodes with their requested resources. */
 import type { ReactElement } from 'react'
 import type { ClusterInventory } from '../../../api/types'
 import { Verdict } from '../../../components/verdict'

@@ -1,4 +1,4 @@
-/** How the practice cluster behaves: for trying out the failure pages. */
+/** Practice cluster settings, for trying out failure states. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { PracticeSettings } from '../../../api/types'

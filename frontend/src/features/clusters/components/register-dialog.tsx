@@ -1,4 +1,6 @@
-/** Connect a cluster: by a command, or by kubeconfig after showing what will be created; or practise. */
+/**
+ * Connect a cluster: by command, or by kubeconfig after a preview of what will be created; or use a practice cluster.
+ */
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { asProblem, newIdempotencyKey } from '../../../api/client'
 import { Button } from '../../../components/button'

@@ -1,4 +1,4 @@
-/** What Helm has installed on the cluster without the portal. The cluster is only asked when somebody wants to know. */
+/** Helm releases installed outside the portal. The cluster is queried only on demand. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Cluster, FoundRelease, VerdictName } from '../../../api/types'

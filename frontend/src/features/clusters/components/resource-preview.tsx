@@ -1,4 +1,4 @@
-/** What will be created in the cluster, before anything is. */
+/** A preview of the resources that will be created in the cluster. */
 import type { ReactElement } from 'react'
 import type { KubeconfigInspection } from '../../../api/types'
 import { CodeBlock } from '../../../components/code-block'

@@ -11,7 +11,7 @@ import { Verdict } from '../../../components/verdict'
 import { useLastError } from '../../../lib/last-error'
 import { servicesQuery } from '../../../lib/services'
 
-/** So many are shown; the others are on the list of services. */
+/** The maximum shown; the rest are in the service list. */
 const most = 8
 
 export function ServicesCard({

@@ -1,4 +1,4 @@
-/** A dialog that changes one line of text of a cluster. */
+/** A dialog that edits one text field of a cluster. */
 import { type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import type { Cluster } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** What a cluster can do for services, as a list of short lines. */
+/** A cluster's capabilities, as short lines. */
 
 import type { ClusterInventory } from '../../../api/types'
 import { clusterTexts } from './texts'
@@ -9,7 +9,7 @@ export interface Capability {
   detail: string
 }
 
-/** Storage, load balancers, ingress, zones, snapshots, GPU; the ones missing say what follows. */
+/** Storage, load balancers, ingress, zones, snapshots, GPU; missing ones state the consequence. */
 export function capabilities(inventory: ClusterInventory): Capability[] {
   const classes = inventory.storage_classes
   const names = (list: { name: string; is_default: boolean }[]) =>

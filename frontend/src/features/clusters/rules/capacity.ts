@@ -1,4 +1,4 @@
-/** How much of a cluster is asked for, as meters and sentences. */
+/** A cluster's requested resources, as meters and text. */
 
 import type { Amounts, Cluster, ClusterInventory } from '../../../api/types'
 import { bytes, cores } from '../../../lib/format'
@@ -14,7 +14,7 @@ export interface CapacityMeter {
   label: string
 }
 
-/** Whole percents; never 100 unless full, never 0 unless empty. */
+/** Whole percentages; never 100 unless full, never 0 unless empty. */
 export function percentOf(used: number, all: number): number {
   if (all <= 0) return 0
   const exact = (used / all) * 100
@@ -38,7 +38,7 @@ function meter(
   return { title, used: usedText, free: freeText, percent, tight: percent >= 80, label: `${title}: ${usedText}${unit}` }
 }
 
-/** CPU, memory, pods and GPU when there are any; none when what is asked for may not be seen. */
+/** CPU, memory, pods and any GPUs; empty without permission to read the requests. */
 export function capacityMeters(totals: ClusterInventory['totals']): CapacityMeter[] {
   if (!totals?.requested) return []
   const { allocatable: all, requested: used } = totals
@@ -106,7 +106,7 @@ export function largestPod(pod: ClusterInventory['largest_pod']): string {
   return clusterTexts.largestPod(cores(pod.cpu), bytes(pod.memory))
 }
 
-/** The bars of one node; null when what is asked of it may not be seen. */
+/** The bars of one node; null without permission to read its requests. */
 export function nodePercentages(node: {
   allocatable: Amounts
   requested: Amounts | null
@@ -118,7 +118,7 @@ export function nodePercentages(node: {
   }
 }
 
-/** "EKS · 1.35.2 · 6 nodes", with what is known. */
+/** "EKS · 1.35.2 · 6 nodes", omitting unknown parts. */
 export function factsLine(cluster: Pick<Cluster, 'inventory' | 'server_host' | 'is_practice'>): string {
   const inventory = cluster.inventory
   if (cluster.is_practice) {

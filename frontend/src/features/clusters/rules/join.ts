@@ -7,7 +7,7 @@ export interface JoinState {
   verdict: VerdictName
   title: string
   detail: string
-  /** The command may still be run. */
+  /** Whether the command is still valid. */
   isOpen: boolean
 }
 

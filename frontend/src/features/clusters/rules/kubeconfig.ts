@@ -1,4 +1,4 @@
-/** What the register dialog says about a kubeconfig after the server has read it. */
+/** What the connect dialog shows for a kubeconfig after the server has inspected it. */
 
 import type { Finding, KubeconfigInspection } from '../../../api/types'
 import { clusterTexts } from './texts'
@@ -12,16 +12,16 @@ export interface KubeconfigPreview {
   contexts: ContextChoice[]
   /** "Read: server k8s.example, user admin." or null while there is nothing to show. */
   sentence: string | null
-  /** The refusals, in the order they came; with one of these the button stays off. */
+  /** The errors, in the order received; any of them disables the button. */
   refused: Finding[]
   remarks: Finding[]
   canConnect: boolean
 }
 
-/** At most 1 MiB is read by the server; more is refused before it is sent. */
+/** The server reads at most 1 MiB; larger input is rejected before sending. */
 export const maxKubeconfigBytes = 1024 * 1024
 
-/** Contexts to choose from, the sentence below the field, and whether connecting is possible. */
+/** The contexts to choose from, the summary below the field, and whether connecting is possible. */
 export function previewKubeconfig(answer: KubeconfigInspection, requested: string | null): KubeconfigPreview {
   const selected =
     requested ?? answer.current_context ?? (answer.contexts.length === 1 ? answer.contexts[0]?.name : null) ?? null
@@ -45,7 +45,7 @@ export function previewKubeconfig(answer: KubeconfigInspection, requested: strin
   }
 }
 
-/** The contexts a refusal carries, so that another one can be chosen. */
+/** The contexts in an error response, so that another one can be chosen. */
 export function contextsOf(more: Record<string, unknown>): KubeconfigInspection['contexts'] {
   if (!Array.isArray(more.contexts)) return []
   const text = (value: unknown): string => (typeof value === 'string' ? value : '')
@@ -61,7 +61,7 @@ export function contextsOf(more: Record<string, unknown>): KubeconfigInspection[
     .filter((item) => item.name !== '')
 }
 
-/** Contexts as choices, with the one that applies. */
+/** Contexts as options, with the selected one. */
 export function choicesOf(contexts: KubeconfigInspection['contexts'], selected: string | null): ContextChoice[] {
   return contexts.map((context) => ({
     name: context.name,
@@ -70,7 +70,7 @@ export function choicesOf(contexts: KubeconfigInspection['contexts'], selected: 
   }))
 }
 
-/** Why this text is not worth sending: empty is null, too large says so. */
+/** Client-side validation: an error if the text is too large; null if it is empty. */
 export function kubeconfigError(text: string): string | null {
   if (new Blob([text]).size > maxKubeconfigBytes) return clusterTexts.kubeconfigTooLarge
   return null
@@ -89,7 +89,7 @@ export function suggestName(answer: KubeconfigInspection, requested: string | nu
     .slice(0, 53)
 }
 
-/** Rights by what they are for: each sentence once, with how many rules stand behind it. */
+/** Permissions grouped by reason, with the number of rules for each. */
 export function permissionsByReason(
   rules: { why: string; resources: string[]; verbs: string[] }[],
 ): { why: string; what: string[] }[] {

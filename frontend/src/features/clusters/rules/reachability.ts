@@ -1,4 +1,4 @@
-/** Whether a cluster answers, in one word and one line. */
+/** A cluster's reachability, as a label and a summary line. */
 
 import type { Cluster, VerdictName } from '../../../api/types'
 import { age, moment } from '../../../lib/format'
@@ -11,7 +11,7 @@ export interface ReachabilityView {
   since: string
 }
 
-/** The shape, the word and since when. */
+/** The icon, the label and the start time. */
 export function reachabilityView(cluster: Pick<Cluster, 'state' | 'reachability'>, now: number): ReachabilityView {
   const { reachable, since } = cluster.reachability
   if (cluster.state === 'registering') return { verdict: 'progressing', word: clusterTexts.connecting, since: '' }
@@ -34,7 +34,7 @@ export function reachabilityView(cluster: Pick<Cluster, 'state' | 'reachability'
   return { verdict: 'unknown', word: clusterTexts.notChecked, since: '' }
 }
 
-/** "4 clusters, 3 of them answer." */
+/** How many clusters there are, and how many are reachable. */
 export function reachabilitySummary(clusters: Pick<Cluster, 'reachability' | 'state'>[]): string {
   const total = clusters.length
   const answering = clusters.filter((c) => c.state === 'registered' && c.reachability.reachable === true).length
@@ -48,7 +48,7 @@ export function reachabilitySummary(clusters: Pick<Cluster, 'reachability' | 'st
   return silent ? `${first} ${clusterTexts.whileUnreachable}` : first
 }
 
-/** The credential in words: how long it is good, which for a renewed one is how long the portal may be off. */
+/** Describes a credential's validity; for an auto-renewed one, that is how long the portal may be down. */
 export function credentialLine(credential: Cluster['credential'], now: number): string {
   if (!credential) return 'none yet'
   const parts: string[] = []
@@ -62,7 +62,7 @@ export function credentialLine(credential: Cluster['credential'], now: number): 
   return parts.join(', ') || clusterTexts.neverExpires
 }
 
-/** In its first hour the page of a cluster is the end of connecting it. */
+/** For its first hour, a cluster's page acts as the last step of connecting it. */
 export function isJustConnected(cluster: Pick<Cluster, 'created_at'>, now: number): boolean {
   return now - Date.parse(cluster.created_at) < 3_600_000
 }

@@ -1,4 +1,4 @@
-/** The sentences of the cluster pages. */
+/** UI strings for the cluster pages. */
 import { count, pluralize } from '../../../lib/format'
 
 export const clusterTexts = {

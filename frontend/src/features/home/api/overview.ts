@@ -1,4 +1,4 @@
-/** What needs the user, how many services have which verdict, and what happened last. */
+/** Items that need attention, service counts by verdict, and recent operations. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Overview } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** A few packages to show to newcomers. */
+/** A few packages to show to new users. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { PackageList } from '../../../api/types'

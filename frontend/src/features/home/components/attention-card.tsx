@@ -1,5 +1,5 @@
 /**
- * What needs a person: what, where, since when, the consequence, and the button that fixes it. At most five at once.
+ * Items that need attention: what, where, since when, the impact, and the button that fixes it. At most five at once.
  */
 import { useRouter } from '@tanstack/react-router'
 import { type MouseEvent, type ReactElement, useState } from 'react'

@@ -1,4 +1,4 @@
-/** Home before anything is there: one question, two doors; and what went wrong at the first try. */
+/** The empty state of Home: two ways to start, and the error of a failed first attempt. */
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -21,7 +21,7 @@ export function FirstSteps({ org, problems }: { org: string; problems: Attention
   const mayChange = useMayChange()
   const practice = useStartPractice(org)
   const popular = useQuery(popularQuery).data ?? []
-  // Not a callback of `mutate`: this page may be gone, a cluster being there, before the answer is.
+  // Not a `mutate` callback: the new cluster may unmount this page before the response arrives.
   const start = () =>
     void practice.mutateAsync(undefined).then(
       (operation) => navigate({ to: '/o/$org/operations/$id', params: { org, id: operation.id } }),

@@ -1,4 +1,4 @@
-/** Services by cluster or by package: how many there are, and how many of them are not well. */
+/** Service counts by cluster or package: total and unhealthy. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement, ReactNode } from 'react'
 import type { ServiceTotals } from '../../../api/types'
@@ -8,7 +8,7 @@ import { count } from '../../../lib/format'
 import type { ServiceFilters } from '../../../lib/service-filters'
 import { servicesCount } from '../../../lib/service-totals'
 
-/** So many lines keep Home short, however many there are. */
+/** The row limit that keeps Home short. */
 const most = 6
 
 export interface TotalsLine {
@@ -17,7 +17,7 @@ export interface TotalsLine {
   counts: ServiceTotals['packages'][number]['counts']
   search: ServiceFilters
   icon: ReactNode
-  /** What is wrong with it itself, such as a cluster that does not answer. */
+  /** A problem of the group itself, such as an unreachable cluster. */
   note?: string
 }
 

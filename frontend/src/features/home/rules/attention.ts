@@ -1,4 +1,4 @@
-/** Which shape stands beside a line that needs a person. */
+/** The icons of items that need attention. */
 import type { VerdictName } from '../../../api/types'
 
 const verdicts: [RegExp, VerdictName][] = [
@@ -7,7 +7,7 @@ const verdicts: [RegExp, VerdictName][] = [
   [/degrad|expir|credential|warn/, 'degraded'],
 ]
 
-/** The shape beside a line; kinds of the API name what is wrong. */
+/** The icon of an item; the API's kind identifies the problem. */
 export function attentionVerdict(kind: string): VerdictName {
   return verdicts.find(([pattern]) => pattern.test(kind))?.[1] ?? 'degraded'
 }

@@ -1,12 +1,12 @@
-/** Whether somebody is new here, and the text shown for a cluster beside its services. */
+/** First-run detection, and the text shown for a cluster beside its services. */
 import type { ServiceTotals } from '../../../api/types'
 
-/** True while nothing is installed and no cluster is connected; one that could not be connected is none. */
+/** True while nothing is installed and no cluster is connected; failed connections do not count. */
 export function isNew({ clusters, packages }: Pick<ServiceTotals, 'clusters' | 'packages'>): boolean {
   return packages.length === 0 && clusters.every((cluster) => cluster.state === 'failed')
 }
 
-/** What is wrong with a cluster itself; undefined when nothing is. */
+/** The cluster's own problem; undefined if none. */
 export function clusterNote({
   state,
   reachable,

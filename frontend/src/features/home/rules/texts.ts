@@ -1,4 +1,4 @@
-/** The sentences of Home. */
+/** UI strings for Home. */
 import { count, pluralize } from '../../../lib/format'
 
 export const homeTexts = {

@@ -4,7 +4,7 @@ import type { Overview } from '../../../api/types'
 import { sharedTexts } from '../../../lib/texts'
 import { homeTexts } from './texts'
 
-/** The number of things that need a person is the title. */
+/** The title is the number of items that need attention. */
 export function homeTitle(overview: Pick<Overview, 'needs_attention' | 'counts'>): { title: string; lead: string } {
   const needs = overview.needs_attention.length
   const all = Object.values(overview.counts).reduce((sum, n) => sum + n, 0)

@@ -1,9 +1,9 @@
-/** Asks for the install; answers the operation that does it. */
+/** Requests the install; returns its operation. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation, Values } from '../../../api/types'
 
-/** What is installed is named by its kind: one service is of a package, several are of a stack. */
+/** The kind determines the source: a package for one service, a stack for several. */
 export type InstallRequest = ({ package: string; hook_seconds?: number } | { stack: string; without?: string[] }) & {
   version: string
   plan: string

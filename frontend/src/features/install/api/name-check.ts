@@ -1,4 +1,4 @@
-/** Whether name and namespace can be used, checked as one types. */
+/** Checks name and namespace availability as the user types. */
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { NameCheck } from '../../../api/types'

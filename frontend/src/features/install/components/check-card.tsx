@@ -1,4 +1,4 @@
-/** What the check found on the chosen cluster, or what keeps it from being looked at. */
+/** Preflight findings for the selected cluster, or why it cannot be checked. */
 
 import type { ReactElement } from 'react'
 import type { PreflightResult } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Every cluster with whether it fits; one that cannot be chosen is not hidden and says why. */
+/** All clusters with their fit; one that cannot be selected stays visible with the reason. */
 
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -18,7 +18,7 @@ export interface ClusterBlockProps {
   org: string
   clusters: Checked[] | undefined
   chosen: string | null
-  /** The cluster where an install under this name finds kept data. */
+  /** The cluster that has kept data for this name. */
   kept: string | null
   checking: boolean
   error: string | null
@@ -43,8 +43,8 @@ function FindingsSummary({ findings }: { findings: Finding[] }): ReactElement | 
 }
 
 /**
- * One cluster. One that does not fit cannot be picked, but stays picked, and then the best of the others is one click
- * away.
+ * One cluster. One that does not fit cannot be selected, but stays selected if it was; the best alternative is then one
+ * click away.
  */
 function Option({
   checked,

@@ -1,4 +1,4 @@
-/** The time limit of the chart's hooks, folded like the groups of its values. */
+/** The chart's hook timeout, collapsed like the value groups. */
 import type { ReactElement } from 'react'
 import { HookTimeoutField } from '../../../components/hook-timeout-field'
 import { Icon } from '../../../components/icon'

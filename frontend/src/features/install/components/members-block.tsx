@@ -1,4 +1,4 @@
-/** The services a stack will be: how each is called, what it is bound to, and which may be left out. */
+/** A stack's members: their names, bindings, and which are optional. */
 import type { ReactElement } from 'react'
 import type { Package } from '../../../api/types'
 import { Tile } from '../../../components/tile'

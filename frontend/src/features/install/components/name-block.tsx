@@ -1,4 +1,4 @@
-/** Name, version and namespace, checked as one types. */
+/** Name, version and namespace, validated as the user types. */
 import { type ReactElement, useLayoutEffect, useRef } from 'react'
 import type { ClusterOptions, NameCheck, Package } from '../../../api/types'
 import { Icon } from '../../../components/icon'
@@ -12,7 +12,7 @@ export interface NameBlockProps {
   check: NameCheck | undefined
   checking: boolean
   hasCheckFailed: boolean
-  /** The id of the chosen cluster. */
+  /** The ID of the chosen cluster. */
   cluster: string | null
   options: ClusterOptions | null
   errors: Record<string, string[]>
@@ -34,7 +34,7 @@ export function NameBlock(props: NameBlockProps): ReactElement {
   const help = nameHelp(props)
   const field = useRef<HTMLInputElement>(null)
   const typed = useRef('')
-  // A name suggested while somebody is about to type is selected, so that what they type replaces it.
+  // Select a name that is suggested just before the user types, so that typing replaces it.
   useLayoutEffect(() => {
     if (name !== typed.current && document.activeElement === field.current) field.current?.select()
   }, [name])

@@ -1,4 +1,4 @@
-/** Plans side by side, a real radio group. */
+/** Plans side by side, as a native radio group. */
 import type { ReactElement } from 'react'
 import type { Plan, Price } from '../../../api/types'
 import { amounts } from '../../../lib/format'

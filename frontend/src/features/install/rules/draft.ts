@@ -1,18 +1,18 @@
-/** What the user has chosen so far; survives a reload, secrets do not. */
+/** The user's choices so far; they survive a reload, except for secrets. */
 import type { Values } from '../../../api/types'
 import { isTree } from '../../../lib/form/values'
 
 export interface InstallDraft {
-  /** Null follows the suggestion. */
+  /** Null uses the suggested name. */
   name: string | null
   namespace: string | null
   version: string | null
   plan: string | null
   cluster: string | null
   values: Values
-  /** Members of a stack that are left out. */
+  /** The excluded members of a stack. */
   without: string[]
-  /** Seconds that each hook may run, as typed. */
+  /** The hook timeout in seconds, as typed. */
   hookTimeout: string
 }
 
@@ -27,7 +27,7 @@ export const emptyDraft: InstallDraft = {
   hookTimeout: '',
 }
 
-/** The draft a stored text holds; an empty one when it holds none. */
+/** Parses a stored draft; returns an empty draft if there is none. */
 export function readDraft(text: string | null): InstallDraft {
   if (!text) return emptyDraft
   try {
@@ -51,7 +51,7 @@ export function readDraft(text: string | null): InstallDraft {
   }
 }
 
-/** The stored draft, else one made of `former`, with what is wished laid over it. */
+/** The stored draft, else one built from `former`, with the requested choices applied on top. */
 export function initialDraft(
   text: string | null,
   former: Partial<InstallDraft>,
@@ -60,7 +60,7 @@ export function initialDraft(
   return { ...(text ? readDraft(text) : { ...emptyDraft, ...former }), ...wished }
 }
 
-/** "values.auth.database" of the server's answer is "auth.database" of the form; others stay. */
+/** Maps "values.auth.database" in server errors to the form's "auth.database"; other keys are unchanged. */
 export function serverErrors(fields: Record<string, string[]>): {
   values: Record<string, string[]>
   own: Record<string, string[]>

@@ -1,4 +1,4 @@
-/** The check before an install gets no secrets, but a chart of others may refuse to render without one. */
+/** Preflight gets no secrets, but a third-party chart may fail to render without them. */
 import type { Values } from '../../../api/types'
 import type { Schema } from '../../../lib/form/fields'
 import { type SecretValues, withSecrets } from '../../../lib/form/secrets'
@@ -7,7 +7,7 @@ import { getPath, mergeValues } from '../../../lib/form/values'
 
 const standIn = 'StandsInForASecret0123456789abcd'
 
-/** The values with a fixed text for each typed secret that has no default, where the schema accepts that text. */
+/** The values with a placeholder for each typed secret that has no default, where the schema accepts it. */
 export function withPlaceholders(schema: Schema, base: Values, values: Values, secrets: SecretValues): Values {
   if (schema['x-all-values'] !== true) return values
   const paths = Object.keys(secrets).filter((path) => secrets[path] && !getPath(base, path))

@@ -1,16 +1,18 @@
-/** Where a chart's refusal of the values belongs: the chart says it in words, with the path of what is wrong. */
+/** Maps a chart's validation error to a field: the message is free text that contains the value's path. */
 import type { Values } from '../../../api/types'
 import { fieldsOf, isShown, type Schema } from '../../../lib/form/fields'
 import type { FieldErrors } from '../../../lib/form/validate'
 
 const escaped = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
-/** Where the path stands in the words; one without a dot is also a plain word, so it counts only where they begin. */
+/**
+ * The position of the path in the message; a path without a dot is also a plain word, so it matches only at the start.
+ */
 function place(path: string, message: string): number {
   return message.search(new RegExp(`${path.includes('.') ? '(?<![\\w.-])' : '^'}${escaped(path)}(?![\\w-])`))
 }
 
-/** The refusal at the shown field that it names first; empty when it names none. */
+/** The error at the first visible field that it names; empty if it names none. */
 export function refusalAtField(message: string, schema: Schema, merged: Values): FieldErrors {
   const fields = fieldsOf(schema)
   const [first] = fields

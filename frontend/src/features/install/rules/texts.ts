@@ -1,4 +1,4 @@
-/** The sentences of the install page. */
+/** UI strings for the install page. */
 
 export const installTexts = {
   noCluster: 'Connect a cluster first.',

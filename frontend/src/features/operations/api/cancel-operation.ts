@@ -1,4 +1,4 @@
-/** Asks an operation to stop. */
+/** Cancels an operation. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** The operations of an organization, newest first, page after page. */
+/** The operations of an organization, newest first, paginated. */
 import { infiniteQueryOptions } from '@tanstack/react-query'
 import { api, nextPath } from '../../../api/client'
 import type { Operation, Page } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** An operation with its log, live: events are folded in as they come; the end is read fresh. */
+/** A live operation with its log: events are applied as they arrive; the final state is refetched. */
 import { type UseQueryResult, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback, useState } from 'react'
 import { api, apiUrl, nextPath } from '../../../api/client'
@@ -26,7 +26,7 @@ export interface LiveOperation {
   line: LineState
 }
 
-/** `line` is "ended" for an operation that was over when the page opened. */
+/** `line` is "ended" for an operation that had finished when the page opened. */
 export function useLiveOperation(id: string): LiveOperation {
   const queryClient = useQueryClient()
   const query = useQuery(operationQuery(id))

@@ -1,4 +1,4 @@
-/** Goes back from a failed operation to the revision that worked last. */
+/** Rolls back from a failed operation to the last working revision. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Why an operation failed, what was kept, and the ways out, best first. */
+/** Why an operation failed, what was kept, and the remedies, best first. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { Operation, OperationProblem, Remedy } from '../../../api/types'
@@ -33,7 +33,7 @@ function Way({
 }): ReactElement {
   const follow = useFollow(org)
   const id = operation.subject.id ?? ''
-  // The member of a stack that failed has the name of its step.
+  // The failed member of a stack has the same name as its step.
   const failed = operation.steps.find((step) => step.state === 'failed')?.name
   const stack = useQuery({
     ...stackQuery(id),

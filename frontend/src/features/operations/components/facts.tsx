@@ -1,4 +1,4 @@
-/** The three facts on an operation's page. */
+/** The three summary facts on an operation's page. */
 
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
@@ -55,7 +55,7 @@ function StackSeen({ id }: { id: string }): ReactElement {
   const present = stack?.members.filter((each) => each.state === 'present') ?? []
   const healthy = present.filter((each) => each.verdict === 'healthy').length
   const seen = stack?.health.verdict ?? 'unknown'
-  // A service whose turn has not come is not seen yet; nothing is wrong with it.
+  // A service that is still waiting for its turn has no health yet; that is not an error.
   const verdict = gone ? 'suspended' : seen === 'unknown' && isActive(stack?.operation) ? 'progressing' : seen
   const text = gone
     ? 'Nothing is running.'

@@ -1,4 +1,4 @@
-/** The log: follows the end only while the reader is at the end, else counts what is new. */
+/** The log: auto-scrolls only while the user is at the bottom, otherwise counts new lines. */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react'
 import type { OperationEvent } from '../../../api/types'
 import { Button } from '../../../components/button'

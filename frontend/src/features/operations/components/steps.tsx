@@ -13,7 +13,7 @@ import { WorkloadList } from './workload-list'
 
 const classes: Record<StepTone, string> = { done: '', now: 'now', bad: 'bad', todo: 'todo', off: 'todo' }
 
-/** How far the operation of one step is, live, with the link to its page. */
+/** The live progress of a step's child operation, with a link to its page. */
 function Inside({ id, org, live }: { id: string; org: string; live: boolean }): ReactElement | null {
   const { data: child } = useQuery({ ...operationQuery(id), enabled: live })
   const going = live && child && !isFinal(child.state)

@@ -1,4 +1,4 @@
-/** How far each workload is, as bars with words. */
+/** The progress of each workload, as labelled bars. */
 import { Fragment, type ReactElement } from 'react'
 import type { OperationWorkload } from '../../../api/types'
 import { workloadRows } from '../rules/workloads'

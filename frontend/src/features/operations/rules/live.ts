@@ -1,4 +1,4 @@
-/** Folding live events into an operation and its log: same events, same result, in any repetition. */
+/** Reduces live events into an operation and its log; idempotent, so repeated events are harmless. */
 import type { Operation, OperationEvent, OperationWorkload, Step } from '../../../api/types'
 import type { ServerEvent } from '../../../lib/sse'
 
@@ -10,7 +10,7 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 }
 const text = (value: unknown): string => (typeof value === 'string' ? value : '')
 
-/** The event a stream message carries; null when it is not one of ours. */
+/** Parses the event in a stream message; null if it is not recognized. */
 export function readEvent(message: ServerEvent): OperationEvent | null {
   const kind = kinds.find((name) => name === message.event)
   if (!kind) return null
@@ -34,7 +34,7 @@ export function readEvent(message: ServerEvent): OperationEvent | null {
   }
 }
 
-/** The log with `event` added in its place; an event already there is not added again. */
+/** The log with `event` inserted in order; duplicates are ignored. */
 export function appendEvent(log: OperationEvent[], event: OperationEvent): OperationEvent[] {
   const last = log.at(-1)
   if (!last || event.seq > last.seq) return [...log, event]
@@ -44,7 +44,7 @@ export function appendEvent(log: OperationEvent[], event: OperationEvent): Opera
 
 const stepStates: Step['state'][] = ['pending', 'running', 'done', 'failed', 'skipped', 'cancelled']
 
-/** The steps with one that turned out to be needed: before the one it names, else at the end. */
+/** The steps with a new one inserted before the step it names, else at the end. */
 function inserted(steps: Step[], step: Step, before: string): Step[] {
   const place = steps.findIndex((other) => other.name === before)
   return place < 0 ? [...steps, step] : [...steps.slice(0, place), step, ...steps.slice(place)]
@@ -90,7 +90,7 @@ function withWorkload(operation: OperationRecord, data: Record<string, unknown>)
   return { ...operation, workloads }
 }
 
-/** The operation after `event`. Final states come from a fresh read, not from here: they carry the error and result. */
+/** The operation after `event`. Final states come from a refetch instead, since they include the error and result. */
 export function applyEvent(operation: OperationRecord, event: OperationEvent): OperationRecord {
   const data = isRecord(event.data) ? event.data : {}
   if (event.event === 'step') return withStep(operation, event, data)
@@ -106,14 +106,14 @@ export function applyEvent(operation: OperationRecord, event: OperationEvent): O
   return operation
 }
 
-/** The lines the log shows: everything with words; `plain` leaves out the step echoes and debug ones. */
+/** The visible log lines: all that have a message; `plain` omits step echoes and debug lines. */
 export function logLines(events: OperationEvent[], plain: boolean): OperationEvent[] {
   return events.filter(
     (event) => event.message !== '' && (!plain || (event.event === 'log' && event.level !== 'debug')),
   )
 }
 
-/** The step of a line in a word: steps of rounds have names for machines, such as r1-b-0-0 and r1-apply. */
+/** A short step label for a line: steps of rounds have machine names, such as r1-b-0-0 and r1-apply. */
 export function stepLabel(step: string): string {
   if (!/^(?:[rcup]\d+|u)-/.test(step)) return step
   return /-(apply|settle|claims)$/.exec(step)?.[1] ?? 'command'

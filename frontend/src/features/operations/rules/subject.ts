@@ -1,6 +1,6 @@
 import type { Operation } from '../../../api/types'
 
-/** What an operation is about. An adoption has no service at first, and is about the one that it has made. */
+/** An operation's subject. An adoption has no service at first; its subject is the service that it creates. */
 export function subjectOf({ kind, subject, result }: Operation): Operation['subject'] {
   const made = kind === 'adopt' ? (result as { service?: string } | null)?.service : undefined
   return made ? { ...subject, type: 'service', id: made } : subject

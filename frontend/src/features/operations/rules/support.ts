@@ -1,4 +1,4 @@
-/** What "Copy for support" puts on the clipboard: the cause and the ids, no values. */
+/** What "Copy for support" puts on the clipboard: the cause and the IDs, no values. */
 import type { Operation } from '../../../api/types'
 
 /** Plain text a provider or administrator can act on. */

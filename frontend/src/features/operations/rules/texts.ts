@@ -1,4 +1,4 @@
-/** The sentences of the page of an operation. */
+/** UI strings for the operation page. */
 import { pluralize } from '../../../lib/format'
 
 export const operationTexts = {

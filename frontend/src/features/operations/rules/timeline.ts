@@ -1,4 +1,4 @@
-/** The steps of an operation as rows to draw: tone, words and time. */
+/** An operation's steps as rows: tone, text and time. */
 import type { Operation, Step, VerdictName } from '../../../api/types'
 import { duration, inLocalTime, secondsBetween } from '../../../lib/format'
 import { currentStep, isFinal } from '../../../lib/operations'
@@ -10,13 +10,13 @@ export interface TimelineRow {
   title: string
   detail: string
   tone: StepTone
-  /** The shape beside the step; null is the dotted ring of a step not reached. */
+  /** The step's icon; null is the dotted ring of a pending step. */
   verdict: VerdictName | null
   label: string
   time: string
-  /** The operation that carries the step out; null when this one does it itself. */
+  /** The child operation that runs the step; null if this operation runs it. */
   operation: string | null
-  /** What an administrator of the cluster applies for the step to go on. */
+  /** The manifest that a cluster administrator must apply for the step to continue. */
   manifest: string
 }
 
@@ -38,7 +38,7 @@ const styles: Record<Step['state'], Pick<TimelineRow, 'tone' | 'verdict' | 'labe
   pending: { tone: 'todo', verdict: null, label: 'Not reached' },
 }
 
-/** One row a step; a running step counts up to `now`. */
+/** One row per step; a running step counts up to `now`. */
 export function timeline(operation: Pick<Operation, 'steps' | 'state'>, now: number): TimelineRow[] {
   const ended = isFinal(operation.state)
   return operation.steps.map((step) => ({
@@ -62,7 +62,7 @@ export function timeSentence(operation: Operation, now: number): string {
   return operationTexts.soFar(taken, usual)
 }
 
-/** The step the workloads belong to: "settle" by name, else the one under way, failed or last done. */
+/** The step that the workloads belong to: "settle" by name, else the running, failed or last completed one. */
 export function workloadStep(steps: Step[]): string | null {
   const settle = steps.find((step) => step.name === 'settle')
   return settle?.name ?? currentStep(steps)?.step.name ?? null

@@ -7,7 +7,7 @@ export interface WorkloadRow {
   name: string
   count: string
   percent: number
-  /** What readers without sight hear for the bar. */
+  /** The bar's screen reader label. */
   label: string
   why: string
   complete: boolean
@@ -15,7 +15,7 @@ export interface WorkloadRow {
 
 const isClaim = (workload: OperationWorkload) => workload.kind === 'PersistentVolumeClaim'
 
-/** Unfinished first by name order kept; volumes are one line together, as nobody counts them one by one. */
+/** One row per workload, in order; volumes share one row, since nobody tracks them individually. */
 export function workloadRows(workloads: OperationWorkload[]): WorkloadRow[] {
   const rows = workloads.filter((w) => !isClaim(w)).map(toRow)
   const claims = workloads.filter(isClaim)
@@ -49,7 +49,7 @@ function toRow(workload: OperationWorkload): WorkloadRow {
   }
 }
 
-/** "5 of 6 are ready. broker: downloading the image": what is seen so far, or null when nothing is. */
+/** "5 of 6 are ready. broker: downloading the image": the progress so far; null if there is none. */
 export function workloadSentence(workloads: OperationWorkload[]): { text: string; verdict: VerdictName } | null {
   const running = workloads.filter((w) => !isClaim(w))
   if (running.length === 0) return null

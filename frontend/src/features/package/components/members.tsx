@@ -1,4 +1,4 @@
-/** The services of a stack: what each is, what it asks for with each plan, and what it is bound to. */
+/** A stack's members: what each is, its resource requests per plan, and its bindings. */
 
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -8,9 +8,7 @@ import { Tile } from '../../../components/tile'
 import { bytes, cores } from '../../../lib/format'
 import { packageTexts } from '../rules/texts'
 
-/**
- * What a member asks for with a plan; a line ends only between two amounts, so that three plans fit beside each other.
- */
+/** A member's requests for a plan; wraps only between amounts, so that three plans fit side by side. */
 function asks(member: PackageMember, plan: string): string {
   const requests = member.plans.find((each) => each.plan === plan)?.requests
   if (!requests) return '–'

@@ -1,4 +1,4 @@
-/** What a package needs of a cluster, in words. */
+/** A package's cluster requirements, as text. */
 import type { Values } from '../../../api/types'
 import { packageTexts } from './texts'
 
@@ -8,7 +8,7 @@ export function kubernetesText(range: string): string {
   return match ? packageTexts.orNewer(`${match[1]}.${match[2]}`) : range.replace(/-0\b/g, '')
 }
 
-/** Name and value of each need. */
+/** The name and value of each requirement. */
 export function needsOf(requires: Values): { name: string; value: string }[] {
   const needs: { name: string; value: string }[] = []
   if (typeof requires.kubernetes === 'string')

@@ -1,4 +1,4 @@
-/** The sentences of the package page. */
+/** UI strings for the package page. */
 import { count } from '../../../lib/format'
 
 export const packageTexts = {

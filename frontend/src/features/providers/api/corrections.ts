@@ -1,4 +1,4 @@
-/** What people see of a version, and what its publisher corrects of it. */
+/** A version as users see it, and its publisher's corrections. */
 import { keepPreviousData, queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Corrected, Corrections } from '../../../api/types'
@@ -23,7 +23,7 @@ export const correctedQuery = (place: CorrectionTarget) =>
     queryFn: ({ signal }) => api.get<Corrected>(`${addressOf(place)}corrections/`, { signal }),
   })
 
-/** How it would look with these corrections; the last answer stays until the next one is there. */
+/** A preview with these corrections; the previous data stays until the next response arrives. */
 export const previewQuery = (place: CorrectionTarget, corrections: Corrections) =>
   queryOptions({
     queryKey: [...keyOf(place), 'preview', corrections],

@@ -1,4 +1,4 @@
-/** Who finds a package: an owner asks for everybody, an administrator of the portal approves or declines. */
+/** Public listing of a package: an owner requests it, and a portal administrator approves or declines. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Listing, Page } from '../../../api/types'

@@ -1,11 +1,11 @@
-/** What a publisher decides about a published package: states, channels, release notes, and who finds it. */
+/** A publisher's settings for a published package: states, channels, release notes and visibility. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Listing, PackageShare, PackageVersion, Page, ReleaseChannel } from '../../../api/types'
 import { packageAddress } from '../../../lib/packages'
 import { saveForm } from '../../../lib/save-form'
 
-/** What a publisher says of a version; what is left out stays. */
+/** A publisher's description of a version; omitted fields are unchanged. */
 export interface VersionDescription {
   state?: PackageVersion['state']
   reason?: string

@@ -1,4 +1,4 @@
-/** How far the versions of a provider's packages have come. */
+/** The adoption of the versions of a provider's packages. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Adoption } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Publishing an archive: it is uploaded on hold, looked at, and then listed. */
+/** Publishing an archive: it is uploaded on hold, reviewed, and then listed. */
 import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { api } from '../../../api/client'

@@ -1,4 +1,4 @@
-/** The card of a package in the catalogue, as people see it, and the texts it is made of. */
+/** A preview of a package's catalogue card, and the fields for its texts. */
 import { type ReactElement, useId, useRef } from 'react'
 import type { Corrected, Corrections } from '../../../api/types'
 import { Button } from '../../../components/button'

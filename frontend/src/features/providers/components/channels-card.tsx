@@ -1,4 +1,4 @@
-/** Channels: names that services follow, each for one version. Promotion moves the name. */
+/** Release channels: names that services follow, each pointing to one version. Promotion moves the pointer. */
 
 import { type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'

@@ -1,4 +1,4 @@
-/** The Connect page as the chart's rendering gives it: where a service answers, and its login. */
+/** The Connect page as derived from the rendered chart: a service's endpoint and login. */
 import { type ReactElement, useId, useState } from 'react'
 import type { Corrected, Corrections } from '../../../api/types'
 import { Button } from '../../../components/button'
@@ -147,12 +147,12 @@ function LoginFields({
   )
 }
 
-/** The login as it is sent, from what is shown. */
+/** Converts the displayed login to its request form. */
 function loginOf(shown: Shown['login']): Login {
   const found = (name: string) => shown?.entries.find((entry) => entry.name === name)
   const place = (name: string) => {
     const entry = found(name)
-    if (!entry || entry.entry) return {} // people name a key, not a line of a file
+    if (!entry || entry.entry) return {} // users specify a key, not a line in a file
     return { [name]: entry.secret ? { secret: entry.secret, key: entry.key } : { value: entry.value } }
   }
   return { ...place('username'), ...place('password'), ...place('database') }
@@ -288,7 +288,7 @@ export function ConnectCorrections({
   )
 }
 
-/** An address without who says it. */
+/** An address without its origin. */
 function pick({ service, port, protocol }: NonNullable<Shown['address']>): Address {
   return { service, port, protocol: protocols.find((each) => each === protocol) }
 }

@@ -1,4 +1,4 @@
-/** What was found in a chart, by file and line. */
+/** A chart's findings, by file and line. */
 import type { ReactElement } from 'react'
 import type { Upload } from '../../../api/types'
 import { VerdictIcon } from '../../../components/icon'

@@ -1,4 +1,4 @@
-/** The install form exactly as people get it, with tools below each field for its publisher. */
+/** The install form exactly as users see it, with publisher tools below each field. */
 import { lazy, type ReactElement, Suspense, useMemo, useState } from 'react'
 import type { Corrected, Corrections, Values } from '../../../api/types'
 import { Button } from '../../../components/button'

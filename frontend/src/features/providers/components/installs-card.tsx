@@ -1,4 +1,4 @@
-/** All installs of a provider's packages, without anybody's names and values. */
+/** All installs of a provider's packages, without customer names or values. */
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import { api, apiUrl } from '../../../api/client'

@@ -1,4 +1,4 @@
-/** CI jobs that publish without a stored secret, and the text that such a job needs. */
+/** CI jobs that publish without a stored secret, and the workflow for such a job. */
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'

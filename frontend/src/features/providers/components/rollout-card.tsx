@@ -1,4 +1,4 @@
-/** One rollout: its stages, how the services do, why upgrades failed, and what can be done. */
+/** One rollout: its stages, service status, upgrade failures and actions. */
 import { type ReactElement, useState } from 'react'
 import type { Rollout } from '../../../api/types'
 import { Button } from '../../../components/button'

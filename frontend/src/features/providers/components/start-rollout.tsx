@@ -1,4 +1,4 @@
-/** Asks which version to roll out, and how carefully. */
+/** Dialog for the version to roll out and its safeguards. */
 
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useId, useState } from 'react'

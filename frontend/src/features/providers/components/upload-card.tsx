@@ -1,4 +1,4 @@
-/** Drop a chart's archive, see what was found and how users will see it, then list it. */
+/** Upload a chart archive, review the findings and the preview, then list it. */
 import { type DragEvent, type ReactElement, useRef, useState } from 'react'
 import { Button, ButtonLink } from '../../../components/button'
 import { ProblemPanel } from '../../../components/problem-panel'

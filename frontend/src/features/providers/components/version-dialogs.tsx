@@ -1,5 +1,6 @@
 /**
- * Deprecating, withdrawing and listing a version, and its release notes: each says what it means for running services.
+ * Dialogs to deprecate, withdraw or list a version and to edit its release notes; each states the effect on running
+ * services.
  */
 
 import { useQuery } from '@tanstack/react-query'
@@ -24,7 +25,7 @@ const dones: Record<VersionState, string> = {
   withdrawn: 'is withdrawn',
 }
 
-/** What becomes of the services that run the version. */
+/** The effect on services that run the version. */
 function effect(step: VersionState, installs: number): string {
   const first = {
     listed: 'Anyone who can see the package can install it again.',

@@ -1,4 +1,4 @@
-/** Who finds a package: the own organization, chosen ones, and everybody after a review. */
+/** A package's visibility: its own organization, selected ones, or everybody after a review. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'

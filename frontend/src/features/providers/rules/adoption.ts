@@ -23,7 +23,7 @@ export function versionBars(entry: Pick<ProviderPackage, 'versions'>): VersionBa
 
 const worst: VerdictName[] = ['failed', 'degraded', 'unknown', 'progressing', 'suspended', 'healthy']
 
-/** Counts over all versions, worst first, zeros left out. */
+/** Counts over all versions, worst first, omitting zeros. */
 export function healthCounts(entry: Pick<ProviderPackage, 'versions'>): { verdict: VerdictName; count: number }[] {
   return worst
     .map((verdict) => ({
@@ -51,15 +51,15 @@ export function adoptionText({ newest, on_newest: now, installs, weeks }: Adopti
   return providerTexts.adoption(newest, now, installs) + then
 }
 
-/** How many versions are drawn in a color of their own; the others are drawn as one. */
+/** The number of versions with their own colour; the rest are grouped. */
 const drawn = 3
 
 export interface WeekColumn {
   at: string
   installs: number
-  /** Relative to the fullest week. */
+  /** Relative to the week with the most installs. */
   percent: number
-  /** From the newest version on; those without an install are left out. */
+  /** Newest version first; versions without installs are omitted. */
   parts: { version: string; installs: number; shade: number }[]
 }
 

@@ -1,20 +1,20 @@
-/** Changes of what a form asks for, as corrections of the chart: pure, on the list that is sent. */
+/** Pure functions that edit a form's fields as chart corrections, on the list that is sent to the API. */
 import type { Corrections, FieldCorrection } from '../../../api/types'
 import { type FormField, fieldsOf, groupsOf, type Schema } from '../../../lib/form/fields'
 import type { FieldErrors } from '../../../lib/form/validate'
 
-/** The fields in the order in which people see them. */
+/** The fields in display order. */
 export const shownFields = (schema: Schema, secrets: string[]): FormField[] =>
   groupsOf(fieldsOf(schema, secrets)).flatMap((group) => group.fields)
 
-/** All fields that are shown and those that were taken off, each with what was said of it: their order is said, too. */
+/** All visible and removed fields, each with its correction; the list also defines their order. */
 function whole(corrections: Corrections, shown: FormField[]): FieldCorrection[] {
   const known = corrections.fields ?? []
   const here = shown.map(({ path }) => known.find((each) => each.path === path) ?? { path })
   return [...here, ...known.filter((each) => !shown.some(({ path }) => path === each.path))]
 }
 
-/** With another label or help for a field; an empty text gives back the chart's. */
+/** Sets a field's label or help; an empty string restores the chart's. */
 export function withTexts(
   corrections: Corrections,
   shown: FormField[],
@@ -29,7 +29,7 @@ export function withTexts(
   return { ...corrections, fields }
 }
 
-/** With a field that the form asks for, last of the basic ones, or no longer asks for. */
+/** Adds a field to the form, as the last basic one, or removes it. */
 export function withFieldShown(
   corrections: Corrections,
   shown: FormField[],
@@ -42,7 +42,7 @@ export function withFieldShown(
   return { ...corrections, fields: [...others, isAsked ? texts : { ...texts, ask: false }] }
 }
 
-/** With a field one place up (-1) or down (1); at the end of its group it goes into the next one. */
+/** Moves a field up (-1) or down (1); at the end of its group it moves into the next one. */
 export function withFieldMoved(corrections: Corrections, shown: FormField[], path: string, by: -1 | 1): Corrections {
   const at = shown.findIndex((field) => field.path === path)
   const [field, other] = [shown[at], shown[at + by]]
@@ -58,7 +58,7 @@ export function withFieldMoved(corrections: Corrections, shown: FormField[], pat
   return { ...corrections, fields: fields.with(at, two).with(at + by, one) }
 }
 
-/** What is wrong, by the path of the value, for the form to show at its field. */
+/** Errors by value path, for the form to show at each field. */
 export function fieldErrors(unfit: { place: string; detail: string }[]): FieldErrors {
   const found: FieldErrors = {}
   for (const { place, detail } of unfit) {
@@ -68,7 +68,7 @@ export function fieldErrors(unfit: { place: string; detail: string }[]): FieldEr
   return found
 }
 
-/** Without the parts that say nothing, so that what was undone by hand is no change. */
+/** Drops empty parts, so that a manually reverted edit is not a change. */
 export function withoutEmptyParts(corrections: Corrections): Corrections {
   const isEmpty = (value: unknown) =>
     value === undefined ||

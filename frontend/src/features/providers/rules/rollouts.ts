@@ -1,4 +1,4 @@
-/** A rollout in words and stages. */
+/** A rollout's texts and stages. */
 import type { Rollout, VerdictName } from '../../../api/types'
 import { count, duration } from '../../../lib/format'
 import { progressTexts, providerTexts } from './texts'
@@ -12,7 +12,7 @@ const stopped: Record<Rollout['stop_reason'], string> = {
   '': 'Stopped',
 }
 
-/** The state as a verdict's shape with its words. */
+/** The state as a verdict icon and label. */
 export function stateOf(rollout: Rollout): { verdict: VerdictName; text: string } {
   if (rollout.state === 'running') return { verdict: 'progressing', text: providerTexts.running }
   if (rollout.state === 'paused') return { verdict: 'suspended', text: 'Paused' }
@@ -26,7 +26,7 @@ export interface Stage {
   place: 'done' | 'now' | 'todo'
 }
 
-/** How many services each stage reaches, and where the rollout is. */
+/** How many services each stage reaches, and the current stage. */
 export function stagesOf(rollout: Rollout): Stage[] {
   return rollout.stages.map((percent, index) => ({
     percent,
@@ -37,18 +37,18 @@ export function stagesOf(rollout: Rollout): Stage[] {
 
 const labels = Object.entries(progressTexts) as [keyof typeof progressTexts, string][]
 
-/** "3 upgraded and healthy, 1 failed", without what is none. */
+/** "3 upgraded and healthy, 1 failed", omitting zeros. */
 export function progressText({ services }: Rollout): string {
   const parts = labels.filter(([state]) => services[state] > 0).map(([state, text]) => `${services[state]} ${text}`)
   return parts.join(', ') || 'No service reached yet'
 }
 
-/** What makes it careful, as one sentence. */
+/** The rollout's safeguards, as one sentence. */
 export const safeguardsText = (rollout: Rollout): string =>
   `Stops automatically after ${count(rollout.max_failures, 'failure')}; ` +
   `each service is observed for ${duration(rollout.watch_minutes * 60)}.`
 
-/** The numbers of "5, 25, 100"; null when it is something else. */
+/** Parses "5, 25, 100"; null if invalid. */
 export function readStages(text: string): number[] | null {
   const parts = text.split(',').map((part) => part.trim())
   return parts.every((part) => /^\d{1,3}$/.test(part)) ? parts.map(Number) : null

@@ -1,4 +1,4 @@
-/** The sentences of the pages of providers. */
+/** UI strings for the provider pages. */
 import { count } from '../../../lib/format'
 
 export const providerTexts = {
@@ -23,7 +23,7 @@ export const providerTexts = {
   installForm: 'Install form',
 }
 
-/** What the services of a rollout are called by their state, in the order in which they are told. */
+/** Labels for the states of a rollout's services, in display order. */
 export const progressTexts = {
   works: 'upgraded and healthy',
   upgrading: 'being upgraded',
@@ -34,5 +34,5 @@ export const progressTexts = {
   left: 'on another version, or unknown',
 }
 
-/** Where something on the Connect page of a package comes from. */
+/** Labels for the origin of an item on a package's Connect page. */
 export const originTexts = { publisher: 'corrected by you', package: 'from package.yaml', rules: 'found automatically' }

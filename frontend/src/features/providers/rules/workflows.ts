@@ -1,4 +1,4 @@
-/** The text of a CI job that publishes without a stored secret, to be copied. */
+/** A CI workflow to copy that publishes without a stored secret. */
 
 export function githubWorkflow(portal: string, provider: string, environment: string): string {
   return `jobs:

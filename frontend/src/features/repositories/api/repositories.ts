@@ -1,4 +1,4 @@
-/** The repositories whose packages an organization finds. */
+/** The chart repositories available to an organization. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation, Page, Repository, RepositoryReport, Suggestion } from '../../../api/types'
@@ -19,7 +19,7 @@ export const suggestionsQuery = queryOptions({
   staleTime: Infinity,
 })
 
-/** What is sent to add or change a repository; a password that is left out stays. */
+/** The request body to add or change a repository; an omitted password is kept. */
 export interface RepositoryDraft {
   name?: string
   url: string
@@ -51,7 +51,7 @@ export function useRepositories(org: string) {
         saveForm('patch', `repositories/${form.opened.id}/`, withSecrets(form)),
       onSuccess: changed,
     }),
-    /** Ends with the operation, so that its result can be shown. */
+    /** Resolves when the operation ends, so that its result can be shown. */
     refresh: useMutation({
       mutationFn: async ({ id, accept = false }: { id: string; accept?: boolean }) =>
         operationEnd(

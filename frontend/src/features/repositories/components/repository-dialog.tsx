@@ -1,4 +1,4 @@
-/** Adds a repository or changes one. The address is enough; all that a private one needs is folded. */
+/** Adds or changes a repository. The URL suffices; the settings for private repositories are collapsed. */
 import { type FormEvent, type ReactElement, useEffect, useId, useRef, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import type { Repository } from '../../../api/types'

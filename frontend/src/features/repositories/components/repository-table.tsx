@@ -1,4 +1,4 @@
-/** The repositories: what each has, how its last refresh went, and a refresh that shows its result. */
+/** The repositories: contents, last refresh status, and a refresh that shows its result. */
 import { type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import type { Repository } from '../../../api/types'

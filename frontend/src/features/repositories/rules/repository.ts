@@ -1,4 +1,4 @@
-/** The values of the repository form, and what is sent of it. */
+/** The repository form's values and request body. */
 import type { Repository, RepositoryReport } from '../../../api/types'
 import { count } from '../../../lib/format'
 import type { RepositoryDraft } from '../api/repositories'
@@ -43,7 +43,7 @@ export const formOf = (row: Repository): RepositoryForm => ({
   everybody: row.everybody,
 })
 
-/** A name made of the address: its host's own word, or the last part of a registry's path. */
+/** A name derived from the URL: the main label of its host, or the last segment of a registry path. */
 export function nameOf(url: string): string {
   const [, host = '', path = ''] = /^[a-z]+:\/\/([^/]+)\/?(.*?)\/*$/.exec(url.trim()) ?? []
   const labels = host.replace(/:\d+$/, '').split('.')
@@ -58,7 +58,7 @@ export function nameOf(url: string): string {
     .slice(0, 40)
 }
 
-/** What is sent; `row` is the one that changes: of it, secrets that are left empty stay. */
+/** The request body; `row` is the repository being edited, whose secrets are kept if left empty. */
 export function draftOf(form: RepositoryForm, row: Repository | null, mayShare: boolean): RepositoryDraft {
   const texts = {
     user: form.user.trim(),
@@ -88,7 +88,7 @@ export function draftOf(form: RepositoryForm, row: Repository | null, mayShare: 
   }
 }
 
-/** What a refresh found, part by part. */
+/** The result of a refresh, as lines. */
 export function reportLines(report: RepositoryReport): string[] {
   return [
     `${count(report.packages, 'package')} in ${count(report.versions, 'version')}`,

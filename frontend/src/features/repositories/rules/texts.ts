@@ -1,4 +1,4 @@
-/** The sentences of the page of repositories. */
+/** UI strings for the repositories page. */
 
 export const repositoryTexts = {
   empty: 'No repositories yet',

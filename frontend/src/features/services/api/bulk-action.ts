@@ -1,4 +1,4 @@
-/** Asks for the same action on several services, one request each, and keeps what became of each. */
+/** Runs one action on several services, one request each, and collects the results. */
 import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { api, asProblem, type Problem } from '../../../api/client'
@@ -8,7 +8,7 @@ import type { BulkVerb } from '../rules/bulk'
 
 export type Outcome = { operation: string } | { problem: Problem }
 const bodies: Record<BulkVerb, unknown> = { retry: {}, uninstall: { delete_data: false } }
-/** So many requests are under way at once. */
+/** The maximum number of concurrent requests. */
 const atOnce = 4
 
 export function useBulkAction(verb: BulkVerb): {

@@ -1,4 +1,4 @@
-/** Changes values, plan or version: what the body names, and nothing else, unless it replaces all values. */
+/** Changes values, plan or version: only what the body specifies, unless it replaces all values. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'

@@ -13,14 +13,14 @@ export const channelsQuery = (reference: string) =>
     queryFn: ({ signal }) => api.get<Page<ReleaseChannel>>(`${packageAddress(reference)}channels/`, { signal }),
   })
 
-/** "" is no channel. Changes are sent in the order in which they were made. */
+/** "" means no channel. Changes are sent in order. */
 export function useFollowChannel(id: string) {
   const queryClient = useQueryClient()
   return useMutation({
     scope: { id: `channel of ${id}` },
     mutationFn: ({ channel, before }: { channel: string; before: string }) =>
       saveForm('post', `services/${id}/channel/`, { opened: { channel: before }, body: { channel } }),
-    // Here, since Undo in a toast may be chosen after the page was left.
+    // Handled here, since Undo in a toast may be clicked after leaving the page.
     onError: (error) => toast(`The channel was not changed. ${asProblem(error).detail || asProblem(error).title}`),
     onSettled: () => queryClient.invalidateQueries({ queryKey: serviceQuery(id).queryKey }),
   })

@@ -1,4 +1,4 @@
-/** The alert rules that a service's package brings, and which of them hold. */
+/** The alert rules of a service's package, and which are firing. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { AlertRules } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Where a service is reached; credentials are never in it. */
+/** A service's endpoints; never includes credentials. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Connection } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** The running release as a file for another tool; secrets are left out. */
+/** The running release as a file for another tool; secrets are omitted. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { ServiceExport } from '../../../api/types'

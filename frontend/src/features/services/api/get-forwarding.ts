@@ -1,4 +1,4 @@
-/** What of a service can be brought to one's own machine; for those who may see its credentials. */
+/** A service's port-forwarding options; for users who may see its credentials. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Forwarding } from '../../../api/types'

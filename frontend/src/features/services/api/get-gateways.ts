@@ -1,4 +1,4 @@
-/** The Gateways of the Gateway API that can lead a domain to a service, read from its cluster. */
+/** The Gateway API Gateways that can route a domain to a service, read from its cluster. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Gateways } from '../../../api/types'

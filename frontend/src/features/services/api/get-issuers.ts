@@ -1,4 +1,4 @@
-/** The issuers of cert-manager that a service can have a certificate from, read from its cluster. */
+/** The cert-manager issuers available to a service, read from its cluster. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Issuers } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** What a service uses and has used: panels on one time axis, and the figures of now. */
+/** A service's metrics: panels on one time axis, and current usage. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Metrics } from '../../../api/types'

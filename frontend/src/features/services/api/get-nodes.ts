@@ -1,4 +1,4 @@
-/** The nodes of a service as they say they are. */
+/** The self-reported state of a service's pods. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { ServiceNode } from '../../../api/types'

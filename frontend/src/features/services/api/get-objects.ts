@@ -1,4 +1,4 @@
-/** What of a service is seen in the cluster. */
+/** A service's observed objects in the cluster. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { ServiceObjects } from '../../../api/types'

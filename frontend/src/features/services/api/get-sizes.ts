@@ -1,4 +1,4 @@
-/** The sizes of a service that stand against another plan: whether to keep them is asked before the change. */
+/** A service's sizes that conflict with another plan: the user is asked whether to keep them before the change. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Size } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** What happened to a service in a span of time; the counts of its logs are asked for alone, as they take seconds. */
+/** A service's timeline for a time range; log counts are fetched separately, as they take seconds. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Timeline } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Sets the labels of a service; only those that the person has changed are sent. */
+/** Sets a service's labels; only changed ones are sent. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { Service } from '../../../api/types'
 import { difference } from '../../../lib/form/values'

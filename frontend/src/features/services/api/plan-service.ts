@@ -1,4 +1,4 @@
-/** Asks what a change would do, before anything is touched, and waits for the answer. */
+/** Requests a dry run of a change and waits for the result. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { DomainRequest, Operation, PlanResult, Values } from '../../../api/types'
@@ -11,15 +11,15 @@ export interface PlanRequest {
   revision?: number
   replicas?: number
   component?: string
-  /** Shares the service under a domain; null: no longer. */
+  /** Shares the service under a domain; null stops sharing. */
   domain?: DomainRequest | null
   /** The values are a merge patch. */
   merge?: boolean
 }
 
 /**
- * `request` may hold a secret that was just typed: the answer is forgotten as soon as it is not shown. It is asked for
- * again when the service is another one: `seen` is its generation.
+ * `request` may contain a newly typed secret, so the result leaves the cache as soon as it is unused. It is refetched
+ * when the service changes: `seen` is its generation.
  */
 export const planQuery = (service: string, request: PlanRequest | null, seen: number) =>
   queryOptions({

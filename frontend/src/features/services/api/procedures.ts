@@ -1,4 +1,4 @@
-/** What can be done with a service beside changing it: the list, and doing it. */
+/** A service's procedures: listing and running them. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation, Procedure } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** The credentials, live from the cluster; every call is written to the audit trail. Never kept in a cache. */
+/** The credentials, read live from the cluster; every call is audited. Never cached. */
 import { api } from '../../../api/client'
 
 export async function revealCredentials(service: string): Promise<Record<string, string>> {

@@ -1,4 +1,4 @@
-/** Goes back to an earlier revision. */
+/** Rolls back to an earlier revision. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'

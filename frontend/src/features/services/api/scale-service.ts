@@ -1,4 +1,4 @@
-/** Changes how many of a component there are. */
+/** Changes a component's replica count. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'

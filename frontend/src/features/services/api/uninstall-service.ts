@@ -1,4 +1,4 @@
-/** Uninstalls; the data is kept unless told otherwise with the name typed. */
+/** Uninstalls; the data is kept unless its deletion is confirmed by typing the name. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Whether a service is only told of updates, or installs them by itself. */
+/** Whether a service's updates are only announced or installed automatically. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Updates, UpdateWindow } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** The alert rules of a service: which of them hold, or why none is evaluated. */
+/** A service's alert rules: which are firing, or why none is evaluated. */
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'

@@ -1,4 +1,4 @@
-/** One question for an action on several services, with each of them named, and then what became of each. */
+/** One confirmation for a bulk action, listing each service, followed by the result for each. */
 
 import { Link } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
@@ -34,7 +34,7 @@ function Result({ outcome, org }: { outcome: Outcome; org: string }): ReactEleme
   )
 }
 
-/** Exactly what goes with one service and what is kept; asked of the portal when it is opened. */
+/** Exactly what is deleted and kept for one service; fetched when expanded. */
 function Goes({ id, name }: { id: string; name: string }): ReactElement {
   const [open, setOpen] = useState(false)
   return (

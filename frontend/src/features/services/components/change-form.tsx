@@ -1,4 +1,4 @@
-/** Change values, plan or version: the same form as at the install; the plan is shown before the click. */
+/** Change values, plan or version: the same form as for installing; the plan is shown before confirming. */
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { type ReactElement, useMemo, useState } from 'react'
 import { asProblem } from '../../../api/client'
@@ -24,7 +24,7 @@ import { PlanDialog } from './plan-dialog'
 import { ReleaseNotesPanel } from './release-notes'
 import { SizeChoice } from './size-choice'
 
-/** The service as it was when the form opened: what differs from it is the change. */
+/** The service when the form opened; the change is the difference from it. */
 export type ChangeBaseline = RequestedChange & { generation: number }
 const seenOf = (service: Service, now: ServiceValues): ChangeBaseline => ({
   values: now.values,

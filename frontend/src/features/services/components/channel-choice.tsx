@@ -1,4 +1,4 @@
-/** The channel whose versions a service is offered; shown only when its package has channels. */
+/** The release channel that a service follows; shown only when its package has channels. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useId } from 'react'
 import type { Service } from '../../../api/types'

@@ -1,6 +1,4 @@
-/**
- * Credentials: what is no secret is shown; dots for the others until asked for, shown for 30 s, copied without showing.
- */
+/** Credentials: non-secret values are shown; secrets are masked, revealed for 30 s, or copied without revealing. */
 import { type ReactElement, useEffect, useState } from 'react'
 import { Button } from '../../../components/button'
 import { CopyButton } from '../../../components/copy-button'

@@ -1,4 +1,4 @@
-/** The DNS records that lead a domain to its service. */
+/** The DNS records that point a domain to its service. */
 import type { ReactElement } from 'react'
 import type { ServiceDomain } from '../../../api/types'
 import { CopyButton } from '../../../components/copy-button'

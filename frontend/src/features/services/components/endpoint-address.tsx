@@ -1,4 +1,4 @@
-/** An address to read, or to open where it is a web page. */
+/** An endpoint address; a link if it is a web page. */
 import type { ReactElement } from 'react'
 import type { EndpointLine } from '../rules/connect'
 

@@ -1,4 +1,4 @@
-/** The running release as a file for Helm, Argo CD, Flux or Terraform: to copy, to download, and what is not in it. */
+/** Exports the running release for Helm, Argo CD, Flux or Terraform: copy, download, and what is omitted. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Service, ServiceExport } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** The labels of a service; each leads to the services that have it. */
+/** A service's labels; each links to the services that have it. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { labelFilter, labelText } from '../../../lib/labels'

@@ -1,4 +1,4 @@
-/** Search, filters and order of the list of services; all of them live in the address. */
+/** Search, filters and sorting of the service list; all are stored in the URL. */
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'

@@ -1,4 +1,4 @@
-/** A service on one's own machine: the command that forwards a port, and the one that starts a client. */
+/** Local access to a service: the port-forward command, and the command that starts a client. */
 
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'

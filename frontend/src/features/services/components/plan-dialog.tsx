@@ -1,4 +1,4 @@
-/** Asks the plan of a change, shows it, and only then offers the verb. */
+/** Fetches and shows the plan of a change before offering the confirm button. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement, ReactNode } from 'react'
 import { Button } from '../../../components/button'
@@ -24,13 +24,13 @@ export function PlanDialog({
   title: string
   service: string
   request: PlanRequest | null
-  /** The generation of the service that the change goes by. */
+  /** The service generation that the change is based on. */
   seen: number
   verb: string
   busy: boolean
   problem: unknown
   lead?: ReactNode
-  /** Goes by a newer generation, after its changes were shown. */
+  /** Rebases on a newer generation, after its changes were shown. */
   onTop: (generation: number) => void
   onApply: () => void
   onClose: () => void

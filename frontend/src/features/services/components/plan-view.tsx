@@ -1,4 +1,4 @@
-/** What a change would do: refusals with a way, or the objects it touches, worst first. */
+/** What a change would do: errors with remedies, or the affected objects, worst first. */
 import type { ReactElement } from 'react'
 import type { PlanResult } from '../../../api/types'
 import { FieldChanges } from '../../../components/changed-meanwhile'

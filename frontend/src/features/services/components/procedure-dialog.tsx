@@ -1,4 +1,4 @@
-/** Asks before a procedure runs, with the package's own words of what it costs. */
+/** Confirms a procedure, with the package's description of its impact. */
 import type { ReactElement } from 'react'
 import type { Procedure, Service } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'

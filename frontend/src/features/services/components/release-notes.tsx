@@ -1,4 +1,4 @@
-/** What changed in the versions that an upgrade goes through. */
+/** The release notes of the versions that an upgrade spans. */
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import { api } from '../../../api/client'
@@ -15,7 +15,7 @@ const notesQuery = (name: string, after: string, until: string) =>
     staleTime: 60_000,
   })
 
-/** Nothing when no publisher wrote any: an upgrade does not wait for it. */
+/** Renders nothing if there are no notes; it never blocks an upgrade. */
 export function ReleaseNotesPanel({
   name,
   after,

@@ -1,4 +1,4 @@
-/** Asks before the pods of a service are replaced. */
+/** Confirms a restart of a service's pods. */
 import type { ReactElement } from 'react'
 import type { Service } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'

@@ -1,4 +1,4 @@
-/** Asks before the present version, plan and values are applied once more. */
+/** Confirms reapplying the current version, plan and values. */
 import { type ReactElement, useState } from 'react'
 import type { Service } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'

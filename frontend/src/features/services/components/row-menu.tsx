@@ -1,4 +1,4 @@
-/** What can be done with a service from its row in the list; its web pages are asked for when the menu is opened. */
+/** The action menu of a service row; its web pages are fetched when the menu opens. */
 import { useQuery } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'

@@ -1,4 +1,4 @@
-/** Scale by a stepper; the plan is shown before the click that touches the cluster. */
+/** Scale with a stepper; the plan is shown before anything is applied to the cluster. */
 
 import { type ReactElement, useState } from 'react'
 import type { Scaling, Service } from '../../../api/types'

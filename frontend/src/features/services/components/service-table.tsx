@@ -1,4 +1,4 @@
-/** Services as a table on a desk and as cards in a hand; rows can be selected for actions on several. */
+/** Services as a table on desktop and cards on mobile; rows can be selected for bulk actions. */
 
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -15,7 +15,7 @@ import { serviceTexts } from '../rules/texts'
 import { LabelTags } from './label-tags'
 import { RowMenu } from './row-menu'
 
-/** Of an uninstalled service nothing is seen any more, and that is as it should be. */
+/** An uninstalled service has no health, which is expected. */
 const verdictOf = (service: ServiceSummary): VerdictName =>
   service.state === 'uninstalled' ? 'suspended' : service.health.verdict
 
@@ -36,7 +36,7 @@ function replicas(service: ServiceSummary): string {
 
 export interface Selection {
   ids: ReadonlySet<string>
-  /** Selects or leaves out these services. */
+  /** Selects or deselects these services. */
   set: (ids: string[], selected: boolean) => void
 }
 

@@ -1,4 +1,4 @@
-/** Shares a service under a domain: asks for it, shows the plan, and then changes the service. */
+/** Shares a service under a domain: prompts for it, shows the plan, then applies the change. */
 
 import { useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
@@ -84,7 +84,7 @@ function Certificate({
   )
 }
 
-/** Which Gateway leads the domain here, or an Ingress; nothing to choose where the cluster has no Gateway. */
+/** Selects the Gateway that routes the domain, or an Ingress; no choice if the cluster has no Gateway. */
 function Way({
   gateways,
   draft,

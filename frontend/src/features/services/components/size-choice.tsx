@@ -1,4 +1,4 @@
-/** Asks, before another plan, whether sizes that were set here stay or become those of the plan. */
+/** Before a plan change, asks whether to keep custom sizes or use the plan's. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { Size } from '../../../api/types'

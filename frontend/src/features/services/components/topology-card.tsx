@@ -1,4 +1,4 @@
-/** The pods of a service by component, with the node and zone each is on; each leads to its logs. */
+/** A service's pods by component, with node and zone; each links to its logs. */
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'

@@ -1,4 +1,4 @@
-/** Uninstall: the data is kept unless chosen otherwise, and then the name is typed. */
+/** Uninstall: the data is kept by default; deleting it requires typing the name. */
 
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'

@@ -1,4 +1,4 @@
-/** Whether updates of a service are installed by themselves, and what became of the last one. */
+/** Whether a service updates automatically, and the result of the last update. */
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'
@@ -120,7 +120,7 @@ function ChooseUpdates({
   )
 }
 
-/** The last version that came by a rollout, with the way back when it failed here. */
+/** The last version from a rollout, with a rollback option if it failed here. */
 function Last({
   service,
   org,

@@ -1,4 +1,4 @@
-/** What a service uses now, on its overview; and a word about a volume before it is full. */
+/** A service's current usage on its overview, with a warning before a volume is full. */
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -11,7 +11,7 @@ import { metricsQuery } from '../api/get-metrics'
 import { CurrentUsageCard } from '../metrics/components/current-usage-card'
 import { fullVolumes } from '../metrics/rules/usage'
 
-/** The panels that tell what is used now where the cluster itself does not. */
+/** The panels that supply current usage when the cluster does not report it. */
 const usageQuery = (service: Service) => ({
   ...metricsQuery(service.id, { panel: ['cpu', 'memory', 'disk'] }),
   enabled: service.state === 'present',

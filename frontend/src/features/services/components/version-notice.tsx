@@ -1,4 +1,4 @@
-/** What the publisher says of the version that a service has, when it should no longer be used. */
+/** The publisher's notice when a service's version should no longer be used. */
 import type { ReactElement } from 'react'
 import type { Service } from '../../../api/types'
 import { ButtonLink } from '../../../components/button'

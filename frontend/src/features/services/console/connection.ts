@@ -20,12 +20,12 @@ interface ControlEvent {
 export interface Listener {
   onOpen: (pod: string, container: string) => void
   onOutput: (data: Uint8Array) => void
-  /** So many seconds are left; 0 once somebody has typed again. */
+  /** Called with the seconds left; 0 once the user types again. */
   onClosing: (seconds: number, why: string) => void
   onEnd: (ended: ConsoleEnd) => void
 }
 
-/** Without a sign of life for this long the connection is lost; there is one every ten seconds. */
+/** The connection counts as lost after this long without a heartbeat; one is sent every ten seconds. */
 const silence = 35_000
 
 export class ConsoleConnection {
@@ -73,7 +73,7 @@ export class ConsoleConnection {
     if (this.isOver) return
     this.listen()
     if (typeof data !== 'string') {
-      this.listener.onOutput(new Uint8Array(data, 1)) // the first byte names the stream
+      this.listener.onOutput(new Uint8Array(data, 1)) // the first byte identifies the stream
       return
     }
     const control = JSON.parse(data) as ControlEvent

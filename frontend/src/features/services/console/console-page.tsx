@@ -1,4 +1,4 @@
-/** Consoles of a service: programs such as psql that are signed in, and a shell of any container. */
+/** A service's consoles: signed-in programs such as psql, and a shell in any container. */
 import './console.css'
 import { useLocalStorage } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
@@ -46,7 +46,7 @@ function Select(props: {
   )
 }
 
-/** What the address chooses; the first console, and the first container that runs, by default. */
+/** The selection from the URL; defaults to the first console and the first running container. */
 function useChoice(consoles: Consoles) {
   const search = useSearch({ from: '/app/o/$org/services/$id/console' })
   const navigate = useNavigate()

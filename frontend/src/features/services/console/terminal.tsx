@@ -1,4 +1,4 @@
-/** A terminal on the page, connected to a container as long as it is there. */
+/** A terminal that is connected to a container while mounted. */
 import '@xterm/xterm/css/xterm.css'
 import { FitAddon } from '@xterm/addon-fit'
 import { type ITheme, Terminal as Xterm } from '@xterm/xterm'
@@ -7,7 +7,7 @@ import { copyText } from '../../../components/copy-button'
 import { ConsoleConnection, type Listener } from './connection'
 import type { ConsoleTarget } from './rules/target'
 
-/** The colours of the present scheme: a canvas and a terminal know no CSS variables. */
+/** The colours of the current scheme: canvas and terminal cannot use CSS variables. */
 function readTheme(area: HTMLElement): ITheme {
   const probe = document.createElement('i')
   area.append(probe)
@@ -26,7 +26,7 @@ function readTheme(area: HTMLElement): ITheme {
   return theme
 }
 
-/** Keys that the page takes: Escape and then Tab leave the terminal, Ctrl Shift C copies. */
+/** Keys that the page handles: Escape then Tab leaves the terminal, Ctrl Shift C copies. */
 function pageKeys(terminal: Xterm): (event: KeyboardEvent) => boolean {
   let last = ''
   return (event) => {
@@ -39,14 +39,14 @@ function pageKeys(terminal: Xterm): (event: KeyboardEvent) => boolean {
       if (terminal.hasSelection()) void copyText(terminal.getSelection())
       return false
     }
-    return !(event.ctrlKey && event.shiftKey && event.code === 'KeyV') // the browser pastes
+    return !(event.ctrlKey && event.shiftKey && event.code === 'KeyV') // the browser handles pasting
   }
 }
 
 export interface TerminalProps {
   service: string
   place: ConsoleTarget
-  /** Output is read aloud; characters that no key has cannot be typed then. */
+  /** Screen reader mode; characters without a key of their own cannot be typed in it. */
   forReader: boolean
   listener: Omit<Listener, 'onOutput'>
   onConnection: (connection: ConsoleConnection | null) => void

@@ -32,7 +32,7 @@ import {
 import { type LogStream, useLogStream } from './use-log-stream'
 import { linkTo, useFailingFirst, useLogView } from './use-log-view'
 
-/** How lines look; the same object as long as nothing of it changes, so that lines are not drawn again. */
+/** Display options, memoized so that lines do not re-render. */
 function useLineView(
   service: string,
   search: string,
@@ -70,7 +70,7 @@ interface Reading {
   follow: (follows: boolean) => void
 }
 
-/** Where the page began to read, and whether it follows the end. */
+/** The start position of the log, and whether it follows the end. */
 function useReading(at: string | undefined, choose: (change: LogView) => void): Reading {
   const [start, setStart] = useState(startAt(at))
   const [isFollowing, setFollowing] = useState(!start.show)
@@ -89,14 +89,14 @@ function useReading(at: string | undefined, choose: (change: LogView) => void): 
   return { start, begin, isFollowing, follow }
 }
 
-/** A choice of how logs look, kept in this browser. */
+/** A log display option, stored in this browser. */
 function useSwitch(name: string, isOnAtFirst: boolean): [boolean, (isOn: boolean) => void] {
   const key = `anywhere.logs.${name}`
   const [isOn, turn] = useLocalStorage({ key, defaultValue: isOnAtFirst, getInitialValueInEffect: false })
   return [isOn, turn]
 }
 
-/** The line a search is at; going to another one leaves the end. */
+/** The current search match; moving to another one stops following. */
 function useMatches({ buffer }: LogStream, search: string, follow: (follows: boolean) => void) {
   const [at, setAt] = useState<{ buffer: LogBuffer; search: string; seq: number } | null>(null)
   const current = at?.buffer === buffer && at.search === search ? at.seq : null

@@ -1,4 +1,4 @@
-/** The logs of a service as they come: read on after every cut, without gaps or repeats. */
+/** Streams a service's logs, resuming after each disconnect without gaps or duplicates. */
 import { useCallback, useEffect, useMemo, useReducer, useRef, useState } from 'react'
 import { apiUrl, type Problem } from '../../../api/client'
 import type { LogContainer, ProblemDetails } from '../../../api/types'
@@ -7,27 +7,27 @@ import { LogBuffer } from './rules/buffer'
 import { type LineBatch, readData } from './rules/messages'
 
 interface News {
-  /** Whether the portal has begun to tell this log. */
+  /** Whether the server has started streaming this log. */
   isOpen: boolean
-  /** Why the cluster cannot be read just now, or why the stream has ended. */
+  /** Why the cluster cannot be read right now, or why the stream ended. */
   problem: ProblemDetails | null
-  /** Why there is no stream. */
+  /** Why the stream was rejected. */
   refusal: Problem | null
 }
 
 export interface LogStream extends News {
   buffer: LogBuffer
-  /** Null until the portal has told them. */
+  /** Null until the server has sent them. */
   containers: LogContainer[] | null
   line: LineState
-  /** Goes on reading where the page was full. */
+  /** Resumes streaming after the buffer was full. */
   readOn: () => void
 }
 
-/** More new lines than several screens hold are a flood, which is drawn at most once in so many milliseconds. */
+/** More than several screens of new lines count as a flood, which renders at most once per this many milliseconds. */
 const flood = { lines: 400, apart: 750 }
 
-/** Events are drawn together once a frame; a flood less often, as each draw replaces every line on the screen. */
+/** Batches events into one render per frame; less often in a flood, as each render replaces every visible line. */
 function useRedraw(): (newLines?: number) => void {
   const [, redraw] = useReducer((count: number) => count + 1, 0)
   const frame = useRef(0)
@@ -50,7 +50,7 @@ function useRedraw(): (newLines?: number) => void {
 
 const noNews: News = { isOpen: false, problem: null, refusal: null }
 
-/** What is known of one log; nothing of another. */
+/** The state of one log; never carried over to another. */
 function useNews(buffer: LogBuffer): [News, (change: Partial<News>) => void] {
   const [latest, setLatest] = useState({ buffer, news: noNews })
   const notify = (change: Partial<News>) =>
@@ -58,7 +58,7 @@ function useNews(buffer: LogBuffer): [News, (change: Partial<News>) => void] {
   return [latest.buffer === buffer ? latest.news : noNews, notify]
 }
 
-/** While `isFollowing` the oldest lines make room; otherwise the stream waits when the page is full. */
+/** While `isFollowing`, the oldest lines are dropped; otherwise the stream pauses when the buffer is full. */
 export function useLogStream(
   service: string,
   query: Parameters<typeof apiUrl>[1],

@@ -4,7 +4,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import type { LogContainer } from '../../../api/types'
 import type { LogView } from './rules/view'
 
-/** The filters are kept in the address, so that a link shows the same. */
+/** The filters are stored in the URL, so that a link shows the same view. */
 export function useLogView(): { view: LogView; choose: (change: LogView) => void } {
   const view = useSearch({ from: '/app/o/$org/services/$id/logs' })
   const navigate = useNavigate()
@@ -22,14 +22,14 @@ export function useLogView(): { view: LogView; choose: (change: LogView) => void
   return { view, choose }
 }
 
-/** This page, beginning at the line written at a time. */
+/** A link to this page, starting at the line with a timestamp. */
 export function linkTo(time: string): string {
   const url = new URL(window.location.href)
   url.searchParams.set('at', time)
   return url.href
 }
 
-/** Chooses the container that fails, once, unless the URL specifies what to show; gives its pod and name. */
+/** Selects the failing container once, unless the URL specifies what to show; returns its pod and name. */
 export function useFailingFirst(
   containers: LogContainer[] | null,
   view: LogView,

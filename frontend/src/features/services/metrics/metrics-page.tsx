@@ -1,4 +1,4 @@
-/** The metrics of a service: its panels on one time axis, refreshed while the page is seen. */
+/** A service's metrics: panels on one time axis, refreshed while the page is visible. */
 import './metrics.css'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router'
@@ -21,7 +21,7 @@ import { usePalette } from './palette'
 import { metricTexts } from './rules/texts'
 import { pollInterval } from './rules/view'
 
-/** The view in the address; a change of it is a step that Back undoes. */
+/** The view in the URL; each change adds a history entry. */
 function useView(): { view: TimeSpan; choose: (view: TimeSpan) => void } {
   const { range, from, to } = useSearch({ from: '/app/o/$org/services/$id/metrics' })
   const navigate = useNavigate()
@@ -34,7 +34,7 @@ function useView(): { view: TimeSpan; choose: (view: TimeSpan) => void } {
 const hasPlots = ({ state, panels }: Metrics): boolean =>
   (state === 'ready' || state === 'simulated') && panels.length > 0
 
-/** The last answer with plots: they stay when the monitoring does not answer for a while. */
+/** The last response with plots, kept while monitoring is temporarily unreachable. */
 function useLastPlots(metrics: Metrics, key: string): Metrics | null {
   const [last, setLast] = useState<{ key: string; metrics: Metrics } | null>(null)
   if (hasPlots(metrics) && (last?.metrics !== metrics || last.key !== key)) setLast({ key, metrics })
@@ -85,7 +85,7 @@ function Plots({ metrics, service, org, view, choose }: Shown & { metrics: Metri
   )
 }
 
-/** Why there are no plots, and what can be done; with the figures that are known all the same. */
+/** Why there are no plots and what to do, with the figures that are still available. */
 function NoPlots({
   metrics,
   service,

@@ -1,9 +1,9 @@
-/** The colours of the page as a canvas takes them: it knows no CSS variables. */
+/** The page's colours resolved for a canvas, which cannot use CSS variables. */
 import { useEffect, useState } from 'react'
 import type { MetricMark } from '../../../api/types'
 
 export interface Palette {
-  /** By the hue of a line; 0 is that of requests and limits. */
+  /** Indexed by line hue; 0 is for requests and limits. */
   lines: string[]
   areas: string[]
   grid: string
@@ -38,7 +38,7 @@ function readPalette(): Palette {
   return palette
 }
 
-/** The colours of the present scheme. */
+/** The colours of the current scheme. */
 export function usePalette(): Palette {
   const [palette, setPalette] = useState(readPalette)
   useEffect(() => {

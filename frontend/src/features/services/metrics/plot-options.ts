@@ -1,4 +1,4 @@
-/** How uPlot draws a panel. Everything that changes while a plot is shown is read from `drawn` at each drawing. */
+/** The uPlot options for a panel. Anything that changes while a plot is shown is read from `drawn` on each draw. */
 import uPlot from 'uplot'
 import type { MetricMark, MetricPanel } from '../../../api/types'
 import type { Palette } from './palette'
@@ -12,7 +12,7 @@ export interface PlotState {
   unit: MetricPanel['unit']
   lines: PlotLine[]
   times: number[]
-  /** The ends of the time axis, in seconds. */
+  /** The bounds of the time axis, in seconds. */
   ends: [number, number]
   scale: Scale
   marks: MetricMark[]
@@ -26,14 +26,14 @@ export interface PlotHandlers {
 
 const day = 86_400
 const axisWidth = 56
-/** Where marks stand below the time axis, in CSS pixels. */
+/** The size of the marks below the time axis, in CSS pixels. */
 const markSize = 4
 
-/** The columns that uPlot takes. */
+/** The data in uPlot's column format. */
 export const columns = ({ times, lines }: PlotState): uPlot.AlignedData =>
   [times, ...lines.map((line) => line.values)] as unknown as uPlot.AlignedData
 
-/** Values with a gap on both sides: no line goes through them, so they are points. */
+/** Isolated values with a gap on both sides; no line passes through them, so they are drawn as points. */
 function lonely(plot: uPlot, series: number): number[] {
   const values = plot.data[series] ?? []
   const has = (at: number) => values[at] !== null && values[at] !== undefined
@@ -48,7 +48,7 @@ const paths: Record<MetricPanel['kind'], uPlot.Series.PathBuilder | undefined> =
   bar: bars?.({ size: [0.7, 24] }),
 }
 
-/** More areas than these cover each other until nobody can tell their colours. */
+/** With more filled areas than this, their overlapping colours are indistinguishable. */
 const mostAreas = 2
 
 function seriesOf(line: PlotLine, at: number, drawn: () => PlotState): uPlot.Series {
@@ -67,7 +67,7 @@ function seriesOf(line: PlotLine, at: number, drawn: () => PlotState): uPlot.Ser
   }
 }
 
-/** "14:20", and for longer times the day. */
+/** "14:20", or the day for longer ranges. */
 function timeLabels(splits: number[], [from, to]: [number, number], step: number): string[] {
   return splits.map((seconds) => {
     const text = timeText(seconds, Date.now())
@@ -76,7 +76,7 @@ function timeLabels(splits: number[], [from, to]: [number, number], step: number
   })
 }
 
-/** A dotted line at each mark, and below it a rhombus for an operation or a triangle for a change of health. */
+/** A dotted line at each mark, with a diamond below for an operation or a triangle for a health change. */
 function drawMarks(plot: uPlot, { marks, ends, palette }: PlotState): void {
   const { ctx, bbox } = plot
   const pixel = window.devicePixelRatio || 1

@@ -1,4 +1,4 @@
-/** What a change sends: only what differs from what was seen; secrets left out are kept. */
+/** Builds a change request: only what differs from the baseline; omitted secrets are kept. */
 import type { DomainRequest, Json, Values } from '../../../api/types'
 import { withoutMasks } from '../../../lib/form/masks'
 import { type SecretValues, withSecrets } from '../../../lib/form/secrets'
@@ -19,18 +19,18 @@ export interface ChangeRequest {
   values?: Values
   plan?: string
   version?: string
-  /** Shares the service under a domain; null: no longer. */
+  /** Shares the service under a domain; null stops sharing. */
   domain?: DomainRequest | null
-  /** The values are a merge patch; without it they take the place of all there are. */
+  /** The values are a merge patch; otherwise they replace all values. */
   merge?: boolean
 }
 
-/** The draft a change starts from: what is asked for now, without the marks of secrets. */
+/** The initial draft of a change: the currently requested state, without secret masks. */
 export function draftOf(now: RequestedChange): ChangeDraft {
   return { values: withoutMasks(now.values), secrets: {}, plan: now.plan, version: now.version }
 }
 
-/** The merge patch (RFC 7396) from one tree to another; a value that is gone is null, never the group around it. */
+/** The merge patch (RFC 7396) between two trees; a removed value becomes null, but never its parent. */
 export function patchOf(before: Values, after: Values): Values {
   const patch: Values = {}
   for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {
@@ -50,7 +50,7 @@ function setsNull(before: Json | undefined, after: Json | undefined): boolean {
   return after === null && before !== null
 }
 
-/** What was made of `before`, made of `newer`. */
+/** Applies the edit from `before` to `after` to `newer`. */
 function repeated(before: Values, after: Values, newer: Values): Values {
   const result = { ...newer }
   for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {
@@ -85,7 +85,7 @@ export function changeRequest(seen: RequestedChange, draft: ChangeDraft): Change
   return request.values || request.plan || request.version ? request : null
 }
 
-/** The same edit of a service that others have changed meanwhile. */
+/** Rebases an edit onto a service that others have changed in the meantime. */
 export function rebaseDraft(seen: RequestedChange, draft: ChangeDraft, newer: RequestedChange): ChangeDraft {
   return {
     values: repeated(withoutMasks(seen.values), draft.values, withoutMasks(newer.values)),

@@ -1,4 +1,4 @@
-/** What the Connect page shows: endpoints in words, snippets in order, the keys that hide. */
+/** Connect page data: endpoint labels, ordered snippets, and the keys to mask. */
 import type { Connection, Endpoint } from '../../../api/types'
 import { credentialTexts, serviceTexts } from './texts'
 
@@ -6,7 +6,7 @@ export interface EndpointLine {
   key: string
   title: string
   address: string
-  /** What a browser opens; empty where there is no page. */
+  /** The URL to open; empty if there is no web page. */
   url: string
 }
 export interface Snippet {
@@ -16,13 +16,13 @@ export interface Snippet {
   text: string
 }
 
-/** The address when it is one of the web, else nothing: a link never leads to another scheme. */
+/** The address if it is a web URL, else empty: links never use another scheme. */
 export function webAddress(url: string | undefined): string {
   const scheme = url && URL.canParse(url) ? new URL(url).protocol : ''
   return url && (scheme === 'https:' || scheme === 'http:') ? url : ''
 }
 
-/** "Address, inside prod-eu" with "host:port"; the name only where there is more than one of a scope. */
+/** "Address, inside prod-eu" with "host:port"; the name is added only if a scope has several endpoints. */
 export function endpointLines(endpoints: Endpoint[], cluster: string): EndpointLine[] {
   return endpoints.map((endpoint) => {
     const alone = endpoints.filter((other) => other.scope === endpoint.scope).length === 1
@@ -45,14 +45,14 @@ export function snippets(connection: Pick<Connection, 'snippets' | 'port_forward
   return [...own, { id: 'port-forward', title: 'Port-forward', language: 'shell', text: connection.port_forward }]
 }
 
-/** Whether a snippet names an address that only answers inside the cluster. */
+/** Whether a snippet uses an address that is only reachable inside the cluster. */
 export const worksInside = ({ text }: Snippet, endpoints: Endpoint[]): boolean =>
   endpoints.some(({ scope, host }) => scope === 'inside' && text.includes(host))
 
 /** Whether a snippet reads the password from the file that the portal's snippets name. */
 export const readsPasswordFile = ({ text }: Snippet): boolean => text.includes('./password')
 
-/** The word for a credential's key: "Password", "Connection string". */
+/** The label of a credential key: "Password", "Connection string". */
 export function credentialTitle(key: string): string {
   const known = credentialTexts[key]
   if (known) return known
@@ -60,9 +60,7 @@ export function credentialTitle(key: string): string {
   return label.charAt(0).toUpperCase() + label.slice(1)
 }
 
-/**
- * User names first, secrets after: the order people type them. What only machines read (type, provider) is left out.
- */
+/** User names first, then secrets, as users type them. Machine-only keys (type, provider) are omitted. */
 export function credentialOrder(keys: string[]): string[] {
   const first = ['username', 'user', 'password', 'database', 'uri', 'jdbc-url', 'host', 'port']
   const place = (key: string) => (first.includes(key) ? first.indexOf(key) : first.length)

@@ -1,4 +1,4 @@
-/** The values a person chose: secrets that were made for them are not among them. */
+/** The values that the user set, excluding generated secrets. */
 import type { Values } from '../../../api/types'
 import { resolveRef, type Schema } from '../../../lib/form/fields'
 import { isMask } from '../../../lib/form/masks'
@@ -6,7 +6,7 @@ import { isTree } from '../../../lib/form/values'
 
 const part = (node: unknown, key: string): Schema => (isTree(node) && isTree(node[key]) ? (node[key] as Schema) : {})
 
-/** The values without the mark of any secret that the package declares as generated, and without what is empty then. */
+/** The values without the masks of secrets that the package declares as generated, and without parents left empty. */
 export function customValues(values: Values, root: Schema, node: Schema = root): Values {
   const own: Values = {}
   for (const [key, value] of Object.entries(values)) {

@@ -1,11 +1,11 @@
-/** The three facts of a service: asked for, doing, seen. */
+/** The three summary facts of a service: requested, in progress and current state. */
 
 import type { Service, VerdictName } from '../../../api/types'
 import { inLocalTime, moment } from '../../../lib/format'
 import { sharedTexts } from '../../../lib/texts'
 import { serviceTexts } from './texts'
 
-/** "broker" of "brokers", "copy of each version" of "copies of each version". */
+/** The singular: "brokers" → "broker", "copies of each version" → "copy of each version". */
 function one(title: string): string {
   return title.replace(/ies\b|s$/, (ending) => (ending === 's' ? '' : 'y'))
 }
@@ -29,7 +29,7 @@ export function desiredText(service: Pick<Service, 'desired' | 'scaling' | 'pack
   return { big: [plan, ...sizes].join(', '), small: `${service.package.title} ${version}${update}` }
 }
 
-/** Health as people read it; a silent cluster makes the last verdict a memory. */
+/** Health for display; if the cluster is unreachable, the verdict is shown as last known. */
 export function healthView(
   service: Pick<Service, 'health' | 'cluster' | 'state'>,
   now: number,
@@ -52,7 +52,7 @@ export function healthView(
   return { verdict, since: since ? sharedTexts.since(moment(since, now)) : '', text: inLocalTime(reason, now) }
 }
 
-/** Whether a container of the service has ended by itself: then its log tells most. */
+/** Whether a container of the service has crashed, in which case its log is the most useful. */
 export function hasCrashed({ health, state }: Pick<Service, 'health' | 'state'>): boolean {
   return state === 'present' && ['container.exited', 'container.out_of_memory'].includes(health.code ?? '')
 }

@@ -1,4 +1,4 @@
-/** What a node reports about itself, in a few words; and what a service asks its cluster for. */
+/** Short texts for a pod's self-reported state and a service's resource requests. */
 import type { Cost, ServiceNode } from '../../../api/types'
 import { bytes } from '../../../lib/format'
 import { serviceTexts } from './texts'
@@ -19,7 +19,7 @@ export function lagText(lag: ServiceNode['lag']): string {
   return serviceTexts.behind(`${value.toLocaleString('en-GB')} ${unit}`)
 }
 
-/** "leader · up to date", or why it does not say; empty when it was not asked. */
+/** "leader · up to date", or why it is unknown; empty if the pod was not queried. */
 export function nodeText(node: Pick<ServiceNode, 'role' | 'lag' | 'problem'> | undefined): string {
   if (!node) return ''
   return [node.role ?? '', lagText(node.lag), node.problem].filter(Boolean).join(' · ')
@@ -27,7 +27,9 @@ export function nodeText(node: Pick<ServiceNode, 'role' | 'lag' | 'problem'> | u
 
 const units: Record<Cost['unit'], string> = { cpu: 'CPU', memory: 'memory', disk: 'disk', gpu: 'GPU' }
 
-/** "Asks for 3 × 1 CPU, 3 × 4 GiB memory" or "Asks for 0.5 CPU"; empty when the package does not count. */
+/**
+ * The resource requests as a sentence, such as "3 × 1 CPU, 3 × 4 GiB memory"; empty if the package gives no figures.
+ */
 export function costSentence(costs: Cost[] | undefined): string {
   if (!costs || costs.length === 0) return ''
   const sums = [...new Set(costs.map((cost) => cost.unit))].map((unit) => {

@@ -23,12 +23,14 @@ export interface PlanSummary {
 
 const weight: Record<Change['severity'], number> = { data: 0, restart: 1, none: 2 }
 
-/** A Job cannot be changed, so packages make theirs again with any change: that is never what was asked for. */
+/**
+ * Jobs are immutable, so packages recreate them on every change; that is never the requested change, so rank them last.
+ */
 const rank = ({ object, severity }: Change): number =>
   object.kind === 'Job' && severity !== 'data' ? weight.none + 1 : weight[severity]
 const keyOf = ({ object }: Change): string => `${object.kind}/${object.namespace}/${object.name}`
 
-/** What to show before the click: refused, nothing to do, or the changes with those that hurt first. */
+/** The preview before confirming: rejected, no changes, or the changes with the most disruptive first. */
 export function summarizePlan(plan: PlanResult): PlanSummary {
   const rows = [...plan.changes]
     .sort((a, b) => rank(a) - rank(b) || keyOf(a).localeCompare(keyOf(b)))

@@ -1,4 +1,4 @@
-/** Operations as short past sentences: "Scaled", "Install failed". */
+/** Operations as short past-tense labels: "Scaled", "Install failed". */
 import type { Operation } from '../../../api/types'
 import type { IconName } from '../../../components/icon'
 import { isFinal, type NamedOperation, operationLabel } from '../../../lib/operations'
@@ -13,7 +13,7 @@ const icons: Record<string, IconName> = {
   uninstall: 'x',
 }
 
-/** The words and the icon for one line of "Recent operations". */
+/** The text and icon for one row of "Recent operations". */
 export function recentLine(operation: NamedOperation & Pick<Operation, 'state' | 'error'>): {
   text: string
   detail: string
@@ -33,7 +33,7 @@ export function recentLine(operation: NamedOperation & Pick<Operation, 'state' |
   return { text: operation.state === 'cancelled' ? `${noun} cancelled` : `${noun} superseded`, detail: '', icon }
 }
 
-/** "Nothing", or what runs: the middle fact of a service. */
+/** The operation in progress, if any: the second summary fact of a service. */
 export function currentActivity(operation: Operation | null): { big: string; small: string } {
   if (operation && !isFinal(operation.state))
     return { big: serviceTexts.inProgress(operationLabel(operation)), small: '' }

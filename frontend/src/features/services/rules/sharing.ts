@@ -1,4 +1,4 @@
-/** What a person types to share a service under a domain, as the API takes it. */
+/** Converts the form for sharing a service under a domain to an API request. */
 
 import type { DomainRequest, ServiceDomain } from '../../../api/types'
 import { serviceTexts } from './texts'
@@ -8,21 +8,21 @@ export const ownSecret = 'secret'
 
 export interface SharingDraft {
   host: string
-  /** Nothing, "secret", or an issuer as "kind/name". */
+  /** Empty, "secret", or an issuer as "kind/name". */
   certificate: string
   secret: string
-  /** The Gateway that leads the domain here, as "namespace/name"; nothing: an Ingress. */
+  /** The Gateway that routes the domain, as "namespace/name"; empty for an Ingress. */
   gateway: string
 }
 
-/** The form as the service is shared now. */
+/** The form values for the current sharing settings. */
 export function sharingDraft(domain: ServiceDomain): SharingDraft {
   const issuer = domain.issuer ? `${domain.issuer_kind}/${domain.issuer}` : ''
   const certificate = issuer || (domain.tls_secret ? ownSecret : '')
   return { host: domain.host, certificate, secret: domain.tls_secret, gateway: domain.gateway }
 }
 
-/** The domain of what was typed or pasted, which may be a whole address. */
+/** Extracts the domain from the input, which may be a full URL. */
 export const hostOf = (typed: string): string =>
   typed
     .trim()
@@ -33,7 +33,7 @@ export const hostOf = (typed: string): string =>
 const label = '[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?'
 const domainName = new RegExp(`^(?=.*[a-z])${label}(\\.${label})*$`)
 
-/** Messages by field; none when it can be asked for. */
+/** Errors by field; empty if the form is valid. */
 export function sharingErrors(draft: SharingDraft): { host?: string[]; secret?: string[] } {
   const host = hostOf(draft.host)
   return {

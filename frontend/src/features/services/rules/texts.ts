@@ -1,4 +1,4 @@
-/** The sentences of the service pages. */
+/** UI strings for the service pages. */
 import { count, formatList, pluralize } from '../../../lib/format'
 
 export const serviceTexts = {
@@ -78,7 +78,7 @@ export const changeTexts = {
   replace: 'Replaced',
 }
 
-/** What the usual keys of credentials are called. */
+/** Labels for common credential keys. */
 export const credentialTexts: Record<string, string> = {
   username: 'User',
   password: 'Password',
@@ -91,7 +91,7 @@ export const credentialTexts: Record<string, string> = {
   'jdbc-url': 'JDBC URL',
 }
 
-/** What an operation that has succeeded is called, by its kind. */
+/** Labels for succeeded operations, by kind. */
 export const pastTexts: Record<string, string> = {
   install: 'Installed',
   change: 'Changed',

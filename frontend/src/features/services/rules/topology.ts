@@ -20,7 +20,7 @@ export interface Group {
   pods: PodTile[]
 }
 
-/** Kubernetes waits in reasons such as ImagePullBackOff; those are failures, ContainerCreating is not. */
+/** Waiting reasons such as ImagePullBackOff are failures; ContainerCreating is not. */
 const troubles = /BackOff|ErrImage|Error|OOMKilled|Unschedulable|CreateContainerConfigError|InvalidImageName|Evicted/
 
 const hasEnded = (pod: Pod): boolean => pod.phase === 'Succeeded'
@@ -53,7 +53,7 @@ function tile(pod: Pod): PodTile {
   }
 }
 
-/** One group a workload; pods in the order of zone, then name. */
+/** One group per workload; pods sorted by zone, then name. */
 export function groups(objects: Pick<ServiceObjects, 'workloads'>): Group[] {
   return objects.workloads.map((workload) => ({
     key: `${workload.kind}/${workload.name}`,
@@ -70,7 +70,7 @@ export function groups(objects: Pick<ServiceObjects, 'workloads'>): Group[] {
   }))
 }
 
-/** "6 pods in 3 zones": only what is seen and has not ended, no promise about failing zones. */
+/** "6 pods in 3 zones": counts only observed, non-terminated pods and implies no zone fault tolerance. */
 export function spreadText(objects: Pick<ServiceObjects, 'workloads'>): string {
   const pods = objects.workloads.flatMap((workload) => workload.pods).filter((pod) => !hasEnded(pod))
   const distinct = (values: string[]) => new Set(values.filter(Boolean)).size

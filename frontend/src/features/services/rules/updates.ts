@@ -1,4 +1,4 @@
-/** How a service gets its updates, in words. */
+/** Texts for a service's update policy. */
 import type { Updates, UpdateWindow, VerdictName } from '../../../api/types'
 import { localTimeZone } from '../../../lib/time-zones'
 import { serviceTexts } from './texts'
@@ -14,7 +14,7 @@ export const days = [
 ] as const
 export type Weekday = (typeof days)[number][0]
 
-/** What the form begins with: the nights of the weekend, where this browser is. */
+/** The form's default: weekend nights in the browser's time zone. */
 export const defaultWindow = (): UpdateWindow => ({
   days: ['sat', 'sun'],
   from: '02:00',
@@ -33,7 +33,7 @@ export function choiceText(updates: Updates): string {
   return `Versions that their publisher rolls out are installed automatically${when}.`
 }
 
-/** What became of the last version that a rollout offered. */
+/** The result of the last version that a rollout offered. */
 export function lastUpdateText(last: NonNullable<Updates['last']>): { verdict: VerdictName; text: string } {
   const version = `Version ${last.version}`
   const by = last.automatic ? ' automatically' : ''

@@ -18,7 +18,7 @@ import type { AxisBounds } from './rules/lanes'
 import { timelineTexts } from './rules/texts'
 import { kinds, type TimelineView, timeText, withSpan } from './rules/view'
 
-/** What is not there, and since when: gaps that a reader would else take for peace. */
+/** What data is missing and since when, so that gaps are not mistaken for quiet periods. */
 function Limits({ timeline, logs }: { timeline: Timeline; logs: string }): ReactElement {
   const { cut, kept_days: kept } = timeline
   const days = (count: number | null | undefined) => (count ? `${count} days` : 'without limit')

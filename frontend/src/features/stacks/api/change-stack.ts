@@ -1,4 +1,4 @@
-/** Changes the services of a stack as one: to another plan, or to other numbers of nodes by member. */
+/** Changes a stack's services together: another plan, or other replica counts per member. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Operation } from '../../../api/types'

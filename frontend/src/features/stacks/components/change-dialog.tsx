@@ -1,4 +1,4 @@
-/** Change a stack: another plan for all its services, or more or fewer nodes of some. */
+/** Change a stack: another plan for all its services, or more or fewer pods for some. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Stack } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** Uninstall of a stack: the data is kept unless chosen otherwise, and then the name is typed. */
+/** Uninstall a stack: the data is kept by default; deleting it requires typing the name. */
 
 import { type ReactElement, useState } from 'react'
 import type { Stack } from '../../../api/types'

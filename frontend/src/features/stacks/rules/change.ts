@@ -1,4 +1,4 @@
-/** What a change of a stack sends: only what differs from now. */
+/** Builds a stack's change request: only what differs from the current state. */
 import type { Scaling, Stack } from '../../../api/types'
 
 export interface StackChange {
@@ -7,7 +7,7 @@ export interface StackChange {
   replicas?: Record<string, number>
 }
 
-/** The part of each service that is scaled with its stack: the main one of those that can be. */
+/** The component of each service that scales with its stack: the main scalable one. */
 export function scalable(stack: Stack): { member: string; title: string; part: Scaling }[] {
   return stack.members.flatMap((each) => {
     const part = each.state === 'uninstalled' ? undefined : each.scaling?.[0]

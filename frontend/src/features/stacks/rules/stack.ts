@@ -13,7 +13,7 @@ export function desiredText(stack: Pick<Stack, 'plan' | 'members'>): string {
   return stackTexts.desired(`${stack.plan.charAt(0).toUpperCase()}${stack.plan.slice(1)}`, left)
 }
 
-/** The worst of the services that are there, and how many are well. */
+/** The worst verdict among the installed services, and how many are healthy. */
 export function healthView(stack: Pick<Stack, 'state' | 'members' | 'health' | 'operation'>): {
   verdict: VerdictName
   text: string
@@ -23,7 +23,7 @@ export function healthView(stack: Pick<Stack, 'state' | 'members' | 'health' | '
   if (present.length === 0) return { verdict: 'unknown', text: sharedTexts.nothingRunsYet }
   const healthy = present.filter((each) => each.verdict === 'healthy').length
   if (healthy === present.length) return { verdict: 'healthy', text: sharedTexts.allHealthy(healthy) }
-  // A service whose turn has not come is not seen yet; nothing is wrong with it.
+  // A service that is still waiting for its turn has no health yet; that is not an error.
   if (stack.health.verdict === 'unknown' && isActive(stack.operation))
     return { verdict: 'progressing', text: sharedTexts.someHealthy(healthy, present.length) }
   return {
@@ -32,12 +32,12 @@ export function healthView(stack: Pick<Stack, 'state' | 'members' | 'health' | '
   }
 }
 
-/** What stands in the place of the health of a service that is not there. */
+/** The label shown instead of health for a service that is not installed. */
 export function absenceLabel(member: Pick<StackMember, 'state'>): string {
   return member.state === 'planned' ? stackTexts.planned : stackTexts.memberUninstalled
 }
 
-/** The names of services as the members that use them know them. */
+/** The names of the services that a member is bound to. */
 export function boundTo(
   stack: Pick<Stack, 'members'>,
   member: StackMember,

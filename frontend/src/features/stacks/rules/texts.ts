@@ -1,4 +1,4 @@
-/** The sentences of the stack page. */
+/** UI strings for the stack page. */
 import { count, formatList, pluralize } from '../../../lib/format'
 
 export const stackTexts = {

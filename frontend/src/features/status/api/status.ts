@@ -1,4 +1,4 @@
-/** The state of the portal itself. The event stream carries none of it, so it is asked for again while it is seen. */
+/** The portal's own status. It is not in the event stream, so it is polled while visible. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { PortalStatus } from '../../../api/types'

@@ -1,4 +1,4 @@
-/** The sentences of the status page. */
+/** UI strings for the status page. */
 
 export const statusTexts = {
   fine: 'The portal is healthy.',

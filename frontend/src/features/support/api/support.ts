@@ -1,4 +1,4 @@
-/** Support requests, for who asks and for who answers. */
+/** Support requests, for both the requester and the provider. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { LogPage, Page, ShownService, SupportRequest } from '../../../api/types'
@@ -17,7 +17,7 @@ export const providerSupportQuery = (provider: string) =>
       (await api.get<Page<SupportRequest>>(`providers/${provider}/support/`, { signal })).results,
   })
 
-/** Each call is recorded, so it is made when somebody asks for it and never by itself. */
+/** Each call is audited, so it is made only on demand, never automatically. */
 const onDemand = { enabled: false, staleTime: Infinity, retry: false } as const
 
 export const shownServiceQuery = (provider: string, id: string) =>
@@ -52,7 +52,7 @@ export function useSupport(service: string) {
   }
 }
 
-/** Writes to the other side; `address` is that of the request. */
+/** Sends a message to the other party; `address` is the request's URL. */
 export function useMessage(address: string, queryKey: readonly string[]) {
   const queryClient = useQueryClient()
   return useMutation({

@@ -1,4 +1,4 @@
-/** On the page of a service: asking its provider for support, the messages, and who looked at what. */
+/** On a service's page: requesting provider support, the messages, and the access log. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { SupportRequest } from '../../../api/types'

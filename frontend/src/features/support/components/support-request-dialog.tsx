@@ -1,4 +1,4 @@
-/** Asks the provider of a package for support; says what it will see, and for how long. */
+/** Requests support from a package's provider; states what it will see, and for how long. */
 import { type FormEvent, type ReactElement, useId } from 'react'
 import { asProblem } from '../../../api/client'
 import { Button } from '../../../components/button'

@@ -1,4 +1,4 @@
-/** The month that is shown, and its table to download. */
+/** The month picker and the download of its table. */
 import type { ReactElement } from 'react'
 import { apiUrl } from '../../../api/client'
 import { monthName } from '../rules/usage'

@@ -1,4 +1,4 @@
-/** Sets what a plan costs, from now on or later. */
+/** Sets a plan's price, effective now or later. */
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useId } from 'react'
 import { asProblem } from '../../../api/client'

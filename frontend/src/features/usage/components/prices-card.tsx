@@ -1,4 +1,4 @@
-/** The prices of one of the provider's packages: those to come, those that hold, and earlier ones. */
+/** The prices of a provider's package: upcoming, current and past. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'

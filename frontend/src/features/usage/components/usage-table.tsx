@@ -1,4 +1,4 @@
-/** Lines of usage with their sum; the first columns say whose they are. */
+/** Usage rows with their total; the first columns identify the owner. */
 import type { ReactElement, ReactNode } from 'react'
 import type { MonthUsage } from '../../../api/types'
 import { amount, costs } from '../rules/usage'

@@ -1,7 +1,7 @@
-/** What is sent for the fields of the dialog. */
+/** Builds the request body from the dialog's fields. */
 import type { PriceDraft } from '../../../api/types'
 
-/** A decimal comma is a point; what is empty costs nothing. */
+/** Accepts a decimal comma; an empty field costs nothing. */
 export function draftOf(data: FormData): PriceDraft {
   const text = (name: string) => String(data.get(name) ?? '').trim()
   const amount = (name: string) => text(name).replace(/^(\d*),(\d+)$/, '$1.$2') || '0'

@@ -1,4 +1,4 @@
-/** The sentences of the usage page. */
+/** UI strings for the usage page. */
 
 export const usageTexts = {
   empty: (month: string) => `No usage in ${month}`,

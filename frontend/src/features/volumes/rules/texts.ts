@@ -1,4 +1,4 @@
-/** The sentences of the page of kept volumes. */
+/** UI strings for the kept volumes page. */
 
 export const volumeTexts = {
   empty: 'No volumes are kept',

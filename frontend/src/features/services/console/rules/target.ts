@@ -1,4 +1,4 @@
-/** Which console is open, and where: part of the address. */
+/** The open console and its container; part of the URL. */
 export interface ConsoleTarget {
   console?: string
   pod?: string

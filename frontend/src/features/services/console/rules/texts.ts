@@ -1,4 +1,4 @@
-/** Why a console ended, in words. */
+/** Messages for why a console ended. */
 import type { ProblemDetails } from '../../../../api/types'
 
 export const consoleTexts = {
@@ -24,7 +24,7 @@ const reasons: Record<string, [title: string, detail: string]> = {
   cut: [consoleTexts.lost, 'The console’s process has ended.'],
 }
 
-/** Title and detail of what is shown in place of a silent terminal. */
+/** The title and detail shown in place of a disconnected terminal. */
 export function endTexts({ why, exitCode, problem }: ConsoleEnd): [title: string, detail: string] {
   if (problem) return [problem.title, problem.detail]
   if (why !== 'exited') return reasons[why] ?? [consoleTexts.lost, 'The console’s process has ended.']

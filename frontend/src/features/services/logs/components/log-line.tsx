@@ -1,4 +1,4 @@
-/** One line of a log. What was written is always text, never markup. */
+/** One log line. Its content is always rendered as text, never as markup. */
 import { memo, type ReactElement } from 'react'
 import { fullTime } from '../../../../lib/format'
 import type { LogRow } from '../rules/buffer'
@@ -7,11 +7,11 @@ import { splitByMatch } from '../rules/search'
 const colours = ['stream', 'database', 'cache', 'compute', 'ml', 'observe']
 
 export interface LineView {
-  /** The text to mark. */
+  /** The text to highlight. */
   search: string
   timeOf: ((time: string) => string) | null
   nameOf: ((row: LogRow) => string) | null
-  /** Characters of the longest name. */
+  /** The length of the longest name, in characters. */
   nameLength: number
   linkOf: (time: string) => string
   onLink: (time: string) => void

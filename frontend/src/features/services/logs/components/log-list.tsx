@@ -1,4 +1,4 @@
-/** The lines, of which only those in view are drawn. It follows the end while the reader is there. */
+/** A virtualized list of log lines. It auto-scrolls while the user is at the bottom. */
 import { useVirtualizer, type Virtualizer } from '@tanstack/react-virtual'
 import { type ReactElement, type UIEvent, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { indexAt, type LogBuffer, type LogRow, maxLines } from '../rules/buffer'
@@ -6,18 +6,18 @@ import { type LineView, LogLineRow } from './log-line'
 
 type Lines = Virtualizer<HTMLDivElement, HTMLDivElement, number>
 
-/** So near to the end, in pixels, the reader is at the end. */
+/** Within this many pixels of the bottom counts as at the bottom. */
 const nearEnd = 24
-/** What a line that is not wrapped takes, as logs.css has it. */
+/** The height of an unwrapped line, as set in logs.css. */
 const lineHeight = (): number => 1.25 * parseFloat(getComputedStyle(document.documentElement).fontSize) || 20
 
-/** Forgets the heights of lines that are gone. */
+/** Drops the cached heights of removed lines. */
 function forgetHeights(lines: Lines, first: number): void {
   if (lines.itemSizeCache.size < 2 * maxLines) return
   for (const seq of lines.itemSizeCache.keys()) if (seq < first) lines.itemSizeCache.delete(seq)
 }
 
-/** Measures all lines again when they are drawn in another way; the first one in view stays there. */
+/** Remeasures all lines when their layout changes, keeping the first visible line in place. */
 function useNewHeights(lines: Lines, way: string, isFollowing: boolean): void {
   const drawn = useRef(way)
   useLayoutEffect(() => {
@@ -30,10 +30,10 @@ function useNewHeights(lines: Lines, way: string, isFollowing: boolean): void {
   }, [lines, way, isFollowing])
 }
 
-/** A scroll so many milliseconds after the reader did something, or after such a scroll, is his own. */
+/** A scroll within this many milliseconds of user input, or of another user scroll, counts as user-initiated. */
 const handWithin = 1500
 
-/** Where the reader is: he leaves the end by scrolling up and is back when he reaches it again. */
+/** Tracks the scroll position: scrolling up stops following, and reaching the bottom resumes it. */
 function useReader(
   lines: Lines,
   { buffer, isFollowing, onFollow, onReadOn }: Pick<Props, 'buffer' | 'isFollowing' | 'onFollow' | 'onReadOn'>,
@@ -49,7 +49,7 @@ function useReader(
     const moved = box.scrollTop - top.current
     const left = box.scrollHeight - box.scrollTop - box.clientHeight
     top.current = box.scrollTop
-    // New lines, and old ones that go, move the list too.
+    // Adding and dropping lines also scrolls the list.
     if (event.timeStamp - touched.current > handWithin) return
     touched.current = event.timeStamp
     if (isFollowing && moved < 0 && left > nearEnd) onFollow(false)
@@ -61,20 +61,20 @@ function useReader(
 
 interface Props {
   buffer: LogBuffer
-  /** The buffer's rows as the page was last drawn. Scrolling draws the list too, which must not take newer ones. */
+  /** The buffer's rows at the page's last render. Scrolling also re-renders the list, which must not use newer rows. */
   rows: readonly LogRow[]
   isFollowing: boolean
   onFollow: (follows: boolean) => void
   onReadOn: () => void
   lineView: LineView
   wraps: boolean
-  /** The match the reader is at. */
+  /** The current search match. */
   current: number | null
-  /** The time of the line to bring into view when it is there. */
+  /** The timestamp of the line to scroll into view once it is loaded. */
   show: string | undefined
-  /** The time of the line the address links to. */
+  /** The timestamp of the line that the URL links to. */
   linked: string | undefined
-  /** Told the time of the first line in view when it is asked. */
+  /** Provides the timestamp of the first visible line on demand. */
   place: { current: () => string }
 }
 

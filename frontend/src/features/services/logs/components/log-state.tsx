@@ -1,4 +1,4 @@
-/** What stands where lines will be, and what is wrong with those that are there. */
+/** Empty states of the log, and notes about problems with the lines shown. */
 import { type ReactElement, useEffect, useState } from 'react'
 import type { LogContainer } from '../../../../api/types'
 import { Button } from '../../../../components/button'
@@ -8,7 +8,7 @@ import { Empty, Loading, Skeleton } from '../../../../components/states'
 import { emptyTexts, logTexts, shortPod } from '../rules/texts'
 import type { LogStream } from '../use-log-stream'
 
-/** Lines that are there come within this time after the containers are known. */
+/** Existing lines arrive within this time after the containers are known. */
 const firstLinesWithin = 1000
 
 /** Why there are no lines. */
@@ -63,7 +63,7 @@ export function NoLines({
   return <Empty title={title}>{text}</Empty>
 }
 
-/** What keeps part of the log from being read while lines are shown. */
+/** Errors that affect part of the log while other lines are shown. */
 export function LogNotes({
   stream,
   containers,

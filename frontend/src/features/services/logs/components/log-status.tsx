@@ -1,4 +1,4 @@
-/** Whether a log is live, how much of it is here, and the way back to its end. */
+/** Whether a log is live, how much is loaded, and the jump to the newest line. */
 import { type ReactElement, useState } from 'react'
 import type { LogContainer } from '../../../../api/types'
 import { Button } from '../../../../components/button'
@@ -67,7 +67,7 @@ export function LogStatus({
   )
 }
 
-/** Counts what was written since the reader left the end; a page that did not begin there has nothing to count. */
+/** Counts new lines since the user scrolled away from the end; no count if the view did not start there. */
 export function JumpToNewest({
   buffer,
   counts,

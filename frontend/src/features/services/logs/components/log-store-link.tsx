@@ -1,4 +1,4 @@
-/** The way to older logs, where the cluster has a log store. */
+/** The link to older logs, if the cluster has a log store. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { LogContainer, Service } from '../../../../api/types'

@@ -1,4 +1,4 @@
-/** Search, filters and what else can be done with a log. */
+/** Search, filters and other log actions. */
 import type { ReactElement } from 'react'
 import type { LogContainer } from '../../../../api/types'
 import { CopyButton } from '../../../../components/copy-button'
@@ -23,7 +23,7 @@ const ages = {
 
 export type SetLogView = (change: LogView) => void
 
-/** The search with the number of lines that match, and the way from one to the next. */
+/** The search with its match count and previous/next navigation. */
 export function LogSearch({
   view,
   choose,
@@ -134,7 +134,7 @@ export function LogFilters({
   )
 }
 
-/** From when on lines are shown: an age, or a moment to begin at. */
+/** The start of the log: a relative age or an absolute time. */
 export function LogTime({
   view,
   choose,
@@ -186,7 +186,7 @@ export function LogTime({
   )
 }
 
-/** A time as `datetime-local` takes it: in the zone of the reader. */
+/** A time in `datetime-local` format, in the user's time zone. */
 function localInput(time: string): string {
   const date = new Date(time)
   return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19)
@@ -198,7 +198,7 @@ export interface Switch {
   turn: (isOn: boolean) => void
 }
 
-/** Pause, how the lines look, copy, link, download. */
+/** Pause, display options, copy, link, download. */
 export function LogActions({
   isFollowing,
   onFollow,

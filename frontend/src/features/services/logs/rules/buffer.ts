@@ -1,18 +1,18 @@
-/** The lines a page holds: numbered without gaps, limited, with those that match the search. */
+/** The log buffer: consecutively numbered lines, bounded, with their search matches. */
 
 import type { LogLine } from '../../../../api/types'
 import type { LineBatch } from './messages'
 import { matcher } from './search'
 import { logTexts } from './texts'
 
-/** A page that follows the log keeps this many lines and characters; one that is being read, twice as many. */
+/** The line and character limits while following the log; twice as many while scrolled back. */
 export const maxLines = 20_000
 export const maxCharacters = 20_000_000
 
 export interface LogSource {
   pod: string
   container: string
-  /** Counts the sources of a page, so that each has a colour. */
+  /** The source's index on the page, which determines its colour. */
   number: number
 }
 
@@ -25,14 +25,14 @@ export interface LogRow {
   text: string
 }
 
-/** The place of the first row that is not older than a time; -1 when there is none yet. */
+/** The index of the first row at or after a time; -1 if there is none yet. */
 export function indexAt(rows: readonly LogRow[], time: string): number {
   return rows.findIndex((row) => row.time >= time && row.source !== null)
 }
 
 export class LogBuffer {
   readonly rows: LogRow[] = []
-  /** The numbers of the rows that match, in their order. */
+  /** The numbers of the matching rows, in order. */
   readonly matches: number[] = []
   /** Whether older lines were dropped to stay within the limits. */
   hasDropped = false
@@ -41,7 +41,7 @@ export class LogBuffer {
   private isMatch = matcher('')
   private readonly sources = new Map<string, Map<string, LogSource>>()
 
-  /** `address` is where the lines come from. */
+  /** `address` is the URL that the lines come from. */
   constructor(
     readonly address = '',
     private readonly limits = { lines: maxLines, characters: maxCharacters },
@@ -58,7 +58,7 @@ export class LogBuffer {
     return count
   }
 
-  /** Whether a page that is being read has no room for more lines. */
+  /** Whether the buffer is full while scrolled back. */
   get isFull(): boolean {
     return this.rows.length >= 2 * this.limits.lines || this.characters >= 2 * this.limits.characters
   }
@@ -87,14 +87,14 @@ export class LogBuffer {
     this.matches.splice(0, gone < 0 ? this.matches.length : gone)
   }
 
-  /** Looks for another text in all rows. */
+  /** Searches all rows for a new text. */
   search(text: string): void {
     this.isMatch = matcher(text)
     this.matches.length = 0
     for (const row of this.rows) if (row.source && this.isMatch(row.text)) this.matches.push(row.seq)
   }
 
-  /** The place of a row by its number; -1 when it is gone. */
+  /** The index of a row by its number; -1 if it was dropped. */
   indexOf(seq: number): number {
     const index = seq - (this.rows[0]?.seq ?? this.next)
     return index >= 0 && index < this.rows.length ? index : -1
@@ -122,7 +122,7 @@ export class LogBuffer {
   }
 }
 
-/** The lines as a text: time, pod and container, what was written. */
+/** The lines as plain text: time, pod and container, message. */
 export function asText(rows: readonly LogRow[]): string {
   return rows
     .map(({ time, source, text }) => (source ? `${time} ${source.pod}/${source.container} ${text}\n` : `[${text}]\n`))

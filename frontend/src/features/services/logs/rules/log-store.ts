@@ -1,11 +1,11 @@
-/** The address of what is looked at in the cluster's log store. */
+/** The location to link to in the cluster's log store. */
 
 export interface LogLocation {
   namespace: string
   service: string
   pod: string
   container: string
-  /** The moment that is looked at; the link shows half an hour around it, else the last hour. */
+  /** The time of interest; the link shows half an hour around it, else the last hour. */
   at?: string
 }
 

@@ -3,7 +3,7 @@ import type { LogLine, LogMessage } from '../../../../api/types'
 
 export const levels = ['error', 'warning', 'info', 'debug'] as const satisfies LogLine['level'][]
 
-/** Lines in order of time; `skipped` and `gaps` tell which are missing before them. */
+/** Lines in time order; `skipped` and `gaps` indicate lines missing before them. */
 export type LineBatch = Required<Pick<LogMessage, 'lines' | 'skipped' | 'gaps'>>
 
 /** The data of an event; null when it is not JSON. */

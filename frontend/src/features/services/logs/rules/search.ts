@@ -1,6 +1,6 @@
-/** Looking for a text in lines, whatever its case. */
+/** Case-insensitive search in lines. */
 
-/** More marks than these in one line are not drawn. */
+/** The maximum number of highlights per line. */
 const maxMarks = 200
 
 const pattern = (text: string): RegExp => new RegExp(text.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&'), 'giu')
@@ -20,7 +20,7 @@ export interface Segment {
   isMatch: boolean
 }
 
-/** A line cut at the places where the text is. */
+/** A line split at its matches. */
 export function splitByMatch(line: string, text: string): Segment[] {
   if (text === '') return [{ text: line, isMatch: false }]
   const found: Segment[] = []
@@ -35,7 +35,7 @@ export function splitByMatch(line: string, text: string): Segment[] {
   return found
 }
 
-/** The match to go to from the current one, round the ends; the newest at first. Undefined without any. */
+/** The next match from the current one, wrapping around; initially the newest. Undefined if there are none. */
 export function nextMatch(matches: readonly number[], current: number | null, step: 1 | -1): number | undefined {
   if (current === null) return matches.at(-1)
   const after = matches.findIndex((seq) => seq > current)

@@ -1,4 +1,4 @@
-/** Names and texts of a log for people. */
+/** Display names and UI strings for logs. */
 
 import type { LogContainer } from '../../../../api/types'
 import { clock, moment, pluralize } from '../../../../lib/format'
@@ -23,7 +23,7 @@ export const logTexts = {
   matches: (matches: number) => pluralize(matches, 'match', 'matches'),
 }
 
-/** "orders-broker-1" of the service orders is "broker-1"; a name that would be a number alone stays. */
+/** "orders-broker-1" of the service orders is "broker-1"; a name that would be only a number is unchanged. */
 export function shortPod(pod: string, service: string): string {
   const rest = pod.startsWith(`${service}-`) ? pod.slice(service.length + 1) : pod
   return /^\d/.test(rest) ? pod : rest
@@ -31,7 +31,7 @@ export function shortPod(pod: string, service: string): string {
 
 const longestName = 20
 
-/** Without its middle where it is long: pods of one Job differ at the end. */
+/** Truncates long names in the middle, since pods of one Job differ at the end. */
 function shortened(name: string): string {
   return name.length > longestName ? `${name.slice(0, longestName - 7)}…${name.slice(-6)}` : name
 }
@@ -46,7 +46,7 @@ export function sourceName(
   return hasContainers ? `${pod}/${source.container}` : pod
 }
 
-/** "14:02:09.123" today, with the day before. */
+/** "14:02:09.123" today; prefixed with the date on other days. */
 export function lineTime(time: string, now: number): string {
   if (time === '') return ''
   const thousandths = /\.(\d{3})/.exec(time)?.[1] ?? '000'
@@ -54,7 +54,7 @@ export function lineTime(time: string, now: number): string {
   return new Date(time).toDateString() === new Date(now).toDateString() ? exact : `${moment(time, now)} ${exact}`
 }
 
-/** Why there is nothing to read yet, in the order of what helps most. */
+/** Reasons why there are no lines yet, most helpful first. */
 export function emptyTexts(containers: readonly LogContainer[]): { title: string; text: string } {
   const [first] = containers
   if (!first)

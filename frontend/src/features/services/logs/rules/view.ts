@@ -1,10 +1,10 @@
-/** What a page of logs shows, as its address has it, and what the portal is asked for. */
+/** The log page's URL state and its API query. */
 
 import type { LogContainer } from '../../../../api/types'
 import { valuesOf } from '../../../../lib/service-filters'
 
 export interface LogView {
-  /** Names joined by commas. */
+  /** Comma-separated names. */
   pod?: string
   container?: string
   level?: string
@@ -16,7 +16,7 @@ export interface LogView {
   q?: string
   /** Only lines with that text. */
   only?: true
-  /** The time of a line that somebody links to. */
+  /** The timestamp of a linked line. */
   at?: string
 }
 
@@ -25,7 +25,7 @@ const age = /^\d{1,6}[smhd]$/
 
 const isTime = (text: string): boolean => /^\d{4}-\d\d-\d\dT\d\d:\d\d/.test(text) && !Number.isNaN(Date.parse(text))
 
-/** The view an address holds; what is not known is left out. */
+/** Parses the view from the URL, ignoring unknown values. */
 export function readLogView(search: Record<string, unknown>): LogView {
   const view: LogView = {}
   for (const key of texts) {
@@ -39,26 +39,26 @@ export function readLogView(search: Record<string, unknown>): LogView {
   return view
 }
 
-/** How many lines there are at first, unless a time is chosen. */
+/** The initial number of lines, unless a time is selected. */
 export const initialLines = 2000
 export const maxInitialLines = 10_000
-/** A linked line is shown with what was written in so many milliseconds before it. */
+/** The context shown before a linked line, in milliseconds. */
 const before = 60_000
 
-/** Where a page begins to read. */
+/** The start position of the log. */
 export interface Start {
-  /** A moment, in place of the newest lines. */
+  /** A time to start at, instead of the newest lines. */
   at?: string
-  /** How many of the newest lines. */
+  /** The number of newest lines. */
   lines: number
-  /** The time of the line to bring into view; without it the end is followed. */
+  /** The timestamp of the line to scroll into view; without it the end is followed. */
   show?: string
 }
 
-/** The start at a moment, or at the newest lines. */
+/** The start position for a time, or for the newest lines. */
 export const startAt = (at: string | undefined): Start => ({ at, lines: initialLines, show: at })
 
-/** What the portal is asked for. */
+/** The API query parameters. */
 export function logQuery(
   view: LogView,
   start: Start,
@@ -75,7 +75,7 @@ export function logQuery(
   }
 }
 
-/** Whether any line is left out by the level or the search. */
+/** Whether the level or the search filters out any lines. */
 export const isFiltered = (view: LogView): boolean => Boolean(view.level ?? (view.only && view.q))
 
 /** The containers whose lines are shown. */

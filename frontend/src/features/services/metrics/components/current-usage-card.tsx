@@ -1,4 +1,4 @@
-/** What a service uses now: it is known without any monitoring. */
+/** A service's current usage; available without monitoring. */
 import type { ReactElement, ReactNode } from 'react'
 import type { MetricsNow } from '../../../../api/types'
 import { Meter } from '../../../../components/meter'

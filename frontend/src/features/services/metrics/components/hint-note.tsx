@@ -1,4 +1,4 @@
-/** Why the panels of the package are empty, with the way to the value that fills them. */
+/** Why the package's panels are empty, with a link to the value that enables them. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Metrics } from '../../../../api/types'

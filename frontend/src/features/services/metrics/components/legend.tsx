@@ -1,4 +1,4 @@
-/** The lines of a plot by name, with their values at the cursor, else the newest. */
+/** A plot's legend, with the values at the cursor, else the newest. */
 import type { ReactElement } from 'react'
 import type { MetricPanel } from '../../../../api/types'
 import { MiddleEllipsis } from '../../../../components/middle-ellipsis'

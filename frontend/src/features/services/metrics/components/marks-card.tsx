@@ -1,4 +1,4 @@
-/** What happened in the time shown: every mark of the plots as a link. */
+/** The events in the displayed range: every plot mark as a link. */
 import { Link } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
 import type { MetricMark, VerdictName } from '../../../../api/types'

@@ -1,4 +1,4 @@
-/** The values of a panel as a table, newest first: every series, also those that the plot folds. */
+/** A panel's values as a table, newest first: all series, including those that the plot aggregates. */
 import type { ReactElement } from 'react'
 import type { MetricPanel } from '../../../../api/types'
 import { timeText } from '../rules/summary'

@@ -1,4 +1,4 @@
-/** One panel: its name, what it shows now, the plot or its table, and one sentence. */
+/** One panel: title, current value, the plot or its table, and a summary. */
 import { type ReactElement, useId, useMemo, useState } from 'react'
 import type { MetricMark, MetricPanel } from '../../../../api/types'
 import type { SharedCursor } from '../../../../lib/cursor'
@@ -11,7 +11,7 @@ import { Legend } from './legend'
 import { PanelTable } from './panel-table'
 import { Plot, type PlotActions } from './plot'
 
-/** What all panels of a page have in common. */
+/** Props shared by all panels of a page. */
 export interface SharedPanelProps {
   times: number[]
   ends: [number, number]
@@ -21,7 +21,7 @@ export interface SharedPanelProps {
   acts: PlotActions
 }
 
-/** The scale of a plot: while the same length of time is shown it only grows. */
+/** A plot's scale; it only grows while the range length stays the same. */
 function useScale(lines: PlotLine[], unit: MetricPanel['unit'], span: number): Scale {
   const [kept, setKept] = useState<{ span: number; scale: Scale } | null>(null)
   const scale = scaleOf(lines, unit, kept?.span === span ? kept.scale : undefined)
@@ -64,7 +64,7 @@ function Body({
   )
 }
 
-/** The sentence; what stands large above it is not shown again. */
+/** The summary, without repeating the headline value above it. */
 function Summary({ id, parts }: { id: string; parts: Sentence }): ReactElement {
   return (
     <p id={id}>

@@ -1,4 +1,4 @@
-/** The plot of a panel. Arrow keys move the cursor and its value is spoken; marks can be opened. */
+/** A panel's plot. Arrow keys move the cursor, whose value is announced to screen readers; marks can be opened. */
 import 'uplot/dist/uPlot.min.css'
 import { type KeyboardEvent, type ReactElement, useEffect, useLayoutEffect, useRef } from 'react'
 import uPlot from 'uplot'
@@ -8,7 +8,7 @@ import { columns, type PlotState, plotOptions } from '../plot-options'
 import { markAt, screenReaderText } from '../rules/summary'
 
 const height = 140
-/** How near the pointer has to be to a mark to open it, in pixels. */
+/** The hit radius of a mark, in pixels. */
 const reach = 8
 const leaps: Record<string, (at: number, last: number) => number> = {
   ArrowLeft: (at) => at - 1,
@@ -22,14 +22,14 @@ const leaps: Record<string, (at: number, last: number) => number> = {
 }
 
 export interface PlotActions {
-  /** A part of the time axis was marked. */
+  /** Called when a range is selected on the time axis. */
   onPart: (from: number, to: number) => void
-  /** The whole range is wanted again. */
+  /** Called when the zoom is reset. */
   onWhole: () => void
   onOpen: (mark: MetricMark) => void
 }
 
-/** The uPlot of a panel: made again when other lines are shown, else only given the new values. */
+/** A panel's uPlot instance: recreated when the lines change, otherwise only updated with new data. */
 function useUPlot(drawn: PlotState, cursor: SharedCursor, acts: PlotActions) {
   const host = useRef<HTMLDivElement>(null)
   const plot = useRef<uPlot | null>(null)

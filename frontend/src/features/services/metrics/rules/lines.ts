@@ -1,4 +1,4 @@
-/** From the series of a panel to the lines of its plot: at most four, told apart by hue and dash. */
+/** Converts a panel's series to plot lines: at most four, distinguished by hue and dash. */
 import type { MetricPanel } from '../../../../api/types'
 import { metricTexts } from './texts'
 
@@ -18,7 +18,7 @@ const limitDashes = [
   [1, 3],
 ]
 
-/** At each time the value that stands at a share of the sorted ones; a gap where all have one. */
+/** The quantile across series at each time; a gap where all series have a gap. */
 function ranked(series: Samples[], share: number): Samples {
   return (series[0] ?? []).map((_, at) => {
     const known = series.flatMap((values) => values[at] ?? []).sort((a, b) => a - b)
@@ -26,7 +26,7 @@ function ranked(series: Samples[], share: number): Samples {
   })
 }
 
-/** Requests and limits, those with the same values as one: three pods have three equal limits. */
+/** Requests and limits, deduplicated: three pods have three equal limits. */
 function limitsOf(series: MetricPanel['series']): { label: string; values: Samples }[] {
   const found = new Map<string, { label: string; values: Samples; others: number }>()
   for (const { label, values, limit } of series) {
@@ -42,7 +42,7 @@ function limitsOf(series: MetricPanel['series']): { label: string; values: Sampl
   }))
 }
 
-/** More series than four become the highest, the median and the lowest at each time. */
+/** More than four series are reduced to the maximum, median and minimum at each time. */
 export function linesOf({ series }: Pick<MetricPanel, 'series'>): PlotLine[] {
   const measured = series.filter((one) => !one.limit)
   const values = measured.map((one) => one.values)
@@ -65,6 +65,6 @@ export function linesOf({ series }: Pick<MetricPanel, 'series'>): PlotLine[] {
   ]
 }
 
-/** Whether some series are not drawn one by one. */
+/** Whether some series are aggregated. */
 export const hasGroupedSeries = ({ series }: Pick<MetricPanel, 'series'>): boolean =>
   series.filter((one) => !one.limit).length > most

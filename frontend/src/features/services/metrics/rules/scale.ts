@@ -1,4 +1,4 @@
-/** The height of a plot: zero at the bottom, a round number at the top and half of it between. */
+/** A plot's y-axis: zero at the bottom, a round number at the top, and a tick halfway. */
 import type { MetricUnit } from '../../../../api/types'
 import type { PlotLine } from './lines'
 
@@ -8,7 +8,7 @@ export interface Scale {
 }
 
 const steps = [1, 2, 4, 6, 8, 10]
-/** The top where all values are zero. */
+/** The axis maximum when all values are zero. */
 const smallest: Record<MetricUnit, number> = {
   count: 2,
   percent: 100,
@@ -18,7 +18,7 @@ const smallest: Record<MetricUnit, number> = {
   bytes: 1024 ** 2,
   bytesPerSecond: 1024,
 }
-/** A limit so many times above all values is not drawn: the values would be a line at the bottom. */
+/** A limit this many times above all values is not drawn, since it would flatten them. */
 const farAway = 4
 
 const highest = (lines: PlotLine[]): number =>
@@ -38,7 +38,7 @@ export function isOffScale(line: PlotLine, lines: PlotLine[]): boolean {
   return line.hue === 0 && top > 0 && highest([line]) > top * farAway
 }
 
-/** The scale of some lines; it grows at once with them and does not shrink below `before`. */
+/** The scale for some lines; it grows immediately and never shrinks below `before`. */
 export function scaleOf(lines: PlotLine[], unit: MetricUnit, before?: Scale): Scale {
   const drawn = lines.filter((line) => !isOffScale(line, lines))
   const top = highest(drawn)

@@ -8,15 +8,15 @@ import { formatValue } from './units'
 export interface Summary {
   /** The newest value; of several series the highest. */
   now: number
-  /** Whose it is, when others have less. */
+  /** The series it belongs to, when others are lower. */
   label: string
-  /** Its place in the times. */
+  /** Its index in the timestamps. */
   at: number
   least: number
   most: number
 }
 
-/** What the measured values of a panel come to; null when there is none. */
+/** Summarizes a panel's samples; null if there are none. */
 export function summaryOf({ series }: Pick<MetricPanel, 'series'>): Summary | null {
   const measured = series.filter((one) => !one.limit)
   const known = measured.flatMap((one) => one.values.filter((value) => value !== null))
@@ -37,25 +37,25 @@ export function summaryOf({ series }: Pick<MetricPanel, 'series'>): Summary | nu
   }
 }
 
-/** A time of the grid in words: "14:02" today, else with its day. */
+/** Formats a sample time: "14:02" today, else with the date. */
 export function timeText(seconds: number, now: number): string {
   const date = new Date(seconds * 1000)
   const time = `${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}`
   return date.toDateString() === new Date(now).toDateString() ? time : `${moment(date.toISOString(), now)} ${time}`
 }
 
-/** So many steps may pass before a value is no longer called the present one. */
+/** After this many steps, a value no longer counts as current. */
 const late = 4
 
 export interface Sentence {
   /** "Now 0.4 cores (cache-0)", or "At 14:02 …" where the newest value is older. */
   newest: string
   isNow: boolean
-  /** "Least 0.1 cores, most 0.6 cores" */
+  /** The minimum and maximum as text. */
   range: string
 }
 
-/** The newest value of a panel, the least and the most. */
+/** A panel's newest value, minimum and maximum. */
 export function sentence(
   { at, now: value, label, least, most }: Summary,
   { unit }: Pick<MetricPanel, 'unit'>,

@@ -1,4 +1,4 @@
-/** The sentences of the metrics page. */
+/** UI strings for the metrics page. */
 import { formatList } from '../../../../lib/format'
 
 export const metricTexts = {

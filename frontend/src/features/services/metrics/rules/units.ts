@@ -1,4 +1,4 @@
-/** Measured values in words, each unit in its own way. */
+/** Formats metric values by unit. */
 import type { MetricUnit } from '../../../../api/types'
 import { bytes, cores, duration } from '../../../../lib/format'
 
@@ -24,7 +24,7 @@ function seconds(value: number): string {
   return Math.abs(value) < 60 ? `${three(value)} s` : duration(value)
 }
 
-/** Never rounded up: what is nearly full does not look full, and what misses a little does not look whole. */
+/** Never rounded up, so that nearly full or nearly complete does not show as 100 %. */
 const percent = (value: number): string => `${Math.floor(value * 10 + 1e-6) / 10} %`
 
 const formats: Record<MetricUnit, (value: number) => string> = {
@@ -42,7 +42,7 @@ export function formatValue(value: number | null | undefined, unit: MetricUnit):
   return value === null || value === undefined ? '–' : formats[unit](value)
 }
 
-/** A value beside an axis, where the title gives the rest: "0.25", "512 MiB", "50 %". */
+/** An axis label, where the title supplies the rest: "0.25", "512 MiB", "50 %". */
 export function axisLabel(value: number, unit: MetricUnit): string {
   if (unit === 'cores') return String(three(value))
   if (unit === 'bytesPerSecond') return bytes(value)

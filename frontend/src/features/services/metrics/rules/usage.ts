@@ -1,4 +1,4 @@
-/** What a service uses now, of what it asked for and may have. */
+/** A service's current usage against its requests and limits. */
 
 import type { MetricsNow, Usage, VolumeUsage } from '../../../../api/types'
 import { bytes, cores } from '../../../../lib/format'
@@ -8,7 +8,7 @@ export interface UsageLine {
   title: string
   /** "0.2 of 1 core" */
   text: string
-  /** The bar; none where nothing limits it or nobody knows. */
+  /** The bar; none if there is no limit or the value is unknown. */
   part: { used: number; of: number } | null
 }
 
@@ -21,14 +21,14 @@ function line(title: string, { used, requested, limit }: Usage, format: (amount:
   return { title, text, part: of ? { used, of } : null }
 }
 
-/** From here on a volume is worth a word, before it is a problem. */
+/** The usage ratio from which a volume gets an early warning. */
 export const volumeWarningRatio = 0.8
 const mostVolumes = 4
 
 const shareOf = ({ used, capacity }: VolumeUsage): number => (used !== null && capacity ? used / capacity : 0)
 const byShare = (volumes: VolumeUsage[]) => [...volumes].sort((a, b) => shareOf(b) - shareOf(a))
 
-/** CPU, memory and the volumes whose use is known, as lines with bars: all of a few, else the fullest. */
+/** CPU, memory and volumes with known usage, as rows with bars: all volumes if few, else the fullest. */
 export function usageLines({ cpu, memory, volumes }: MetricsNow): UsageLine[] {
   const known = volumes.filter((volume) => volume.used !== null)
   const shown = known.length > mostVolumes ? byShare(known).slice(0, mostVolumes - 1) : known
@@ -41,7 +41,7 @@ export function usageLines({ cpu, memory, volumes }: MetricsNow): UsageLine[] {
   ]
 }
 
-/** "data-orders-0 is 91 % full"; null while every volume has room. Never rounded up. */
+/** "data-orders-0 is 91 % full"; null while every volume has free space. Never rounded up. */
 export function fullVolumes(volumes: VolumeUsage[]): string | null {
   const full = byShare(volumes).filter((volume) => shareOf(volume) >= volumeWarningRatio)
   const [first] = full

@@ -1,7 +1,7 @@
-/** How often the page of metrics looks for new values. */
+/** The polling interval of the metrics page. */
 import type { TimeSpan } from '../../../../lib/time-span'
 
-/** How long the page waits between two looks, in milliseconds; a part of the past does not change. */
+/** The polling interval in milliseconds; a range in the past does not change. */
 export function pollInterval(view: TimeSpan, state: string | undefined, step: number | undefined): number | false {
   if (state === 'no_data' || state === 'unreachable') return 15_000
   if (view.from) return false

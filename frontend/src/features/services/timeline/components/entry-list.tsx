@@ -1,4 +1,4 @@
-/** Everything that happened, newest first, in words: what the lanes show, for everybody. */
+/** All entries, newest first: the accessible text equivalent of the lanes. */
 
 import { Link } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'

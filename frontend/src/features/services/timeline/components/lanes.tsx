@@ -10,7 +10,7 @@ import { timelineTexts } from '../rules/texts'
 import { type EntryKind, kinds, zoomed } from '../rules/view'
 import { LogLane } from './log-lane'
 
-/** How near to an entry the pointer selects it, and from where on a movement marks a span: in pixels. */
+/** The hit radius of an entry, and the drag threshold for selecting a range, in pixels. */
 const reach = 8
 
 const verdictOf = ({ verdict, severity }: TimelineEntry) => verdict ?? severityVerdict[severity] ?? null
@@ -30,7 +30,7 @@ function Piece({ mark: { entry, left, width } }: { mark: Mark }): ReactElement {
 
 const placeOf = (at: number, [from, to]: AxisBounds) => `${((at - from) / (to - from)) * 100}%`
 
-/** The line at the pointer or the key's stop, with its time. */
+/** The line at the pointer or keyboard position, with its time. */
 function CursorLine({ cursor, ends }: { cursor: SharedCursor; ends: AxisBounds }): ReactElement | null {
   const at = useCursorAt(cursor)
   if (at === null) return null
@@ -42,7 +42,7 @@ function CursorLine({ cursor, ends }: { cursor: SharedCursor; ends: AxisBounds }
   )
 }
 
-/** Round times under the lanes. */
+/** Time ticks under the lanes. */
 function Axis({ ends: [from, to] }: { ends: AxisBounds }): ReactElement {
   const shares = [0, 0.25, 0.5, 0.75, 1]
   const isShort = to - from < shares.length * 60_000 // minutes alone would repeat
@@ -65,9 +65,9 @@ const spoken = (entries: TimelineEntry[], at: number, ends: AxisBounds): string 
 }
 
 export interface LaneActions {
-  /** A moment was selected, or none. */
+  /** Called when a moment is selected or cleared. */
   onMoment: (at: number | null) => void
-  /** A part of the axis was marked, in seconds. */
+  /** Called when a range is selected, in seconds. */
   onPart: (from: number, to: number) => void
   onWhole: () => void
 }
@@ -119,7 +119,7 @@ function useAxis(entries: TimelineEntry[], ends: AxisBounds, selected: number | 
 
 const drawn: EntryKind[] = ['health', 'operation', 'alert', 'event', 'restart']
 
-/** Drawn again only with other entries, not as the cursor moves. */
+/** Re-renders only when the entries change, not as the cursor moves. */
 const Tracks = memo(function Tracks({ entries, ends }: { entries: TimelineEntry[]; ends: AxisBounds }): ReactElement {
   return (
     <>

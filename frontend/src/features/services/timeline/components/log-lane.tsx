@@ -1,4 +1,4 @@
-/** Lines and errors of the logs by time; hatched where nobody knows how many there were. */
+/** Log line and error counts over time; hatched where the count is unknown. */
 import type { ReactElement } from 'react'
 import type { LogCounts } from '../../../../api/types'
 import type { AxisBounds } from '../rules/lanes'
@@ -16,7 +16,7 @@ export function LogLane({
   if (logs === 'failed' || logs.state === 'unreachable') return <div className="lane logged unread">Unavailable</div>
   if (logs.state === 'no_lines') return <div className="lane logged unread">No lines kept</div>
   const most = Math.max(...logs.lines.map((count) => count ?? 0), 1)
-  const seconds = (to - from) / 1000 // browsers cut off coordinates beyond 33 million, so milliseconds do not do
+  const seconds = (to - from) / 1000 // browsers clip coordinates beyond 33 million, so milliseconds cannot be used
   const bar = (counts: (number | null)[], name: string) =>
     counts.map((count, at) => {
       const tall = count ? Math.max((count / most) * height, 1.5) : 0

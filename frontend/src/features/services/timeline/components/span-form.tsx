@@ -1,4 +1,4 @@
-/** A free span of time, by two fields in the zone of the reader. */
+/** A custom time range: two fields in the user's time zone. */
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { Button } from '../../../../components/button'
 import { toLocalField } from '../../../../lib/mutes'

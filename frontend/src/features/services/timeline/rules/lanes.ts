@@ -1,8 +1,8 @@
-/** From entries to what is drawn on the lanes, and what held at a moment. */
+/** Converts entries to lane marks, and finds the state at a moment. */
 import type { TimelineEntry } from '../../../../api/types'
 import type { EntryKind } from './view'
 
-/** The ends of the time axis, in milliseconds. */
+/** The bounds of the time axis, in milliseconds. */
 export type AxisBounds = [number, number]
 
 export interface Mark {
@@ -14,7 +14,7 @@ export interface Mark {
 
 export const endOf = ({ until }: TimelineEntry, ends: AxisBounds): number => (until ? Date.parse(until) : ends[1])
 
-/** The marks of a lane, oldest first; what began before the axis begins with it. */
+/** A lane's marks, oldest first, clamped to the start of the axis. */
 export function marksOf(entries: TimelineEntry[], kind: EntryKind, ends: AxisBounds): Mark[] {
   const share = (at: number) => ((Math.min(Math.max(at, ends[0]), ends[1]) - ends[0]) / (ends[1] - ends[0])) * 100
   return entries
@@ -26,7 +26,7 @@ export function marksOf(entries: TimelineEntry[], kind: EntryKind, ends: AxisBou
     .reverse()
 }
 
-/** What went on at a moment: the health, operations that ran and alerts that were open. */
+/** The state at a moment: health, running operations and open alerts. */
 export function activeAt(entries: TimelineEntry[], at: number, ends: AxisBounds): TimelineEntry[] {
   const lasting: EntryKind[] = ['health', 'operation', 'alert']
   return entries.filter(
@@ -35,7 +35,7 @@ export function activeAt(entries: TimelineEntry[], at: number, ends: AxisBounds)
   )
 }
 
-/** The moments where something began, each once, oldest first: the stops of the keyboard. */
+/** The distinct start times, oldest first: the stops for keyboard navigation. */
 export const stopsOf = (entries: TimelineEntry[], ends: AxisBounds): number[] =>
   [...new Set(entries.map((entry) => Math.max(Date.parse(entry.at), ends[0])))].sort((a, b) => a - b)
 
@@ -54,7 +54,7 @@ export function stopAfter(stops: number[], at: number, key: string): number | un
   return goes[key]
 }
 
-/** The stop nearest to a moment, when it is as near as `within`; else the moment itself. */
+/** Snaps a moment to the nearest stop if that is within `within`; else returns it unchanged. */
 export function snapped(stops: number[], at: number, within: number): number {
   const nearest = stops.reduce(
     (best, stop) => (Math.abs(stop - at) < Math.abs(best - at) ? stop : best),

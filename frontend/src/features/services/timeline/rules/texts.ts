@@ -1,4 +1,4 @@
-/** The sentences of the timeline. */
+/** UI strings for the timeline. */
 import { formatList } from '../../../../lib/format'
 
 export const timelineTexts = {

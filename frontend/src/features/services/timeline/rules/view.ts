@@ -1,4 +1,4 @@
-/** What a timeline shows, as its address has it: a span of time, a moment in it, and the kind of the list. */
+/** The timeline's URL state: time range, selected moment and list filter. */
 import type { TimelineEntry } from '../../../../api/types'
 import { ranges, readTimeSpan, type TimeSpan } from '../../../../lib/time-span'
 
@@ -15,17 +15,17 @@ export const kinds: Record<EntryKind, string> = {
 export interface TimelineView extends TimeSpan {
   /** The selected moment. */
   at?: string
-  /** What the list is limited to. */
+  /** The entry kind that the list is filtered by. */
   kind?: EntryKind
 }
 
-/** A link that names only a moment shows so much around it, in milliseconds. */
+/** The range shown around a moment that is linked without a range, in milliseconds. */
 const around = 3_600_000
 
 export const timeText = (milliseconds: number): string =>
   new Date(Math.round(milliseconds / 1000) * 1000).toISOString().replace('.000', '')
 
-/** The view an address holds; what is not known is left out. */
+/** Parses the view from the URL, ignoring unknown values. */
 export function readTimelineView(search: Record<string, unknown>): TimelineView {
   const { at, kind } = search
   const view: TimelineView = readTimeSpan(search)
@@ -34,12 +34,12 @@ export function readTimelineView(search: Record<string, unknown>): TimelineView 
   return view
 }
 
-/** So much before the install a young service's timeline begins, in milliseconds. */
+/** How long before its install a new service's timeline starts, in milliseconds. */
 const before = 30_000
 
 /**
- * The view with the span that it shows: a day until now, less for a service that was created later, or the time around
- * a moment that stands alone.
+ * The view with its effective range: the last day, less for a newer service, or the time around a moment given without
+ * a range.
  */
 export function withSpan(view: TimelineView, created: string, now: number): TimelineView {
   const { range, from, at } = view
@@ -53,7 +53,7 @@ export function withSpan(view: TimelineView, created: string, now: number): Time
   return { ...view, range: '24h', from: timeText(middle - around), to: timeText(middle + around) }
 }
 
-/** A span around a moment with another length, in seconds: keys zoom by it. */
+/** A range of a new length around a moment, in seconds; used for keyboard zoom. */
 export function zoomed([from, to]: [number, number], middle: number, factor: number): [number, number] {
   const half = Math.min(Math.max(((to - from) * factor) / 2, 60), 45 * 86_400)
   return [middle - half, middle + half]
