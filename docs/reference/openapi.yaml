@@ -9182,7 +9182,7 @@ components:
             type: string
         outdated:
           type: boolean
-          description: The account was created by an earlier portal, with other rights;
+          description: The account was created by an earlier portal, with other permissions;
             a new credential updates them.
       required:
       - limits

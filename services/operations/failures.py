@@ -35,7 +35,7 @@ _ACTIONS_BEFORE_INSTALL = {
     "uninstall": "Remove the entry; it has no objects in the cluster.",
 }
 _GRANT = {
-    "action": "grant", "title": "Grant the rights",
+    "action": "grant", "title": "Grant the permissions",
     "detail": "Have an administrator of the cluster apply this manifest, then retry.",
 }  # fmt: skip
 _RESTART = {"action": "restart", "title": "Restart again", "detail": "Replace its pods once more."}

@@ -34,7 +34,7 @@ def wait_for(run: Run, errors: Sequence[Finding]) -> None:
     run.extend_deadline(LIMIT_SECONDS, "rights")
     run.save_checkpoint(lacking=manifest, waiting_from=run.checkpoint.get("waiting_from", run.seconds_spent()))
     run.detail(
-        STEP, f"Waiting for rights. {errors[0].detail} {errors[0].fix} It then continues automatically.", manifest
+        STEP, f"Waiting for permissions. {errors[0].detail} {errors[0].fix} It then continues automatically.", manifest
     )
     raise CheckAgain(CHECK_SECONDS)
 

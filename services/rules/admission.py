@@ -222,7 +222,7 @@ def _right(answer: DryRunResult) -> str:
     match = _NO_RIGHT.search(answer.detail)
     if match and match[1]:
         return f"{match[1]} {answer.resource.partition('.')[0]}"
-    return f"create the {answer.kind} {answer.name}, which grants rights that it does not have itself"
+    return f"create the {answer.kind} {answer.name}, which grants permissions that it does not have itself"
 
 
 _FINDINGS: Mapping[str, Callable[[Sequence[DryRunResult]], Finding]] = {

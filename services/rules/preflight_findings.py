@@ -339,7 +339,7 @@ def permissions_missing(rights: str) -> Finding:
     """Return the finding of a credential without the rights, such as "list pods", that an install needs."""
     return Finding(
         "error", "preflight.forbidden", "Permissions are missing", f"The credential may not {rights}.",
-        "Replace the credential by one that may, or ask the cluster's administrator for these rights.",
+        "Replace the credential by one that may, or ask the cluster's administrator for these permissions.",
     )  # fmt: skip
 
 

@@ -2808,7 +2808,7 @@ export interface components {
             mode: components["schemas"]["ModeEnum"];
             namespace: string | null;
             limits: string[];
-            /** @description The account was created by an earlier portal, with other rights; a new credential updates them. */
+            /** @description The account was created by an earlier portal, with other permissions; a new credential updates them. */
             outdated: boolean;
         };
         /** @description What a person may change of their account. */

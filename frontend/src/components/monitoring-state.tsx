@@ -22,7 +22,7 @@ interface Of {
 const placeOf = ({ namespace, service, port }: PrometheusEndpoint): string => `${namespace}/${service}:${port}`
 
 /** Tells read-only users whom to ask. */
-function WhoMay({ org }: { org: string }): ReactElement {
+function WhomToAsk({ org }: { org: string }): ReactElement {
   const owners = useOwnerNames(org)
   return (
     <p className="small dim">
@@ -32,10 +32,18 @@ function WhoMay({ org }: { org: string }): ReactElement {
   )
 }
 
-function Ways({ cluster, org, found }: { cluster: string; org: string; found: PrometheusEndpoint[] }): ReactElement {
+function SetupOptions({
+  cluster,
+  org,
+  found,
+}: {
+  cluster: string
+  org: string
+  found: PrometheusEndpoint[]
+}): ReactElement {
   const mayChange = useMayChange()
   const choose = useChooseEndpoint(cluster)
-  if (!mayChange) return <WhoMay org={org} />
+  if (!mayChange) return <WhomToAsk org={org} />
   return (
     <>
       <div className="row">
@@ -103,7 +111,7 @@ function Shown({ monitoring, ...of }: Of & { monitoring: Monitoring }): ReactEle
   return (
     <>
       {detail && <p className="dim">{detail}</p>}
-      {state === 'not_installed' && <Ways cluster={cluster} org={org} found={found} />}
+      {state === 'not_installed' && <SetupOptions cluster={cluster} org={org} found={found} />}
       {state === 'installing' && operation && (
         <div className="row">
           <ButtonLink small to="/o/$org/operations/$id" params={{ org, id: operation }}>

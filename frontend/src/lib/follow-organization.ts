@@ -17,7 +17,7 @@ const burst = 3
  * polling covers everything.
  */
 const slow = 60_000
-const withoutLine = 15_000
+const disconnectedPollMs = 15_000
 
 export interface Reader {
   /** Schedules a refetch of the queries that these changes made stale. */
@@ -26,11 +26,11 @@ export interface Reader {
 }
 
 /** The detail query of a service, stack or other resource, which includes its health. */
-const isThing = ({ queryKey }: Query) => queryKey.length === 2
+const isDetailQuery = ({ queryKey }: Query) => queryKey.length === 2
 /** Its subresources and the lists wait at most this long for it, since concurrent requests slow each other down. */
 const headStart = 300
 /** A request in flight for longer than this is cancelled and replaced. */
-const patience = 3_000
+const requestTimeoutMs = 3_000
 
 /**
  * Refetches each query that a change made stale. A constantly changing query delays no other. An in-flight request is
@@ -56,7 +56,7 @@ export function createReader(queryClient: QueryClient, org: string): Reader {
   const read = async () => {
     timer = undefined
     const isUnderWay = (hash: string) =>
-      cache.get(hash)?.state.fetchStatus === 'fetching' && Date.now() - (waiting.get(hash) ?? 0) < patience
+      cache.get(hash)?.state.fetchStatus === 'fetching' && Date.now() - (waiting.get(hash) ?? 0) < requestTimeoutMs
     const due = new Set([...waiting.keys()].filter((hash) => left(hash) <= 0 && !isUnderWay(hash)))
     for (const hash of due) {
       waiting.delete(hash)
@@ -65,7 +65,7 @@ export function createReader(queryClient: QueryClient, org: string): Reader {
     later()
     const isDue = (query: Query) => due.has(query.queryHash) && !isBeingRemoved(queryClient, query.queryKey)
     const again = (things: boolean) =>
-      queryClient.invalidateQueries({ predicate: (query) => isDue(query) && isThing(query) === things })
+      queryClient.invalidateQueries({ predicate: (query) => isDue(query) && isDetailQuery(query) === things })
     await Promise.race([again(true), new Promise((resolve) => setTimeout(resolve, headStart))])
     await again(false)
   }
@@ -99,7 +99,7 @@ export function useFollowOrganization(org: string): LineState {
       () => {
         if (!document.hidden) reader.take(allChanged)
       },
-      line === 'lost' ? withoutLine : slow,
+      line === 'lost' ? disconnectedPollMs : slow,
     )
     return () => clearInterval(timer)
   }, [reader, line])

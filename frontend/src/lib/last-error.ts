@@ -2,9 +2,9 @@
 import type { UseQueryResult } from '@tanstack/react-query'
 import { useState } from 'react'
 
-type Tried = Pick<UseQueryResult, 'data' | 'error' | 'errorUpdateCount'>
+type QueryOutcome = Pick<UseQueryResult, 'data' | 'error' | 'errorUpdateCount'>
 
-export function useLastError({ data, error, errorUpdateCount }: Tried): unknown {
+export function useLastError({ data, error, errorUpdateCount }: QueryOutcome): unknown {
   const [last, setLast] = useState<unknown>(null)
   if (error && error !== last) setLast(error)
   if (error || data !== undefined) return error

@@ -89,7 +89,7 @@ def is_copy(folder: str, key: str) -> bool:
     return bool(re.fullmatch(rf"{re.escape(folder)}/{STAMP}\.tar\.gz", key))
 
 
-class Upload(io.RawIOBase):
+class MultipartUpload(io.RawIOBase):
     """An upload to the object store; the object appears only when it is complete."""
 
     def __init__(self, key: str) -> None:
@@ -167,7 +167,7 @@ def store() -> None:
     """Add a backup, then delete the oldest beyond the retention count."""
     folder = SETTINGS["folder"]
     tidy(folder)
-    upload, number = Upload(f"{folder}/{datetime.now(UTC):{NAME}}"), 0
+    upload, number = MultipartUpload(f"{folder}/{datetime.now(UTC):{NAME}}"), 0
     try:
         with gzip.GzipFile("", "wb", 3, upload) as packed, tarfile.open(fileobj=packed, mode="w|") as archive:
             for file in walked(HOME):

@@ -116,7 +116,7 @@ def _print(cluster: dict[str, Any]) -> None:
     for limit in access["limits"]:
         output.out.print(f"  ! {limit}")
     if access.get("outdated"):
-        output.out.print("  ! The account was created by an earlier portal, with other rights. To update them:")
+        output.out.print("  ! The account was created by an earlier portal, with other permissions. To update them:")
         output.out.print(f"    anywhere clusters join {quote(cluster['name'])} --replace")
     rows = [
         (n["name"], n.get("zone") or "", "ready" if n["ready"] else "not ready",

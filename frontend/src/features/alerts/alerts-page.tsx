@@ -41,7 +41,7 @@ function NoChannel({ org }: { org: string }): ReactElement {
   )
 }
 
-function AllWell({ org, channels }: { org: string; channels: string[] | null }): ReactElement {
+function NoAlerts({ org, channels }: { org: string; channels: string[] | null }): ReactElement {
   const nobody = channels?.length === 0
   return (
     <section className="card">
@@ -122,7 +122,7 @@ export function AlertsPage(): ReactElement {
               more={more(open, 'Show more')}
             />
           )}
-          {openAlerts.length === 0 && !filtered && <AllWell org={org} channels={channels} />}
+          {openAlerts.length === 0 && !filtered && <NoAlerts org={org} channels={channels} />}
           {openAlerts.length === 0 && filtered && (
             <section className="card">
               <Empty title="No open alert matches" action={<Button onClick={() => go({})}>Clear filters</Button>} />

@@ -205,7 +205,7 @@ function Notes({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
   )
 }
 
-function Reaching({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
+function ConnectionDetails({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
   const now = useNow()
   const refresh = useRefreshCluster(cluster.id)
   const mayChange = useMayChange()
@@ -295,7 +295,7 @@ function Ready({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
             </section>
           )}
           {cluster.state === 'registered' && !offersMonitoring && <MonitoringCard cluster={cluster} org={org} />}
-          <Reaching cluster={cluster} org={org} />
+          <ConnectionDetails cluster={cluster} org={org} />
         </aside>
       </div>
       {doing === 'rename' && <RenameDialog cluster={cluster} org={org} onClose={close} />}

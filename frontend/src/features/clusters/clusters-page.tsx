@@ -91,7 +91,7 @@ function Row({ cluster, org }: { cluster: Cluster; org: string }): ReactElement 
   )
 }
 
-function Silent({ clusters, org }: { clusters: Cluster[]; org: string }): ReactElement | null {
+function UnreachableClusters({ clusters, org }: { clusters: Cluster[]; org: string }): ReactElement | null {
   const now = useNow()
   const silent = clusters.filter(
     (cluster) => cluster.state === 'registered' && cluster.reachability.reachable === false,
@@ -145,7 +145,7 @@ export function ClustersPage({ registering = false }: { registering?: boolean })
           )
         }
       />
-      <Silent clusters={clusters} org={org} />
+      <UnreachableClusters clusters={clusters} org={org} />
       <QueryView
         query={query}
         what="clusters"

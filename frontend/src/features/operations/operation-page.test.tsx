@@ -238,7 +238,7 @@ test("a failure shows the cause, what was kept, the cluster's words and the ways
 test('rights that are missing come as a manifest to copy, before the retry', async () => {
   const manifest = 'kind: ClusterRole\nrules: []\n'
   const next = [
-    { action: 'grant', title: 'Grant the rights', detail: 'Apply this manifest, then retry.', manifest },
+    { action: 'grant', title: 'Grant the permissions', detail: 'Apply this manifest, then retry.', manifest },
     { action: 'retry', title: 'Retry', detail: '' },
   ]
   answer('get', 'operations/o1/', { ...failed, error: { ...failed.error, next } })

@@ -95,7 +95,7 @@ function Endpoints({ service, org }: { service: Service; org: string }): ReactEl
 }
 
 /** Bindings: the services that this one is bound to, and those bound to it. */
-function Bonds({ service, org }: { service: Service; org: string }): ReactElement | null {
+function Bindings({ service, org }: { service: Service; org: string }): ReactElement | null {
   const sides = [
     { title: 'Uses', list: service.bound_to ?? [] },
     { title: serviceTexts.usedBy, list: service.bound_by ?? [] },
@@ -182,7 +182,7 @@ export function OverviewPage(): ReactElement | null {
           </div>
           <UpdatesCard service={service} org={org} />
           <UsageCard service={service} org={org} />
-          <Bonds service={service} org={org} />
+          <Bindings service={service} org={org} />
           <Endpoints service={service} org={org} />
           {service.state === 'present' && (
             <SupportCard service={{ id: service.id, name: service.name, provider: service.package.provider_name }} />

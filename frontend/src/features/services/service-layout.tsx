@@ -44,7 +44,7 @@ const tabs = [
   { to: '/o/$org/services/$id/history', label: 'History' },
 ] as const
 
-function Acts({ service, org }: { service: Service; org: string }): ReactElement | null {
+function Actions({ service, org }: { service: Service; org: string }): ReactElement | null {
   const { data: procedures } = useQuery({ ...proceduresQuery(service.id), enabled: service.state === 'present' })
   const { data: pages } = useQuery({ ...pagesQuery(service.id), enabled: service.state === 'present' })
   const { run } = useSearch({ from: '/app/o/$org/services/$id' })
@@ -185,7 +185,7 @@ function Head({ service, org }: { service: Service; org: string }): ReactElement
       tile={
         <Tile name={service.package.name} title={service.package.title} iconUrl={service.package.icon_url} size="lg" />
       }
-      acts={<Acts service={service} org={org} />}
+      acts={<Actions service={service} org={org} />}
       lead={
         <>
           {service.package.title} on{' '}

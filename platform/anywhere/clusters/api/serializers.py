@@ -377,7 +377,7 @@ class AccessOut(Out):
     namespace = serializers.CharField(allow_null=True)
     limits = serializers.ListField(child=serializers.CharField())
     outdated = serializers.BooleanField(
-        help_text="The account was created by an earlier portal, with other rights; a new credential updates them."
+        help_text="The account was created by an earlier portal, with other permissions; a new credential updates them."
     )
 
 

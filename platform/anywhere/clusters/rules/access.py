@@ -95,7 +95,7 @@ _NAMESPACED = (
         ("Pod",),
         WRITE_MANY,
         "Health is read from pods; a stuck one is deleted so that it is recreated; tests of packages run as "
-        "pods. Programs that create pods, as Spark does, remove them all at once, and get no more rights than "
+        "pods. Programs that create pods, as Spark does, remove them all at once, and get no more permissions than "
         "the portal has.",
         NO_HEALTH,
     ),
@@ -173,8 +173,8 @@ _NAMESPACED = (
     _rule_for(
         ("Role", "RoleBinding"),
         WRITE,
-        "Some packages give their own account rights in their namespace, never more than the ones listed here.",
-        "Packages that give their own account rights fail.",
+        "Some packages give their own account permissions in their namespace, never more than the ones listed here.",
+        "Packages that give their own account permissions fail.",
     ),
     _rule_for(
         ("Lease",),

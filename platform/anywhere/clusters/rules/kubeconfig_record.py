@@ -222,7 +222,7 @@ def _findings(
                 "This credential may do everything",
                 "Its certificate belongs to system:masters. It is used once, to create the account below, "
                 "then deleted.",
-                "To use less, connect with a service account that has the rights shown below.",
+                "To use less, connect with a service account that has the permissions shown below.",
             )
         )
     if insecure:

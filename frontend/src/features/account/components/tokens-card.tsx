@@ -16,7 +16,7 @@ import { Moment, TimeAgo } from '../../../components/time'
 import { tokensQuery, useCreateToken, useRevokeToken } from '../api/tokens'
 import { accountTexts } from '../rules/texts'
 
-const lives = [
+const lifetimes = [
   { days: 30, label: '30 days' },
   { days: 90, label: '90 days' },
   { days: 365, label: '1 year' },
@@ -70,7 +70,7 @@ function NewToken({ onClose }: { onClose: () => void }): ReactElement {
         <div className="field">
           <label htmlFor="token-days">Expires after</label>
           <select className="in" id="token-days" name="days" defaultValue="90">
-            {lives.map(({ days, label }) => (
+            {lifetimes.map(({ days, label }) => (
               <option key={days} value={days}>
                 {label}
               </option>

@@ -35,7 +35,7 @@ function Affected({ alert, org }: { alert: Alert; org: string }): ReactElement |
   )
 }
 
-function Acts({ alert, org }: { alert: Alert; org: string }): ReactElement {
+function Actions({ alert, org }: { alert: Alert; org: string }): ReactElement {
   const { acknowledge } = useAlertActions(org)
   const about = muteSubjectOf(alert)
   const set = (acknowledged: boolean) =>
@@ -113,7 +113,7 @@ export function AlertRow({ alert, org, mayAct }: { alert: Alert; org: string; ma
           </p>
         )}
       </div>
-      {mayAct && <Acts alert={alert} org={org} />}
+      {mayAct && <Actions alert={alert} org={org} />}
     </li>
   )
 }

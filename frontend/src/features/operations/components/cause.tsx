@@ -16,7 +16,7 @@ import { useRollback } from '../api/rollback'
 import { supportText } from '../rules/support'
 import { operationTexts } from '../rules/texts'
 
-function Way({
+function NextStep({
   way,
   operation,
   org,
@@ -225,7 +225,7 @@ export function Cause({ operation, org }: { operation: Operation; org: string })
           <ul className="ways">
             {problem.next.map((way, index) =>
               mayChange ? (
-                <Way
+                <NextStep
                   key={way.action + index}
                   way={way}
                   operation={operation}

@@ -14,7 +14,7 @@ import { workloadSentence } from '../rules/workloads'
 
 const sizeWord = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
-function ClusterSeen({ id, removing, over }: { id: string; removing: boolean; over: boolean }): ReactElement {
+function ClusterFacts({ id, removing, over }: { id: string; removing: boolean; over: boolean }): ReactElement {
   const { data: cluster } = useQuery({ ...clusterQuery(id), enabled: id !== '' && !removing })
   if (removing)
     return (
@@ -49,7 +49,7 @@ function ClusterSeen({ id, removing, over }: { id: string; removing: boolean; ov
   )
 }
 
-function StackSeen({ id }: { id: string }): ReactElement {
+function StackFacts({ id }: { id: string }): ReactElement {
   const { data: stack } = useQuery({ ...stackQuery(id), enabled: id !== '' })
   const gone = stack?.state === 'uninstalled'
   const present = stack?.members.filter((each) => each.state === 'present') ?? []
@@ -120,14 +120,14 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
           </p>
         </div>
       ) : subject.type === 'stack' ? (
-        <StackSeen id={subject.id ?? ''} />
+        <StackFacts id={subject.id ?? ''} />
       ) : subject.type === 'volume' ? (
         <div className="seen v-suspended">
           <h2>Current state</h2>
           <p className="small">A volume whose service is uninstalled.</p>
         </div>
       ) : (
-        <ClusterSeen id={subject.id ?? ''} removing={operation.kind === 'remove'} over={over} />
+        <ClusterFacts id={subject.id ?? ''} removing={operation.kind === 'remove'} over={over} />
       )}
     </section>
   )

@@ -19,7 +19,7 @@ import { providerTexts } from '../rules/texts'
 export type VersionState = 'listed' | 'deprecated' | 'withdrawn'
 
 const verbs: Record<VersionState, string> = { listed: 'List', deprecated: 'Deprecate', withdrawn: 'Withdraw' }
-const dones: Record<VersionState, string> = {
+const outcomes: Record<VersionState, string> = {
   listed: 'is listed',
   deprecated: 'is deprecated',
   withdrawn: 'is withdrawn',
@@ -76,7 +76,7 @@ export function StateDialog({
                 .mutateAsync({ version: version.version, opened: after, body: before })
                 .catch((error) => toast(asProblem(error).detail)),
           }
-          toast(`${version.version} ${dones[step]}.`, canGoBack ? undo : undefined)
+          toast(`${version.version} ${outcomes[step]}.`, canGoBack ? undo : undefined)
           onClose()
         },
       },

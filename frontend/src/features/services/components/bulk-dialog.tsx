@@ -35,7 +35,7 @@ function Result({ outcome, org }: { outcome: Outcome; org: string }): ReactEleme
 }
 
 /** Exactly what is deleted and kept for one service; fetched when expanded. */
-function Goes({ id, name }: { id: string; name: string }): ReactElement {
+function UninstallScope({ id, name }: { id: string; name: string }): ReactElement {
   const [open, setOpen] = useState(false)
   return (
     <details className="small goes" onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -109,7 +109,7 @@ export function BulkDialog({
                   {service.package.title} on {service.cluster.name}, namespace {service.namespace}
                 </span>
               </span>
-              {verb === 'uninstall' && !outcome && !why && <Goes id={service.id} name={service.name} />}
+              {verb === 'uninstall' && !outcome && !why && <UninstallScope id={service.id} name={service.name} />}
               {outcome ? (
                 <Result outcome={outcome} org={org} />
               ) : (

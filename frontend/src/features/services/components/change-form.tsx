@@ -26,7 +26,7 @@ import { SizeChoice } from './size-choice'
 
 /** The service when the form opened; the change is the difference from it. */
 export type ChangeBaseline = RequestedChange & { generation: number }
-const seenOf = (service: Service, now: ServiceValues): ChangeBaseline => ({
+const baselineOf = (service: Service, now: ServiceValues): ChangeBaseline => ({
   values: now.values,
   plan: service.desired.plan,
   version: service.desired.version,
@@ -175,7 +175,7 @@ export function ChangeForm({
   onCancel: () => void
 }): ReactElement {
   const queryClient = useQueryClient()
-  const [seen, setSeen] = useState<ChangeBaseline>(() => seenOf(service, now))
+  const [seen, setSeen] = useState<ChangeBaseline>(() => baselineOf(service, now))
   const [draft, setDraft] = useState<ChangeDraft>(() => draftOf(seen))
   const [checking, setChecking] = useState(false)
   const [errors, setErrors] = useState<FieldErrors>({})
@@ -193,7 +193,7 @@ export function ChangeForm({
 
   const rebase = async () => {
     const newer = await queryClient.fetchQuery({ ...serviceQuery(service.id), staleTime: 0 })
-    const next = seenOf(newer, await queryClient.fetchQuery({ ...serviceValuesQuery(service.id), staleTime: 0 }))
+    const next = baselineOf(newer, await queryClient.fetchQuery({ ...serviceValuesQuery(service.id), staleTime: 0 }))
     update(rebaseDraft(seen, draft, next))
     setSeen(next)
   }

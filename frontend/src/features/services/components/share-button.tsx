@@ -85,7 +85,7 @@ function Certificate({
 }
 
 /** Selects the Gateway that routes the domain, or an Ingress; no choice if the cluster has no Gateway. */
-function Way({
+function RouteChoice({
   gateways,
   draft,
   onChange,
@@ -163,7 +163,7 @@ function ShareForm({
           errors={submitted ? errors.host : undefined}
           help="A domain that you can create a DNS record for."
         />
-        <Way gateways={gateways?.results ?? []} draft={draft} onChange={setDraft} />
+        <RouteChoice gateways={gateways?.results ?? []} draft={draft} onChange={setDraft} />
         {!draft.gateway && (
           <Certificate
             service={service.id}

@@ -6,7 +6,7 @@ import { type LineState, type ServerEvent, useEventStream } from '../../../lib/s
 import { LogBuffer } from './rules/buffer'
 import { type LineBatch, readData } from './rules/messages'
 
-interface News {
+interface StreamState {
   /** Whether the server has started streaming this log. */
   isOpen: boolean
   /** Why the cluster cannot be read right now, or why the stream ended. */
@@ -15,7 +15,7 @@ interface News {
   refusal: Problem | null
 }
 
-export interface LogStream extends News {
+export interface LogStream extends StreamState {
   buffer: LogBuffer
   /** Null until the server has sent them. */
   containers: LogContainer[] | null
@@ -48,14 +48,14 @@ function useRedraw(): (newLines?: number) => void {
   }, [])
 }
 
-const noNews: News = { isOpen: false, problem: null, refusal: null }
+const initialState: StreamState = { isOpen: false, problem: null, refusal: null }
 
 /** The state of one log; never carried over to another. */
-function useNews(buffer: LogBuffer): [News, (change: Partial<News>) => void] {
-  const [latest, setLatest] = useState({ buffer, news: noNews })
-  const notify = (change: Partial<News>) =>
-    setLatest((before) => ({ buffer, news: { ...(before.buffer === buffer ? before.news : noNews), ...change } }))
-  return [latest.buffer === buffer ? latest.news : noNews, notify]
+function useStreamState(buffer: LogBuffer): [StreamState, (change: Partial<StreamState>) => void] {
+  const [latest, setLatest] = useState({ buffer, news: initialState })
+  const notify = (change: Partial<StreamState>) =>
+    setLatest((before) => ({ buffer, news: { ...(before.buffer === buffer ? before.news : initialState), ...change } }))
+  return [latest.buffer === buffer ? latest.news : initialState, notify]
 }
 
 /** While `isFollowing`, the oldest lines are dropped; otherwise the stream pauses when the buffer is full. */
@@ -68,7 +68,7 @@ export function useLogStream(
   const redraw = useRedraw()
   const [containers, setContainers] = useState<LogContainer[] | null>(null)
   const buffer = useMemo(() => new LogBuffer(url), [url])
-  const [news, notify] = useNews(buffer)
+  const [news, notify] = useStreamState(buffer)
   useMemo(() => buffer.search(search), [buffer, search])
   useMemo(() => {
     if (isFollowing) buffer.trim()

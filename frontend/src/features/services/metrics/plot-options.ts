@@ -34,7 +34,7 @@ export const columns = ({ times, lines }: PlotState): uPlot.AlignedData =>
   [times, ...lines.map((line) => line.values)] as unknown as uPlot.AlignedData
 
 /** Isolated values with a gap on both sides; no line passes through them, so they are drawn as points. */
-function lonely(plot: uPlot, series: number): number[] {
+function isolatedPoints(plot: uPlot, series: number): number[] {
   const values = plot.data[series] ?? []
   const has = (at: number) => values[at] !== null && values[at] !== undefined
   return Array.from(values, (_, at) => at).filter((at) => has(at) && !has(at - 1) && !has(at + 1))
@@ -63,7 +63,7 @@ function seriesOf(line: PlotLine, at: number, drawn: () => PlotState): uPlot.Ser
     width: isLimit ? 1 : 1.6,
     dash: line.dash,
     paths: isLimit ? paths.line : paths[kind],
-    points: { show: false, filter: kind === 'bar' ? () => null : lonely, size: 4, fill: colour('lines') },
+    points: { show: false, filter: kind === 'bar' ? () => null : isolatedPoints, size: 4, fill: colour('lines') },
   }
 }
 

@@ -21,13 +21,14 @@ export interface Group {
 }
 
 /** Waiting reasons such as ImagePullBackOff are failures; ContainerCreating is not. */
-const troubles = /BackOff|ErrImage|Error|OOMKilled|Unschedulable|CreateContainerConfigError|InvalidImageName|Evicted/
+const failureReasons =
+  /BackOff|ErrImage|Error|OOMKilled|Unschedulable|CreateContainerConfigError|InvalidImageName|Evicted/
 
 const hasEnded = (pod: Pod): boolean => pod.phase === 'Succeeded'
 
 function podVerdict(pod: Pod): VerdictName {
   if (hasEnded(pod)) return 'healthy'
-  if (pod.phase === 'Failed' || troubles.test(pod.reason)) return 'failed'
+  if (pod.phase === 'Failed' || failureReasons.test(pod.reason)) return 'failed'
   if (pod.ready) return 'healthy'
   return pod.phase === 'Unknown' ? 'unknown' : 'progressing'
 }

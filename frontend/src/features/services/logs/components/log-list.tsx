@@ -31,7 +31,7 @@ function useNewHeights(lines: Lines, way: string, isFollowing: boolean): void {
 }
 
 /** A scroll within this many milliseconds of user input, or of another user scroll, counts as user-initiated. */
-const handWithin = 1500
+const userScrollMs = 1500
 
 /** Tracks the scroll position: scrolling up stops following, and reaching the bottom resumes it. */
 function useReader(
@@ -39,7 +39,7 @@ function useReader(
   { buffer, isFollowing, onFollow, onReadOn }: Pick<Props, 'buffer' | 'isFollowing' | 'onFollow' | 'onReadOn'>,
 ) {
   const top = useRef(0)
-  const touched = useRef(-handWithin)
+  const touched = useRef(-userScrollMs)
   const goTo = useCallback((index: number) => lines.scrollToIndex(index, { align: 'center' }), [lines])
   const touch = (event: { timeStamp: number }) => {
     touched.current = event.timeStamp
@@ -50,7 +50,7 @@ function useReader(
     const left = box.scrollHeight - box.scrollTop - box.clientHeight
     top.current = box.scrollTop
     // Adding and dropping lines also scrolls the list.
-    if (event.timeStamp - touched.current > handWithin) return
+    if (event.timeStamp - touched.current > userScrollMs) return
     touched.current = event.timeStamp
     if (isFollowing && moved < 0 && left > nearEnd) onFollow(false)
     else if (!isFollowing && buffer.isFull && left < 3 * box.clientHeight) onReadOn()

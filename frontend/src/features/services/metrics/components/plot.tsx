@@ -10,7 +10,7 @@ import { markAt, screenReaderText } from '../rules/summary'
 const height = 140
 /** The hit radius of a mark, in pixels. */
 const reach = 8
-const leaps: Record<string, (at: number, last: number) => number> = {
+const keyMoves: Record<string, (at: number, last: number) => number> = {
   ArrowLeft: (at) => at - 1,
   ArrowRight: (at) => at + 1,
   ArrowDown: (at) => at - 1,
@@ -116,7 +116,7 @@ export function Plot({
   }, [at, plot, times])
 
   const onKeyDown = (event: KeyboardEvent) => {
-    const leap = leaps[event.key]
+    const leap = keyMoves[event.key]
     if (leap) {
       event.preventDefault()
       cursor.move(Math.max(0, Math.min(last, leap(place, last))))

@@ -19,7 +19,7 @@ const smallest: Record<MetricUnit, number> = {
   bytesPerSecond: 1024,
 }
 /** A limit this many times above all values is not drawn, since it would flatten them. */
-const farAway = 4
+const maxLimitRatio = 4
 
 const highest = (lines: PlotLine[]): number =>
   lines.reduce((top, { values }) => values.reduce<number>((most, value) => Math.max(most, value ?? most), top), 0)
@@ -35,7 +35,7 @@ function roundUp(value: number, unit: MetricUnit): number {
 /** Whether a request or limit is too far above the values to be drawn with them. */
 export function isOffScale(line: PlotLine, lines: PlotLine[]): boolean {
   const top = highest(lines.filter((each) => each.hue > 0))
-  return line.hue === 0 && top > 0 && highest([line]) > top * farAway
+  return line.hue === 0 && top > 0 && highest([line]) > top * maxLimitRatio
 }
 
 /** The scale for some lines; it grows immediately and never shrinks below `before`. */

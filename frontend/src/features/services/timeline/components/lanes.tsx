@@ -56,7 +56,7 @@ function Axis({ ends: [from, to] }: { ends: AxisBounds }): ReactElement {
   )
 }
 
-const spoken = (entries: TimelineEntry[], at: number, ends: AxisBounds): string => {
+const accessibleText = (entries: TimelineEntry[], at: number, ends: AxisBounds): string => {
   const here = entries.filter((entry) => Math.max(Date.parse(entry.at), ends[0]) === at)
   const descriptions = (here.length > 0 ? here : activeAt(entries, at, ends)).map(
     (entry) => `${kinds[entry.kind]}: ${entry.title}`,
@@ -167,7 +167,7 @@ export function Lanes({
         aria-valuemin={ends[0]}
         aria-valuemax={ends[1]}
         aria-valuenow={Math.round(at)}
-        aria-valuetext={spoken(entries, at, ends)}
+        aria-valuetext={accessibleText(entries, at, ends)}
         {...on}
       >
         <Tracks entries={entries} ends={ends} />
