@@ -111,7 +111,9 @@ def test_the_channel_that_a_service_follows_does_too(sit: Callable[..., Seat], a
     api.finished(api.call("POST", "providers/printers/versions/", {"archive": archive}))
     for name in ("stable", "edge"):
         api.call("POST", "providers/printers/packages/web/channels/", {"name": name, "version": "1.0.0"})
-    service = api.finished(api.install(org, "printers/web", "site", api.practice(org, "press")))["subject"]["id"]
+    service = api.finished(api.install(org, "printers/web", "site", api.practice(org, "press"), "default"))["subject"][
+        "id"
+    ]
     address = f"services/{service}/channel/"
     page = sit().open(f"/o/{org}/services/{service}")
     choice = page.get_by_label("Channel", exact=True)
