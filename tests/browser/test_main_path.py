@@ -117,7 +117,7 @@ def _changes_after_seeing_the_plan(page: Page) -> None:
     ends(page, operation_title("change", "orders-db"))
     page.get_by_role("link", name="Open the service").click()
     page.get_by_role("navigation", name="Service").get_by_role("link", name="Values").click()
-    expect(page.get_by_role("region", name="Your values")).to_contain_text("maxConnections: 60", timeout=PATIENT)
+    expect(page.get_by_role("region", name="Custom values")).to_contain_text("maxConnections: 60", timeout=PATIENT)
 
 
 def _rolls_back(page: Page) -> None:
@@ -129,7 +129,7 @@ def _rolls_back(page: Page) -> None:
     ends(page, operation_title("rollback", "orders-db"))
     page.get_by_role("link", name="Open the service").click()
     page.get_by_role("navigation", name="Service").get_by_role("link", name="Values").click()
-    own = page.get_by_role("region", name="Your values")
+    own = page.get_by_role("region", name="Custom values")
     expect(own).to_be_visible(timeout=PATIENT)
     expect(own).not_to_contain_text("maxConnections")
 

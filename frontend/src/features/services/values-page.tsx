@@ -40,7 +40,7 @@ export function ValuesPage(): ReactElement | null {
           <>
             <section className="card" aria-labelledby="own">
               <header>
-                <h2 id="own">Your values</h2>
+                <h2 id="own">Custom values</h2>
                 <span className="faint small">
                   what differs from {service.package.title} {values.version}
                   {values.plan ? ` with the ${values.plan} plan` : ''}

@@ -41,7 +41,7 @@ export function UsageTable<Line extends Amounts>({
 }): ReactElement {
   return (
     <section className="card">
-      <table className="flat">
+      <table className="flat wide">
         <thead>
           <tr>
             {columns.map((column) => (

@@ -14,7 +14,7 @@ export function HintNote({ hint, org, id }: { hint: Metrics['hint']; org: string
         {hint.setting && mayChange && (
           <p>
             <Link to="/o/$org/services/$id/values" params={{ org, id }} search={{ do: 'change' }}>
-              Enable {hint.setting} in its values
+              Set {hint.setting} in its values
             </Link>
           </p>
         )}
