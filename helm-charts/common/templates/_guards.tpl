@@ -95,7 +95,7 @@ sentences, these are said in place of data that could not be read; with "old", t
 {{- $old := default (include "common.dataVersion" .) .old -}}
 {{- $new := .context.Values.serverVersion -}}
 {{- if $old -}}
-{{- $series := regexFind "^[0-9]+[.][0-9]+" $old -}}
+{{- $series := regexFind "^[0-9]+[.][0-9]+" (trimPrefix "v" $old) -}}
 {{- if semverCompare (printf "< %s.0-0" $series) $new -}}
 {{- if .why }}{{ fail (printf "\n\n%s is %s and cannot become %s: %s %s\n" .title $old $new .why .way) }}{{ end -}}
 {{- fail (printf "\n\n%s %s cannot read the data that %s %s wrote. Choose %s or newer, or install under another name and copy the data.\n" .title $new .title $old $series) -}}
@@ -105,8 +105,8 @@ sentences, these are said in place of data that could not be read; with "old", t
 
 {{/* Refuses to leap over a major version. Takes a part with "title"; with "old", that version is the one before. */}}
 {{- define "common.refuseSkip" -}}
-{{- $old := regexFind "^[0-9]+" (default (include "common.dataVersion" .) .old) -}}
-{{- $new := regexFind "^[0-9]+" .context.Values.serverVersion -}}
+{{- $old := regexFind "^[0-9]+" (default (include "common.dataVersion" .) .old | trimPrefix "v") -}}
+{{- $new := regexFind "^[0-9]+" (trimPrefix "v" .context.Values.serverVersion) -}}
 {{- if and $old (gt (int $new) (add1 (int $old) | int)) -}}
 {{- fail (printf "\n\n%s goes from %s to %s one major version at a time. Upgrade to a version of %d first, and wait until all pods run it.\n" .title $old $new (add1 (int $old))) -}}
 {{- end -}}

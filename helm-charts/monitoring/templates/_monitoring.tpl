@@ -8,8 +8,8 @@
 
 {{- define "monitoring.refuse" -}}
 {{- include "common.refuseMove" . -}}
-{{- $before := dict "context" . "old" (include "common.dataVersion" . | trimPrefix "v") "title" "Prometheus" -}}
-{{- include "common.refuseDowngrade" (merge (dict "why" "an earlier version may not read the history that a later one has written." "way" "Stay with this version, or install the earlier one under another name and begin a new history.") $before) -}}
+{{- include "common.refuseDowngrade" (dict "context" . "title" "Prometheus" "why" "an earlier version may not read the history that a later one has written." "way" "Stay with this version, or install the earlier one under another name and begin a new history.") -}}
+{{- include "common.refuseSkip" (dict "context" . "title" "Prometheus") -}}
 {{- if lt (include "common.mebibytes" .Values.resources.memory | int64) 256 -}}
 {{- fail (printf "\n\nresources.memory is %s, too little for Prometheus. Give it 256Mi or more.\n" .Values.resources.memory) -}}
 {{- end -}}

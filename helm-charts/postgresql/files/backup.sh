@@ -110,6 +110,8 @@ case ${1:-} in
     export PGPASSFILE=$folder/login
     echo "*:*:*:replicator:$(sed 's/[\\:]/\\&/g' /etc/postgresql/auth/replication-password)" >"$PGPASSFILE"
     login="host=$SERVICE port=5432 user=replicator application_name=backup connect_timeout=10"
+    # For a moment after a start or a switchover the Service has no ready primary.
+    for try in 1 2 3 4 5 6 7 8 9 10; do ! pg_isready -q -d "$login dbname=postgres" || break; sleep 3; done
     primary_facts=$(psql -XAtq "$login dbname=postgres" -c "SELECT split_part(current_setting('server_version'), ' ', 1), pg_current_wal_lsn(), system_identifier FROM pg_control_system()") || stop "the primary does not answer"
     IFS='|' read -r version start identity <<<"$primary_facts"
     claim "$identity"

@@ -179,8 +179,8 @@ def test_no_major_version_is_skipped(made: Release) -> None:
     assert "serverVersion" in made.refused(overlay([values(chart), {"serverVersion": f"{prefix}{major + 2}.0.0"}]))
     rules = {guard["rule"] for guard in package(chart)["guards"]}
     assert ("no-skip-major" in rules) != (chart in {"postgresql", "jupyter"}), "refused at all, or dates"
-    if "no-skip-major" in rules and major > 2 and chart != "monitoring":  # which has never taken another major version
-        with made.written_by(f"{major - 2}.0.0"):
+    if "no-skip-major" in rules and major > 2:
+        with made.written_by(f"{prefix}{major - 2}.0.0"):
             assert f"from {major - 2} to {major} one major version at a time" in made.refused(values(chart))
 
 
