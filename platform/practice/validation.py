@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
+from anywhere.lib.pod_resources import requested_storage
 from practice.clock import quantity
 from practice.immutability import FIXED
 from practice.kinds import Obj, ServedResource
@@ -272,7 +273,7 @@ def _resources(resources: Obj, path: str) -> Causes:
 
 
 def _claim(spec: Obj) -> Causes:
-    size = ((spec.get("resources") or {}).get("requests") or {}).get("storage")
+    size = requested_storage({"spec": spec})
     if size is None:
         return [("spec.resources[storage]", "FieldValueRequired", "Required value")]
     try:

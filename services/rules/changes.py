@@ -19,7 +19,6 @@ from anywhere.lib.redact import MASK
 Object = Mapping[str, Any]
 Key = tuple[str, str, str]  # kind, namespace, name
 
-SERVING = frozenset(LASTING)  # kinds without whose pods a service is interrupted
 _NOISE_META = ("managedFields", "resourceVersion", "uid", "generation", "creationTimestamp", "selfLink", "finalizers")
 _NOISE_ANNOTATIONS = (
     "deployment.kubernetes.io/revision",
@@ -109,7 +108,7 @@ def created(obj: Object, namespace: str) -> ObjectChange:
 def deleted(obj: Object, namespace: str) -> ObjectChange:
     """Return the change of an object that the new version no longer has."""
     kind, where, name = key_of(obj, namespace)
-    severity = "data" if kind == "PersistentVolumeClaim" else "restart" if kind in SERVING else "none"
+    severity = "data" if kind == "PersistentVolumeClaim" else "restart" if kind in LASTING else "none"
     kept = ((obj.get("metadata") or {}).get("annotations") or {}).get("helm.sh/resource-policy") == "keep"
     if kept:
         return ObjectChange(kind, name, where, "delete", "", "It is kept in the cluster, but no longer managed", "none")

@@ -197,6 +197,12 @@ export function asProblem(error: unknown): Problem {
   })
 }
 
+/** One line about any thrown value: the problem's detail, or its title when it has none. */
+export function errorMessage(error: unknown): string {
+  const problem = asProblem(error)
+  return problem.detail || problem.title
+}
+
 /** The path of a list's next page, as `api.get` takes it; null at the end. */
 export function nextPath(next: string | null): string | null {
   if (!next) return null

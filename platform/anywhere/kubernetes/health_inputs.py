@@ -11,7 +11,7 @@ from functools import lru_cache
 from typing import Any
 
 from anywhere.kubernetes.health.pods import restarted_without_probe
-from anywhere.kubernetes.objects import is_running_and_ready
+from anywhere.kubernetes.objects import is_running_and_ready, mapping_at
 from anywhere.lib import pod_resources
 
 Kept = dict[str, Any]
@@ -100,8 +100,9 @@ def keep(*, spec: str = "", status: str = "", conditions: tuple[str, ...] = ()) 
         }
 
     def trim(obj: Mapping[str, Any]) -> Kept:
-        kept_spec, kept_status = pick(obj.get("spec"), *of_spec), pick(obj.get("status"), *of_status)
-        return _trimmed(obj, select(kept_spec, of_spec), select(kept_status, of_status))
+        kept_spec = select(mapping_at(obj, "spec"), of_spec) if of_spec else {}
+        kept_status = select(mapping_at(obj, "status"), of_status) if of_status else {}
+        return _trimmed(obj, kept_spec, kept_status)
 
     return trim
 

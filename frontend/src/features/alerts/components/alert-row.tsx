@@ -1,7 +1,7 @@
 /** An open alert: cause, remedy, who was notified, and actions. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
-import { asProblem } from '../../../api/client'
+import { errorMessage } from '../../../api/client'
 import type { Alert } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Icon, VerdictIcon } from '../../../components/icon'
@@ -41,7 +41,7 @@ function Actions({ alert, org }: { alert: Alert; org: string }): ReactElement {
   const set = (acknowledged: boolean) =>
     acknowledge.mutate(
       { id: alert.id, acknowledged },
-      { onError: (error) => toast(`Not changed: ${asProblem(error).detail || asProblem(error).title}`) },
+      { onError: (error) => toast(`Not changed: ${errorMessage(error)}`) },
     )
   return (
     <div className="fix">

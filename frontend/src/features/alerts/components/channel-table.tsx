@@ -1,6 +1,6 @@
 /** The channels: routing, status, and a test that shows its result. */
 import { type ReactElement, useState } from 'react'
-import { asProblem } from '../../../api/client'
+import { asProblem, errorMessage } from '../../../api/client'
 import type { Channel } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { ConfirmDialog } from '../../../components/dialog'
@@ -50,7 +50,7 @@ function ChannelRow({
 }): ReactElement {
   const { test, edit } = useChannels(org)
   const result = test.error
-    ? { delivered: false, detail: asProblem(test.error).detail || asProblem(test.error).title }
+    ? { delivered: false, detail: errorMessage(test.error) }
     : test.data
   const address = addressText(channel)
   const enable = (enabled: boolean) =>

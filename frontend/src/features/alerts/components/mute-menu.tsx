@@ -1,6 +1,6 @@
 /** Mutes an alert's subject: for a preset duration, or until a date. */
 import { type ReactElement, useState } from 'react'
-import { asProblem } from '../../../api/client'
+import { errorMessage } from '../../../api/client'
 import { Button } from '../../../components/button'
 import { Icon } from '../../../components/icon'
 import { Menu } from '../../../components/menu'
@@ -26,7 +26,7 @@ export function MuteMenu({ org, about }: { org: string; about: MuteSubject }): R
             </>,
             { label: 'Undo', onClick: () => unmute.mutate(made.id) },
           ),
-        onError: (error) => toast(`Not muted: ${asProblem(error).detail || asProblem(error).title}`),
+        onError: (error) => toast(`Not muted: ${errorMessage(error)}`),
       },
     )
   return (

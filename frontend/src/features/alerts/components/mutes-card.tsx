@@ -1,7 +1,7 @@
 /** Active mutes with their end and reason; a mute can be ended early. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
-import { asProblem } from '../../../api/client'
+import { errorMessage } from '../../../api/client'
 import type { Mute } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { TableHead } from '../../../components/table-head'
@@ -49,7 +49,7 @@ function MuteRow({
             aria-label={`Unmute ${what}`}
             onClick={() =>
               unmute.mutate(mute.id, {
-                onError: (error) => toast(`Not unmuted: ${asProblem(error).detail || asProblem(error).title}`),
+                onError: (error) => toast(`Not unmuted: ${errorMessage(error)}`),
               })
             }
           >

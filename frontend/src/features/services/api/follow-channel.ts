@@ -1,6 +1,6 @@
 /** The channels of a package, and the one that a service follows. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
-import { api, asProblem } from '../../../api/client'
+import { api, errorMessage } from '../../../api/client'
 import type { Page, ReleaseChannel } from '../../../api/types'
 import { toast } from '../../../components/toasts'
 import { packageAddress } from '../../../lib/packages'
@@ -21,7 +21,7 @@ export function useFollowChannel(id: string) {
     mutationFn: ({ channel, before }: { channel: string; before: string }) =>
       saveForm('post', `services/${id}/channel/`, { opened: { channel: before }, body: { channel } }),
     // Handled here, since Undo in a toast may be clicked after leaving the page.
-    onError: (error) => toast(`The channel was not changed. ${asProblem(error).detail || asProblem(error).title}`),
+    onError: (error) => toast(`The channel was not changed. ${errorMessage(error)}`),
     onSettled: () => queryClient.invalidateQueries({ queryKey: serviceQuery(id).queryKey }),
   })
 }
