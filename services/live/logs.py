@@ -221,7 +221,9 @@ class LogReader:
         """Yield the lines of a run that were not read yet."""
         if run.id not in self._logs:
             source = LogSource(one.pod, one.name, run.id)
-            self._logs[run.id] = Log(source, self._secrets, self._given.get(run.id))
+            new = Log(source, self._secrets, self._given.get(run.id))
+            new.succeed(log for log in self._logs.values() if log.source[:2] == one.place)
+            self._logs[run.id] = new
         log = self._logs[run.id]
         log.begin(run.ended)
         query = {"container": one.name, "timestamps": "true", **self._from(log)}

@@ -71,7 +71,17 @@ class Log:
         self.is_removed = False  # the node has no log of this run any more
         self._cleaner = Cleaner(secrets)
         self._level = ""
+        self._first_after_gap = ""  # the time of that line
+        self._earlier_runs: Sequence[Log] = ()
         self.begin()
+
+    def succeed(self, earlier_runs: Iterable[Log]) -> None:
+        """Leave out the first lines of this run if they were already read as lines of an earlier run.
+
+        A log is requested by container, not by run. Right after a restart, a request for the run that ended is answered
+        with this one; that looks like a gap, followed by this run's first line.
+        """
+        self._earlier_runs = [log for log in earlier_runs if log._first_after_gap]
 
     def begin(self, ended: str = "") -> None:
         """Take that the next bytes are those of a new answer, which may repeat what one has.
@@ -97,6 +107,8 @@ class Log:
             if not time and text.startswith(_REMOVED):
                 self.is_removed = True
                 continue
+            if self._earlier_runs and time:
+                self._resume_from_earlier_run(time)
             if self._sought and self._is_known(time, self._sought):
                 continue
             shown = _shorten(cleaned, left_out) if left_out or len(cleaned) > LONGEST else cleaned
@@ -109,6 +121,12 @@ class Log:
         """Return the last line, when it ended without a line break."""
         return self.feed(b"\n") if self._cutter.has_rest else []
 
+    def _resume_from_earlier_run(self, first_time: str) -> None:
+        for log in self._earlier_runs:
+            if log._first_after_gap == first_time:
+                self.position, self._sought = log.position.copy(), log.position.copy()
+        self._earlier_runs = ()
+
     def _is_known(self, time: str, sought: Position) -> bool:
         """Return whether the reader has a line; the first one that is new ends the search."""
         if self._met == sought.ties:
@@ -117,7 +135,7 @@ class Log:
         if time == sought.last:
             self._met += 1
         elif time > sought.latest:
-            self._sought, self.has_gap = None, True
+            self._sought, self.has_gap, self._first_after_gap = None, True, time
             return False
         return True
 

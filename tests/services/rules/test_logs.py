@@ -202,6 +202,25 @@ def test_a_log_is_read_on_without_gap_or_repeat(known):
         assert not one.has_gap
 
 
+@pytest.mark.parametrize("ended", ["", "2026-01-31T12:00:02"], ids=["status says running", "status says ended"])
+def test_a_run_that_was_sent_in_place_of_the_one_before_is_not_repeated(ended):
+    first, second = Log(SOURCE), Log(SOURCE._replace(run="ba9876543210"))
+    found = first.feed(f"{at(1)} starting\n{at(2.1)} failed\n".encode())
+    first.begin(ended)
+    found += first.feed(f"{at(3.2)} starting again\n".encode())
+    second.succeed([first])
+    found += second.feed(f"{at(3.2)} starting again\n{at(4.3)} failed again\n".encode())
+    assert [one.text for one in found] == ["starting", "failed", "starting again", "failed again"]
+    assert not second.has_gap
+
+
+def test_a_run_after_one_with_a_real_gap_is_complete_even_if_the_clock_went_back():
+    first, second = Log(SOURCE, position=Position(at(1), 1, at(1))), Log(SOURCE._replace(run="ba9876543210"))
+    first.feed(f"{at(5)} after the gap\n{at(9)} last\n".encode())
+    second.succeed([first])
+    assert [one.text for one in second.feed(f"{at(6)} one\n{at(7)} two\n".encode())] == ["one", "two"]
+
+
 def test_lines_that_the_node_dropped_are_a_gap():
     log = Log(SOURCE, position=Position(at(1), 1, at(1)))
     assert [one.text for one in log.feed(f"{at(5)} x\n".encode())] == ["x"]
