@@ -88,7 +88,7 @@ def printed(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str]) -> Pr
     if not run:
         raise _nothing(one["name"], meta["name"], state, query.get("previous") == "true")
     ended = run.get("finishedAt")
-    fails = bool(run.get("exitCode")) if ended else will_crash(cluster, pod)
+    fails = bool(run.get("exitCode")) if ended else will_crash(cluster, pod) and not row.get("ready")
     is_short = fails or pod["spec"].get("restartPolicy") != "Always" or one not in pod["spec"]["containers"]
     return Printed(
         one["image"], images.log_lines(one["image"], fails, bool(ended) and is_short),

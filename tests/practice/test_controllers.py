@@ -279,6 +279,14 @@ def test_a_cluster_told_to_fail_does(practice: Session, fail: str, reason: str) 
     assert practice.events("BackOff")
 
 
+def test_a_ready_pod_keeps_its_log_when_new_containers_are_told_to_crash(practice: Session) -> None:
+    practice.make(f"{APPS}/deployments", workload("web"))
+    ready(practice, f"{APPS}/deployments/web", 1)
+    practice.configure(fail="crash_loop")
+    log = practice.call("GET", f"{CORE}/pods/{practice.pods()[0]['metadata']['name']}/log").body
+    assert log and "exiting with code 1" not in log
+
+
 def test_a_cluster_without_quota_left_makes_no_pods(practice: Session) -> None:
     practice.configure(fail="quota")
     practice.make(f"{APPS}/statefulsets", workload("db", 1, "StatefulSet", serviceName="db"))
