@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -22,6 +21,7 @@ from tests.support.admission_contract import AdmissionContract
 from tests.support.charts import write_chart
 from tests.support.gateway_contract import KubernetesContract, MakeBusy, RealHelmContract, some_namespace
 from tests.support.port_contract import PortContract
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 
@@ -46,8 +46,8 @@ def namespace(gateways: Gateways) -> Iterator[str]:
     """Return an empty namespace, removed afterwards."""
     name = some_namespace()
     gateways.kubernetes.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
-    while gateways.kubernetes.find(Ref("v1", "ServiceAccount", "default", name)) is None:
-        time.sleep(0.05)  # pods are refused before it is there
+    account = Ref("v1", "ServiceAccount", "default", name)  # pods are refused before it exists
+    wait_for(lambda: gateways.kubernetes.find(account), "the default service account", 60)
     yield name
     gateways.kubernetes.cancelled = lambda: False
     gateways.kubernetes.delete(Ref("v1", "Namespace", name))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -22,6 +22,7 @@ from anywhere.kubernetes.gateway import Ref
 from services.operations import volume_expansion
 from tests.support.charts import STATEFUL_SET, VALUES, write_chart
 from tests.support.gateway_contract import some_namespace
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.cluster
 IMAGE = "docker.io/library/busybox:1.38.0"
@@ -51,14 +52,6 @@ def namespace(gateways: Gateways) -> Iterator[str]:
     gateways.kubernetes.delete(Ref("v1", "Namespace", name))
 
 
-def _until(claim: Callable[[], Any], seconds: float = 120.0) -> Any:
-    ends = time.monotonic() + seconds
-    while not (found := claim()):
-        assert time.monotonic() < ends, "it did not become so in time"
-        time.sleep(0.3)
-    return found
-
-
 def test_pods_run_on_while_their_set_is_made_anew(
     access: ClusterAccess, gateways: Gateways, namespace: str, tmp_path: Path
 ) -> None:
@@ -76,7 +69,7 @@ def test_pods_run_on_while_their_set_is_made_anew(
 
     ref = Ref("apps/v1", "StatefulSet", "keeper", namespace)
     gateways.helm.install_or_upgrade(request("1Gi"))
-    _until(lambda: gateways.kubernetes.get(ref)["status"].get("readyReplicas") == 2)
+    wait_for(lambda: gateways.kubernetes.get(ref)["status"].get("readyReplicas") == 2, "two ready pods", 120)
     old, before = gateways.kubernetes.get(ref), pods()
 
     run: Any = SimpleNamespace(log=lambda *_, **__: None, raise_if_cancelled=lambda: None, left="")
@@ -86,7 +79,7 @@ def test_pods_run_on_while_their_set_is_made_anew(
     assert new["metadata"]["uid"] != old["metadata"]["uid"]
     assert new["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] == "2Gi"
     assert {m["manager"] for m in new["metadata"]["managedFields"] if m.get("subresource") != "status"} == {"helm"}
-    _until(lambda: gateways.kubernetes.get(ref)["status"].get("readyReplicas") == 2)
+    wait_for(lambda: gateways.kubernetes.get(ref)["status"].get("readyReplicas") == 2, "two ready pods", 120)
     assert pods() == before
 
     assert gateways.helm.install_or_upgrade(request("2Gi")).status == "deployed"

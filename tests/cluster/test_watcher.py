@@ -26,6 +26,7 @@ from tests.services.watcher.conftest import Running
 from tests.support import factories
 from tests.support.charts import STATEFUL_SET, write_chart
 from tests.support.gateway_contract import some_namespace
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.django_db(transaction=True)]
 IMAGE = os.environ.get("ANYWHERE_TEST_IMAGE", "docker.io/library/busybox:1.38.0")
@@ -146,8 +147,7 @@ def test_a_namespace_whose_quota_is_used_up(
     meta = {"name": "small", "namespace": service.namespace}
     quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": meta, "spec": {"hard": {"pods": "0"}}}
     gateways.kubernetes.create(quota)
-    while not (gateways.kubernetes.get(Ref.of(quota)).get("status") or {}).get("hard"):
-        time.sleep(0.1)
+    wait_for(lambda: (gateways.kubernetes.get(Ref.of(quota)).get("status") or {}).get("hard"), "the quota's status", 60)
     templates = {"set.yaml": STATEFUL_SET} if kind == "StatefulSet" else None
     _install(service, gateways, write_chart(tmp_path / "charts", "web", templates))
     check("quota.nothing_allowed", "The quota small allows no pods in this namespace")

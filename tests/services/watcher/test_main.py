@@ -14,16 +14,9 @@ from services.live import connection
 from services.models import Service, Sighting
 from tests.services.watcher.conftest import Place, Running
 from tests.support.charts import DEPLOYMENT, STATEFUL_SET, write_chart
+from tests.support.waiting import wait_for
 
 Until = Callable[..., Service]
-
-
-def _eventually(claim: Callable[[], Any], seconds: float = 15.0) -> Any:
-    ends = time.monotonic() + seconds
-    while not (found := claim()):
-        assert time.monotonic() < ends, "it did not become so in time"
-        time.sleep(0.05)
-    return found
 
 
 def test_a_service_that_runs_is_healthy_and_its_pods_are_shown(
@@ -35,7 +28,7 @@ def test_a_service_that_runs_is_healthy_and_its_pods_are_shown(
     until(service, "healthy")
     assert "2 pods" in service.reason
     assert service.health_since is not None and service.observed_at is not None
-    shown = _eventually(lambda: _workloads(service, pods=2))
+    shown = wait_for(lambda: _workloads(service, pods=2))
     assert shown[0]["ready"] == shown[0]["desired"] == 2
     assert {pod["ready"] for pod in shown[0]["pods"]} == {True}
     here.row.refresh_from_db()
@@ -58,7 +51,7 @@ def test_an_image_that_is_not_there_is_named(
     service = here.install("shop", chart, image="docker.io/library/nginx:missing")
     until(service, "failed", "image.not_found")
     assert "docker.io/library/nginx:missing" in service.reason
-    heard = _eventually(lambda: Sighting.objects.filter(service=service, kind="cluster", level="warning").first())
+    heard = wait_for(lambda: Sighting.objects.filter(service=service, kind="cluster", level="warning").first())
     assert heard.object.startswith("Pod shop-")
 
 
@@ -131,7 +124,7 @@ def test_an_unreachable_cluster_is_told_and_delays_no_other(
     until(other, "degraded", "image.not_found")
     here.session.configure(fail=None)
     until(mine, "healthy")
-    _eventually(lambda: _reachable(here))
+    wait_for(lambda: _reachable(here))
 
 
 def _reachable(here: Place) -> bool:
@@ -188,9 +181,7 @@ def test_only_changes_are_written(
     running.stop()
     seen = Service.objects.filter(pk=service.pk).values("observed_at", "health_since").get()
     again = watch()
-    _eventually(
-        lambda: again.watcher and again.watcher.watches and next(iter(again.watcher.watches.values())).evaluated
-    )
+    wait_for(lambda: again.watcher and again.watcher.watches and next(iter(again.watcher.watches.values())).evaluated)
     time.sleep(1)
     again.stop()
     now = Service.objects.filter(pk=service.pk).values("health_since").get()
@@ -267,18 +258,18 @@ def test_an_address_that_is_given_late_and_a_host_that_changes_are_shown(
     service = here.install("shop", write_chart(tmp_path / "charts", "web", ADDRESSED))
     watch()
     until(service, "progressing", "network.no_address_yet")
-    _eventually(lambda: _outside(service) == [("1.29.test", 80)])
+    wait_for(lambda: _outside(service) == [("1.29.test", 80)])
     here.session.configure(load_balancer=True)
     touched = {"metadata": {"annotations": {"looked-at": "again"}}}
     assert here.session.call("PATCH", "/api/v1/namespaces/shop/services/shop", touched, MERGE).code == 200
-    addressed = _eventually(lambda: len(_outside(service)) == 2 and _outside(service))
+    addressed = wait_for(lambda: len(_outside(service)) == 2 and _outside(service))
     assert addressed[0][0].startswith("203.0.113.") and addressed[0][1] == 80
     until(service, "healthy")
     ingress = "/apis/networking.k8s.io/v1/namespaces/shop/ingresses/shop"
     rules = here.session.get(ingress)["spec"]["rules"]
     moved = {"spec": {"rules": [{**rules[0], "host": "moved.test"}]}}
     assert here.session.call("PATCH", ingress, moved, MERGE).code == 200
-    _eventually(lambda: ("moved.test", 80) in _outside(service))
+    wait_for(lambda: ("moved.test", 80) in _outside(service))
     assert ("1.29.test", 80) not in _outside(service)
 
 

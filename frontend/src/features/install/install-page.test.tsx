@@ -104,6 +104,7 @@ const operation = (id: string, state: string, result: unknown = null) => ({
   id,
   kind: 'preflight',
   state,
+  created_at: '2026-01-31T12:00:00Z',
   subject: { type: 'none', id: null, name: '' },
   steps: [],
   workloads: [],
@@ -336,7 +337,7 @@ test('a refused value is shown at its field and in the bar, and keeps the cluste
   expect(await violations()).toEqual([])
 })
 
-test('a cluster on which rights are missing offers the manifest that grants them', async () => {
+test('a cluster on which permissions are missing offers the manifest that grants them', async () => {
   portal()
   const refused = checked('c2', 'plant-ham', 'no', 'Permissions are missing', 'Apply the manifest.')
   const findings = refused.findings.map((each) => ({ ...each, manifest: 'kind: ClusterRole\n' }))
