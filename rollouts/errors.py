@@ -23,12 +23,12 @@ class RolloutEnded(ConflictFault):
     """The rollout has ended or is not where this can be done."""
 
     code = "rollout.ended"
-    title = "This cannot be done with the rollout any more"
+    title = "The rollout's state does not allow this"
 
 
 def not_published_here(package: str) -> CannotRollOut:
     """Return the error of a package that comes from a repository."""
-    return CannotRollOut(f"{package} comes from a repository, which says itself what its newest version is.")
+    return CannotRollOut(f"{package} comes from a repository, whose index determines its newest version.")
 
 
 def is_stack(package: str) -> CannotRollOut:
@@ -49,7 +49,7 @@ def offered_to_nobody(version: str) -> CannotRollOut:
 
 def in_progress(version: str) -> RolloutInProgress:
     """Return the error with the version that is being rolled out."""
-    return RolloutInProgress(f"{version} is being rolled out. Stop that first, or wait for its end.")
+    return RolloutInProgress(f"{version} is being rolled out. Stop that rollout, or wait for it to finish.")
 
 
 def has_ended(state: str) -> RolloutEnded:

@@ -21,7 +21,7 @@ def export_tool_unknown(tools: Iterable[str]) -> InvalidRequest:
 
 def logs_too_long() -> TimedOut:
     """Return the error of logs that were not read in time."""
-    return TimedOut("Its logs are long. Ask for less by `pod`, `since` or `limit`, or for a stream.")
+    return TimedOut("The logs are too long. Narrow them with `pod`, `since` or `limit`, or stream them.")
 
 
 def pods_not_listed() -> TimedOut:
@@ -36,7 +36,7 @@ def alert_rules_too_slow() -> GatewayError:
 
 def not_a_prometheus_answer() -> BadResponse:
     """Return the error of an answer without series."""
-    return BadResponse("The answer is not that of a Prometheus.")
+    return BadResponse("The response is not from Prometheus.")
 
 
 def log_removed() -> NotFound:
@@ -353,7 +353,7 @@ def service_in_use(name: str, users: Sequence[str]) -> ServiceInUse:
     return ServiceInUse(
         f"{they} {verb} bound to {name} and will not work without it.",
         next=[
-            {"action": "uninstall_others", "title": f"Uninstall {they} first", "detail": "Nothing uses it then."},
+            {"action": "uninstall_others", "title": f"Uninstall {they} first", "detail": "Then nothing depends on it."},
             {"action": "force", "title": "Uninstall it anyway", "detail": f"{they} will fail until bound to another."},
         ],
     )
@@ -676,4 +676,4 @@ class RestartRefused(ConflictFault):
 
 def restart_refused(name: str) -> RestartRefused:
     """Return the error of a restart of a service whose newest revision has failed."""
-    return RestartRefused(f"What was applied to {name} last has not worked yet. Retry: that restarts broken pods, too.")
+    return RestartRefused(f"The last change to {name} has not become ready. Retry: that restarts broken pods, too.")

@@ -9,7 +9,7 @@ from catalog.models import Package, Repository
 from catalog.repositories import errors, fetching, refreshing
 
 
-@handler("refresh_repository", steps=[("read", "Read what the repository has")], deadline_seconds=900)
+@handler("refresh_repository", steps=[("read", "Read the repository index")], deadline_seconds=900)
 def refresh_repository(run: Run) -> None:
     """Read it; a repository that does not answer keeps what was known of it."""
     with run.step("read"):

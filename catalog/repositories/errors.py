@@ -87,7 +87,7 @@ def not_read() -> RepositoryFault:
 
 def realm_refused(registry: str, host: str) -> RepositoryFault:
     """Return the error of a registry that wants the credentials sent to another host."""
-    detail = f"{registry} wants user and password sent to {host}. Allow that host if you trust it: --auth-host {host}."
+    detail = f"{registry} wants the credentials sent to {host}. Allow that host if you trust it: --auth-host {host}."
     return RepositoryFault(detail, code="repository.auth_host", title="The registry authenticates at another host")
 
 
@@ -168,4 +168,4 @@ class DigestDiffers(UserFault):
 
 def digest_differs(name: str) -> DigestDiffers:
     """Return the error of an archive whose bytes are others than the index says."""
-    return DigestDiffers(f"The archive of {name} has another digest than the repository's index says. Refresh it.")
+    return DigestDiffers(f"The archive of {name} does not match the digest in the repository's index. Refresh it.")

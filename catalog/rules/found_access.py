@@ -274,7 +274,7 @@ def _user_beside(password: Place, own: Sequence[Object]) -> Place | None:
 
 
 def _usual_user(password: Place, kind: str) -> Place | None:
-    """Return who signs in where nothing is said: the server's own first user, else the one whom the key names."""
+    """Return the default user: the server's built-in first user, else the user that the key names."""
     key = (password.get("entry") or password.get("key", "")).lower()
     name = _FIRST_USERS.get(kind) or next((user for user in ("postgres", "root", "admin") if user in key), None)
     return {"value": name} if name else None

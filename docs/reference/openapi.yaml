@@ -1834,7 +1834,7 @@ paths:
   /api/v1/clusters/{id}/refresh/:
     post:
       operationId: clusters_refresh
-      description: Read what the cluster has.
+      description: Read the cluster inventory.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -9169,7 +9169,7 @@ components:
       type: string
     Access:
       type: object
-      description: How far the portal's rights reach, and what will not work.
+      description: The scope of the portal's permissions, and what will not work.
       properties:
         mode:
           $ref: '#/components/schemas/ModeEnum'
@@ -15969,7 +15969,7 @@ components:
       - pods
     Rule:
       type: object
-      description: One right, with the reason for it.
+      description: One permission, with the reason for it.
       properties:
         api_groups:
           type: array

@@ -10,7 +10,7 @@ from django.db import transaction
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
 from anywhere.operations import changes
-from rollouts.actions.upgrades import RIGHTS_LOST
+from rollouts.actions.upgrades import PERMISSIONS_LOST
 from rollouts.models import Offer, OfferState, UpdateChoice
 from services.models import Service
 
@@ -20,7 +20,7 @@ def choose_updates(service: Service, user: User, *, automatic: bool, window: Map
     """Set whether updates are installed automatically in the name of this person, or only announced."""
     if automatic:
         UpdateChoice.objects.update_or_create(service=service, defaults={"allowed_by": user, "window": window})
-        lost = Offer.objects.filter(service=service, state=OfferState.REFUSED, cause=RIGHTS_LOST)
+        lost = Offer.objects.filter(service=service, state=OfferState.REFUSED, cause=PERMISSIONS_LOST)
         lost.update(state=OfferState.OFFERED, cause="")
     else:
         UpdateChoice.objects.filter(service=service).delete()

@@ -13,7 +13,7 @@ from rollouts.models import Offer, OfferState, Rollout, UpdateChoice
 from services.actions.service_requests import request_change, request_rollback
 from services.models import Service, ServiceState
 
-RIGHTS_LOST = "rollout.rights_lost"
+PERMISSIONS_LOST = "rollout.rights_lost"
 
 
 def begin(offer: Offer, rollout: Rollout) -> None:
@@ -27,7 +27,7 @@ def begin(offer: Offer, rollout: Rollout) -> None:
         return
     user = choice.allowed_by
     if user is None or not selectors.may_change(user, service.organization_id):
-        _refuse(offer, RIGHTS_LOST)
+        _refuse(offer, PERMISSIONS_LOST)
         return
     try:
         with transaction.atomic():
@@ -47,7 +47,7 @@ def _refuse(offer: Offer, cause: str) -> None:
 
 
 def roll_back(offer: Offer, rollout: Rollout) -> None:
-    """Roll back to the version before an automatic upgrade, when the package and the person's rights allow it.
+    """Roll back to the version before an automatic upgrade, when the package and the person's permissions allow it.
 
     Nothing happens when somebody is working on the service: then it is theirs.
     """

@@ -27,7 +27,7 @@ from services.rules import names, stacks
 from services.rules.connection import binding_secret
 from services.selectors import free_names, stack_details
 
-PREFLIGHT_STEP = ("preflight", "Check that all of it fits")
+PREFLIGHT_STEP = ("preflight", "Run preflight checks for all members")
 
 
 @dataclass(frozen=True)

@@ -23,7 +23,7 @@ LABELS = ("operated-prometheus=true", "app.kubernetes.io/name=prometheus", "app=
 NOT_INSTALLED = "Install monitoring to see how CPU, memory, disk and the services' own metrics change over time."
 SIMULATED = "The series of a practice cluster are simulated."
 INSTALLING = "Monitoring is being installed. The first values come a minute after it runs."
-NO_RIGHTS = (
+NO_PERMISSIONS = (
     "The portal's account in this cluster may not query Prometheus, as it was made before there was monitoring. "
     "Replace the credential of the cluster."
 )
@@ -48,7 +48,7 @@ def read_monitoring(cluster: Cluster) -> dict[str, Any]:
             if not gateways.kubernetes.can_i(
                 "get", "", "services/proxy", OWN_PROMETHEUS.namespace, OWN_PROMETHEUS.proxied
             ):
-                return _shown("no_rights", ONE_NAMESPACE if cluster.namespace else NO_RIGHTS, found=found)
+                return _shown("no_rights", ONE_NAMESPACE if cluster.namespace else NO_PERMISSIONS, found=found)
             return _shown("not_installed", NOT_INSTALLED, found=found)
     except (GatewayError, ClusterNotReady) as error:
         return _shown("unreachable", error.detail, endpoint, service)
@@ -76,7 +76,7 @@ def check(kubernetes: KubernetesGateway, endpoint: Endpoint) -> tuple[str, str]:
         )
     except Forbidden:
         by_hand = f"By hand: allow get and create on services/proxy with the name {endpoint.proxied}."
-        return "no_rights", f"{NO_RIGHTS if endpoint.proxied in PROMETHEUS else OTHER_NAME} {by_hand}"
+        return "no_rights", f"{NO_PERMISSIONS if endpoint.proxied in PROMETHEUS else OTHER_NAME} {by_hand}"
     except NotFound:
         return "unreachable", f"There is no Prometheus at {place}."
     except GatewayError as error:

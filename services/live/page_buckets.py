@@ -65,7 +65,7 @@ async def _folder(client: PageClient, bucket: str, prefix: str, more: str) -> we
 
 
 async def _download(request: web.Request, client: PageClient, path: str) -> web.StreamResponse:
-    """Return a file to be saved, never shown: a script in it would run with the rights of this page."""
+    """Return a file to be saved, never shown: a script in it would run with the permissions of this page."""
     async with _ask(client, request.method, s3.address(path, {})) as found:
         headers = HEADERS | _picked(found.headers, "Content-Length")
         headers["Content-Type"] = "application/octet-stream"

@@ -11,7 +11,7 @@ from anywhere.kubernetes.port_forward import PodPort
 
 SIGN_SECONDS = 20.0  # between signs of life: proxies close a connection on which nothing goes
 CHECK_SECONDS = 60.0  # between looks whether the person still may
-LINGER_SECONDS = 30.0  # for an answer once the client has said all; a pod's port knows no half-close
+LINGER_SECONDS = 30.0  # for a response after the client stops sending; port forwarding has no half-close
 
 
 class PortClient(Protocol):

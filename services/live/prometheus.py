@@ -79,7 +79,7 @@ class Source:
         except GatewayError as error:
             return QueryResult(error=error)
         except (KeyError, TypeError, ValueError):
-            return QueryResult(error=BadResponse("The answer is not that of a Prometheus."))
+            return QueryResult(error=BadResponse("The response is not from Prometheus."))
 
     def _check(self, query: Query, of_package: bool) -> None:
         if of_package:

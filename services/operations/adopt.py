@@ -1,4 +1,4 @@
-"""Adopting a release that somebody's Helm installed. Nothing of the release changes: only whose it is."""
+"""Adopting a release that somebody's Helm installed. Only the release's owner changes."""
 
 from __future__ import annotations
 
@@ -35,13 +35,13 @@ from services.operations.apply_desired_state import save_revision
 from services.rules import adoption
 from services.selectors import effective_values, free_names
 
-STEPS = (("read", "Read the release"), ("chart", "Find its chart"), ("own", "Adopt the release"))
+STEPS = (("read", "Read the release"), ("chart", "Find the chart"), ("own", "Adopt the release"))
 NAMED = 5  # objects that a note names
 
 
 @handler("adopt", steps=STEPS, deadline_seconds=5 * 60)
 def adopt(run: Run) -> None:
-    """Make a service of a release: its chart becomes a version, its values those of the service."""
+    """Create a service from a release, with its chart as a version and its values as the service's."""
     cluster = Cluster.objects.select_related("organization").get(pk=run.input["cluster"])
     run.left_behind = "Nothing was changed."
     with recovery.requeued_after_outage(run, cluster), run.connect(access_of(cluster)) as gateways:
@@ -70,7 +70,7 @@ def _find(gateways: Gateways, cluster: Cluster, name: str, namespace: str, servi
 
 
 def _choice(run: Run, cluster: Cluster, chart: StoredChart, values: Mapping[str, Any]) -> Choice:
-    """Return version, plan and values that give what runs now."""
+    """Return the version, plan and values that reproduce the running release."""
     version = adopted_charts.version_of(
         cluster.organization,
         run.operation.requested_by,
@@ -115,7 +115,7 @@ def _save(
 
 
 def _log_differences(run: Run, service: Service, gateways: Gateways) -> None:
-    """Log what the next change will change besides: objects that were edited by hand since Helm applied them."""
+    """Log the drift that the next change will revert: objects edited by hand since Helm applied them."""
     found = plan.compare(service, desired_release.of_service(service), gateways)
     names = [f"{change.kind} {change.name}" for change in found.changes]
     if names:

@@ -29,9 +29,9 @@ from services.operations import (
     desired_release,
     failures,
     guided_scaling,
+    permissions,
     preflight,
     recovery,
-    rights,
     rollback_offer,
 )
 from services.operations.apply_release import apply_release, helm_request, state_before_apply
@@ -42,11 +42,11 @@ from services.operations.namespaces import new_namespace
 from services.operations.settle import settle
 
 STEPS = (
-    ("preflight", "Check that it fits"),
+    ("preflight", "Run preflight checks"),
     ("namespace", "Prepare the namespace"),
     ("apply", "Apply"),
-    ("settle", "Wait until it works"),
-    ("binding", "Publish the address"),
+    ("settle", "Wait for readiness"),
+    ("binding", "Publish connection details"),
 )
 DEADLINE_SECONDS = 30 * 60
 UNUSED_OF_VERSION = ("values_yaml", "readme", "icon", "release_notes", "reach", "corrections", "corrected", "published")
@@ -75,7 +75,7 @@ def _apply(run: Run, service: Service) -> None:
         run.left_behind = state_before_apply(newest)
         is_checked = _is_checked(run, newest)
         if not is_checked:
-            rights.keep_waiting(run, gateways.kubernetes)
+            permissions.keep_waiting(run, gateways.kubernetes)
         with binding_copies.ensured_for_preflight(run, gateways, service):
             rendered = None if is_checked else _preflight(run, service, wanted, gateways, newest)
         with run.step("namespace", defer_end=True):
@@ -150,9 +150,9 @@ def _services(service: Parameter) -> QuerySet[Service]:
 
 
 def _is_checked(run: Run, newest: Release | None) -> bool:
-    """Return whether an earlier attempt has found that the release fits."""
+    """Return whether an earlier attempt has passed preflight."""
     if recovery.is_applied(run, newest) or run.checkpoint.get("checked") or "rounds" in run.checkpoint:
-        run.skip("preflight", "done before")
+        run.skip("preflight", "already done")
         return True
     return False
 
@@ -160,7 +160,7 @@ def _is_checked(run: Run, newest: Release | None) -> bool:
 def _preflight(
     run: Run, service: Service, wanted: DesiredRelease, gateways: Gateways, newest: Release | None
 ) -> list[Object]:
-    """Return the objects that were rendered and fit."""
+    """Return the rendered objects once they pass preflight."""
     with run.step("preflight", defer_end=True):
         request, upgrade = helm_request(run, service, wanted), newest is not None
         if upgrade:
@@ -177,14 +177,14 @@ def _preflight(
             run.log(f"{finding.title}: {finding.detail} {finding.fix}", level=level, step="preflight")
         errors = [f for f in checked.findings if f.level == "error"]
         if errors:
-            rights.wait_for(run, errors)
+            permissions.wait_for(run, errors)
             raise failures.preflight_failed(errors, run.operation.kind)
         guided_scaling.plan_rounds(run, service, wanted, gateways, newest, checked.objects)
     return checked.objects
 
 
 def ensure_namespace(run: Run, gateways: Gateways, cluster: Cluster, namespace: str) -> None:
-    """Make the namespace when it is not there; wait while one of the name is being deleted."""
+    """Create the namespace if it is missing; wait while it is terminating."""
     if cluster.access_mode == "namespace" and cluster.namespace == namespace:
         return  # our account lives in it, and may not read it
     found = gateways.kubernetes.find(Ref.named("Namespace", namespace))

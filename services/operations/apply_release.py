@@ -1,4 +1,4 @@
-"""Applying a release with Helm, and what can be done when the cluster does not take it."""
+"""Applying a release with Helm, and the remedies when the cluster rejects it."""
 
 from __future__ import annotations
 
@@ -44,11 +44,11 @@ def apply_release(
     rendered: list[Object] | None,
     part: str = "",
 ) -> Release:
-    """Return the revision that Helm made of what is wanted, or the one that this operation had made before."""
+    """Apply the desired release and return its revision, or the one from an earlier attempt of this operation."""
     step = f"{part}-apply" if part else "apply"
     if newest is not None and recovery.is_applied(run, newest, part):
         run.left_behind = failures.revision_applied(newest.revision, service.namespace)
-        run.skip(step, f"revision {newest.revision} was applied before")
+        run.skip(step, f"revision {newest.revision} was already applied")
         return newest
     with run.step(step):
         if rendered is None:
@@ -64,7 +64,7 @@ def apply_release(
                 volumes.remove_reused(service, rendered)
                 volumes.save(service, dropped)
         if dropped:
-            run.log(f"Not used any more, and kept: {', '.join(one.name for one in dropped)}.", step=step)
+            run.log(f"Kept, but no longer used: {', '.join(one.name for one in dropped)}.", step=step)
         return release
 
 
@@ -98,7 +98,7 @@ def _prepare_request(
     newest: Release | None,
     rendered: list[Object],
 ) -> ReleaseRequest:
-    """Return the request after what has to happen before Helm applies the rest."""
+    """Make the changes that must precede Helm's apply, and return the request."""
     allowed = set(run.input.get("ways") or [])
     unset: frozenset[tuple[str, str]] = frozenset()
     if newest is not None:
@@ -158,7 +158,7 @@ def _refused(run: Run, exc: GatewayError) -> OperationFailed:
 
 
 def _check_ownership(run: Run, gateways: Gateways, service: Service, rendered: Sequence[Object]) -> None:
-    """Return when none of the objects that are there belongs to another release: only then may Helm adopt them."""
+    """Raise when an existing object belongs to another release, since Helm must not adopt it."""
     for obj in rendered:
         try:
             live = gateways.kubernetes.find(Ref.of(obj, service.namespace))
@@ -184,7 +184,7 @@ def _delete_finished_jobs(run: Run, gateways: Gateways, service: Service, render
             continue
         ownership.check_object(gateways, service, live, run.operation.kind)
         gateways.kubernetes.delete(ref, uid=live["metadata"]["uid"])
-        run.log(f"Deleted the finished job {ref.name}; it is recreated.", step="apply")
+        run.log(f"Deleted the finished job {ref.name} so that it can be recreated.", step="apply")
         while (there := gateways.kubernetes.find(ref)) and there["metadata"]["uid"] == live["metadata"]["uid"]:
             run.sleep(0.2)
 

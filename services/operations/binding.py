@@ -59,7 +59,7 @@ def _read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, 
 def _found_by_rules(
     service: Service, gateways: Gateways, live: Sequence[Mapping[str, Any]], node: str, revision: int
 ) -> dict[str, Any]:
-    """Return the same for a chart that says nothing of it, with `access`: what was found, and where the login lies."""
+    """Return the same for a chart without a binding, with `access`: what was detected, and where the login is."""
     explanation = gateways.helm.explanation(service.name, service.namespace, revision)
     access = find_access(explanation.own, explanation.of_subcharts, explanation.notes)
     points = connection.endpoints(service.version.definition, live, service.name, service.namespace, node)
@@ -80,7 +80,7 @@ def _found_by_rules(
 def _checked_login(
     service: Service, gateways: Gateways, login: Mapping[str, Place]
 ) -> tuple[dict[str, Place], dict[str, str]]:
-    """Return the entries of a login that are really there, and those of them that are no secret."""
+    """Return the entries of a login that exist, and those of them that are not secret."""
     found: dict[str, Place] = {}
     facts: dict[str, str] = {}
     for name, place in login.items():

@@ -33,7 +33,7 @@ def delete_blocking_pods(run: Run, gateways: Gateways, service: Service, seen: L
             if _is_owned_by(pod, one) and _revision(pod) not in ("", wanted) and _is_broken(pod):
                 name = pod["metadata"]["name"]
                 if delete_pod(gateways, service, pod):
-                    run.log(f"Pod {name} of the former revision is broken; a new one takes its place.")
+                    run.log(f"Replacing the broken pod {name} of the previous revision.")
 
 
 def restart_broken_pods(run: Run, gateways: Gateways, service: Service, seen: LiveObjects) -> None:
@@ -42,11 +42,11 @@ def restart_broken_pods(run: Run, gateways: Gateways, service: Service, seen: Li
         meta = pod["metadata"]
         if meta.get("ownerReferences") and "deletionTimestamp" not in meta and _is_broken(pod):
             if delete_pod(gateways, service, pod):
-                run.log(f"Pod {meta['name']} starts again.")
+                run.log(f"Restarting the pod {meta['name']}.")
 
 
 def delete_pod(gateways: Gateways, service: Service, pod: Raw) -> bool:
-    """Return whether this very pod is being deleted; raise ReleaseNotOwned when its release has another owner now."""
+    """Delete the pod by uid and return whether it is terminating; raise ReleaseNotOwned for a foreign release."""
     meta = pod["metadata"]
     ref = Ref.named("Pod", meta["name"], meta["namespace"])
     has_release = ownership.check_owner(gateways.helm, service, installs=True)

@@ -1,4 +1,4 @@
-"""Carrying out the commands of a package in the containers of its service, step by step; each can be repeated."""
+"""Runs the commands of a package in the containers of its service, step by step; each is idempotent."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def check_exec_permission(run: Run, gateways: Gateways, namespace: str) -> None:
 def plan_tasks(
     kubernetes: KubernetesGateway, service: Service, prefix: str, entries: Sequence[Mapping[str, Any]]
 ) -> list[Task]:
-    """Return the steps of commands that are about no change of size, for the pods that are there."""
+    """Return the steps of commands that are unrelated to scaling, for the existing pods."""
     known = workloads(service.version.definition, service.name)
     found: list[Task] = []
     for number, entry in enumerate(entries):
@@ -61,7 +61,7 @@ def run_tasks(
     kept: str,
     actions: Sequence[dict[str, str]],
 ) -> None:
-    """Run each task that is not done; OperationFailed with a command's last words, what was kept and what to do."""
+    """Run each task that is not done; OperationFailed with a command's last output, what was kept and what to do."""
     for task in tasks:
         if run.is_done(task.step):
             continue
@@ -71,7 +71,7 @@ def run_tasks(
 
 
 def _remaining_pods(run: Run, kubernetes: KubernetesGateway, namespace: str, task: Task) -> list[str]:
-    """Return the pods that are still to do, chosen once: what is done is noted pod by pod."""
+    """Return the remaining pods; they are selected once, and progress is saved per pod."""
     notes = run.checkpoint.get("ran") or {}
     if task.step in notes:
         return list(notes[task.step])
@@ -106,7 +106,7 @@ def find_workload(kubernetes: KubernetesGateway, namespace: str, name: str) -> O
 
 
 def pods_of(kubernetes: KubernetesGateway, namespace: str, workload: str) -> list[Object]:
-    """Return the pods of a workload that are not on their way out, by name."""
+    """Return the pods of a workload that are not terminating, by name."""
     owner = find_workload(kubernetes, namespace, workload)
     if owner is None:
         return []
@@ -145,7 +145,7 @@ def _run_in_pod(
     actions: Sequence[dict[str, str]],
 ) -> None:
     if pod in task.unproven and not _is_pod_running(gateways.kubernetes, namespace, task, pod):
-        run.log(f"{pod} has never worked, so there is nothing to do in it.", step=task.step)
+        run.log(f"Skipped {pod}: it has never been ready.", step=task.step)
         return _mark_done(run, task, pod)
     container = _wait_until_running(run, gateways.kubernetes, namespace, task, pod)
     run.left_behind = f"“{task.title}” had started in {pod} and may still run there. {kept}".rstrip()
@@ -205,7 +205,7 @@ def _wait_until_running(run: Run, kubernetes: KubernetesGateway, namespace: str,
 
 
 def _progress_reporter(run: Run, step: str, pod: str) -> Callable[[str], None]:
-    """Return what shows the last line beside the step, not more often than one can read."""
+    """Return a throttled callback that shows the last line of output beside the step."""
     shown = [float("-inf")]
 
     def show(line: str) -> None:

@@ -11,7 +11,7 @@ from functools import cache
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.models import Cluster
-from anywhere.clusters.rules.grants import Right
+from anywhere.clusters.rules.grants import Permission
 from anywhere.helm.errors import InvalidChart
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.helm.render import check_chart, has_definitions
@@ -58,8 +58,8 @@ def changed_definitions(service: Service, gateways: Gateways, request: ReleaseRe
     return found
 
 
-def missing_rights(service: Service, gateways: Gateways, request: ReleaseRequest) -> list[Right]:
-    """Return the rights that the credential lacks for the definitions that an upgrade changes."""
+def missing_permissions(service: Service, gateways: Gateways, request: ReleaseRequest) -> list[Permission]:
+    """Return the permissions that the credential lacks for the definitions that an upgrade changes."""
     if not has_definitions(check_chart(request.chart)):
         return []
     kubernetes = gateways.kubernetes
@@ -79,9 +79,9 @@ def missing_rights(service: Service, gateways: Gateways, request: ReleaseRequest
             continue
         for verb in lacking:
             if verb == "create" and is_new:
-                found.append(Right(verb, GROUP, RESOURCE, "", ""))  # it cannot be limited to a name
+                found.append(Permission(verb, GROUP, RESOURCE, "", ""))  # it cannot be limited to a name
             elif verb != "create" and not kubernetes.can_i(verb, GROUP, RESOURCE, None, name):
-                found.append(Right(verb, GROUP, RESOURCE, "", name))
+                found.append(Permission(verb, GROUP, RESOURCE, "", name))
     return list(dict.fromkeys(found))
 
 
@@ -118,7 +118,7 @@ def _is_unchanged(live: Object | None, wanted: Object, before: Callable[[], Mapp
 
 
 def refusals(changed: Sequence[ChangedDefinition]) -> list[str]:
-    """Return why definitions cannot be changed: objects of other services could not be read any more."""
+    """Return why definitions cannot be changed: objects of other services would become unreadable."""
     return [
         rules.loss(one.wanted, lost)
         for one in changed
@@ -127,7 +127,7 @@ def refusals(changed: Sequence[ChangedDefinition]) -> list[str]:
 
 
 def shared(gateways: Gateways, changed: Sequence[ChangedDefinition], namespace: str) -> list[str]:
-    """Return, for each definition that others use, that it changes for them."""
+    """Return a warning for each changed definition that others use."""
     found = []
     for one in changed:
         if one.live is None:
@@ -143,7 +143,7 @@ def shared(gateways: Gateways, changed: Sequence[ChangedDefinition], namespace: 
 
 
 def update_definitions(run: Run, service: Service, gateways: Gateways, request: ReleaseRequest) -> None:
-    """Apply what an upgrade changes; raise Forbidden when a right that preflight found has been taken away since."""
+    """Apply what an upgrade changes; raise Forbidden when a permission was revoked after preflight."""
     try:
         changed = changed_definitions(service, gateways, request)
         if refused := refusals(changed):
@@ -152,4 +152,4 @@ def update_definitions(run: Run, service: Service, gateways: Gateways, request: 
             gateways.kubernetes.apply(one.wanted, field_manager=HELM_FIELD_MANAGER, force=True)
             run.log(f"Updated {one.wanted['metadata']['name']}.", step="apply")
     except Conflict as error:
-        run.log(f"The definitions in crds/ stay as they are: {error.detail}", level="warning", step="apply")
+        run.log(f"The definitions in crds/ are not updated: {error.detail}", level="warning", step="apply")

@@ -106,7 +106,7 @@ def generate_missing(
 
 
 def make_secret(kind: str) -> str:
-    """Return a new secret by chance: a uuid, a seed, or a password for every other kind."""
+    """Return a new random secret: a uuid, a seed, or a password for every other kind."""
     if kind == "uuid":
         return str(uuid.uuid4())
     length = SEED_LENGTH if kind == "seed" else PASSWORD_LENGTH

@@ -1,4 +1,4 @@
-"""Asking the API server what it would say to rendered objects, several at once; nothing is stored.
+"""Concurrent server-side dry runs of rendered objects.
 
 A dry run goes through authorization, defaulting, validation, quota and every admission plugin and webhook, but only for
 the object that is sent. What controllers make later is therefore asked about too: a pod of each workload, since quota,
@@ -55,7 +55,7 @@ def questions(objects: Sequence[Object], release: str, upgrade: bool = False) ->
 
 
 def ask(kubernetes: KubernetesGateway, pending: Sequence[Question], place: DryRunNamespace) -> list[DryRunResult]:
-    """Return the answers in the order of the questions; errors that a later call may not meet are raised."""
+    """Return the results in the order of the requests; transient errors are raised."""
     defined = demands.defined_kinds(question.obj for question in pending)
     with ContextPool(MAX_CONNECTIONS, "dry-run") as pool:
         return list(pool.map(partial(_ask, kubernetes, place, defined), pending))
@@ -106,7 +106,7 @@ def _of_unknown_kind(
     error: NotFound,
     defined: demands.DefinedKind | None,
 ) -> DryRunResult:
-    """Return the result for a kind the cluster lacks. Of one that comes with the release only the right is asked."""
+    """Return the result for a kind the cluster lacks. If the release defines it, check only the permission."""
     group = str(answer.question.obj.get("apiVersion")).partition("/")[0]
     if defined and not kubernetes.can_i("create", group, defined.plural, place.instead or place.namespace):
         return replace(
@@ -117,7 +117,7 @@ def _of_unknown_kind(
 
 
 def is_object_error(error: GatewayError) -> bool:
-    """Return whether an error is the server's word on the object, not on the connection, the credential or the call."""
+    """Return whether an error is about the object, not about the connection, the credential or the call."""
     return (isinstance(error, Conflict) or not error.retryable) and error.code not in CALLER_ERRORS
 
 

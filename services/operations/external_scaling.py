@@ -97,7 +97,7 @@ def _owners(obj: Mapping[str, Any]) -> Iterator[Workload]:
 
 
 def _replicas_managers(live: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Return (manager, subresource) of everybody to whom the number of pods belongs."""
+    """Return (manager, subresource) of every owner of the replica count."""
     for entry in (live.get("metadata") or {}).get("managedFields") or []:
         if "f:replicas" in ((entry.get("fieldsV1") or {}).get("f:spec") or {}):
             yield str(entry.get("manager")), str(entry.get("subresource") or "")

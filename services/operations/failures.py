@@ -31,7 +31,7 @@ ACTIONS: Mapping[str, Action] = {
 }  # fmt: skip
 _ACTIONS_BEFORE_INSTALL = {
     "change": "Correct the values and install.",
-    "retry": "Check again, and install when it fits.",
+    "retry": "Run the preflight checks again, and install if they pass.",
     "uninstall": "Remove the entry; it has no objects in the cluster.",
 }
 _GRANT = {
@@ -128,7 +128,7 @@ def release_busy(release: str, revision: int, status: str, since: str) -> Operat
     return OperationFailed(
         f"Revision {revision} of {release} has been {status} since {since}. This portal did not start it.",
         code="release.busy",
-        title="Another Helm client has not finished on this release",
+        title="Another Helm client has an unfinished operation on this release",
         kept=UNCHANGED,
         next=[take_over],
     )
@@ -191,7 +191,7 @@ def volume_cannot_shrink(detail: str) -> OperationFailed:
 def definition_would_lose_objects(detail: str) -> OperationFailed:
     """Return the failure of an upgrade whose chart drops a version in which objects are stored."""
     return OperationFailed(
-        detail, code="definition.stored_version", title="Objects on the cluster could not be read any more",
+        detail, code="definition.stored_version", title="Existing custom resources would become unreadable",
         whose="package", kept=UNCHANGED,
     )  # fmt: skip
 
@@ -232,7 +232,7 @@ def exec_forbidden() -> OperationFailed:
     """Return the failure of an account that was created before packages had commands."""
     return OperationFailed(
         "The portal's account in this cluster may not run commands in pods (pods/exec). Replace the cluster's "
-        "credential with a new kubeconfig: the account then gets this permission, which is shown before.",
+        "credential with a new kubeconfig: the account then gets this permission, which is listed before you confirm.",
         code="cluster.may_not_run_commands",
         title="The portal may not run commands in this cluster",
         whose="cluster",
@@ -280,9 +280,9 @@ def pod_not_deleted(pods: str, kind: str, retry: Action) -> OperationFailed:
     return OperationFailed(
         f"{pods} should have terminated and still exists. Check whether its node responds.",
         code="scale.pod_stays",
-        title=f"{pods} does not terminate",
+        title=f"{pods} did not terminate",
         whose="cluster",
-        kept="Its data was moved before. Its volumes are kept.",
+        kept="Its data was already moved. Its volumes are kept.",
         next=next_actions(kind, [retry]),
     )
 
@@ -336,7 +336,7 @@ def newer_revision() -> Cancelled:
 
 def stopped_working(reason: str) -> Cancelled:
     """Return the end of a `finish` whose service is not healthy any more."""
-    return Cancelled(left_behind=f"It does not work any more. {reason}".strip())
+    return Cancelled(left_behind=f"The service is no longer healthy. {reason}".strip())
 
 
 def newer_request() -> Cancelled:
@@ -354,4 +354,4 @@ class LookupForbidden(InvalidChart):
 
 def lookup_forbidden(why: str) -> LookupForbidden:
     """Return the error of a chart whose `lookup` the cluster refuses."""
-    return LookupForbidden(f"It looks up what the credential may not read: {why}")
+    return LookupForbidden(f"The chart looks up an object that the credential may not read: {why}")

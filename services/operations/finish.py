@@ -1,4 +1,4 @@
-"""Finishing what came to work late: the address is published and the revision counts, as if it had been waited for."""
+"""Finishes an operation whose service became ready late: publishes the binding and makes the revision current."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from services.models import Revision, Service
 from services.operations import binding, desired_release, failures, late_success, ownership, recovery
 from services.operations.live_objects import read_live_objects
 
-STEPS = (("settle", "Check whether it works"), ("binding", "Publish the address"))
+STEPS = (("settle", "Check readiness"), ("binding", "Publish connection details"))
 
 
 @handler(late_success.KIND, steps=STEPS, deadline_seconds=5 * 60)
 def finish(run: Run) -> None:
-    """Publish the address of a service that works; it ends as cancelled when it does not, or when a person was faster.
+    """Publish the binding of a healthy service; end as cancelled when it is unhealthy or a newer request exists.
 
     Only then does it take the place of the operation that had failed.
     """

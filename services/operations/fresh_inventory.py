@@ -1,4 +1,4 @@
-"""Findings by what a cluster has: what it lacked five minutes ago may be there by now."""
+"""Findings based on a cluster's inventory, which is read again when it may be stale."""
 
 from __future__ import annotations
 

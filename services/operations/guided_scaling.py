@@ -43,7 +43,7 @@ def plan_rounds(
     newest: Release | None,
     rendered: Sequence[Object] | None,
 ) -> None:
-    """Find out, once an operation, in which rounds it is carried out; they are noted and shown as steps."""
+    """Plan the rounds once per operation; they are saved in the checkpoint and shown as steps."""
     if "rounds" in run.checkpoint or newest is None:
         return
     now, goal = _current_and_desired_sizes(service, wanted, gateways, rendered)
@@ -150,7 +150,7 @@ def _unfinished_rounds(run: Run, now: Mapping[str, LiveWorkload], goal: Mapping[
 
 
 def _upgrade_rounds(service: Service, wanted: DesiredRelease, gateways: Gateways, changes_size: bool) -> list[Round]:
-    """Return the commands that follow the way from the version that worked last to this one."""
+    """Return the commands to run after an upgrade from the last working version to this one."""
     entries = conditions.in_force(service.version.definition.get("upgrades"), wanted.merged)
     if not any(entry.get("after") for entry in entries):
         return []
@@ -189,7 +189,7 @@ def run_commands_before(run: Run, gateways: Gateways, namespace: str, one: Round
 
 
 def wait_for_pods_to_leave(run: Run, gateways: Gateways, namespace: str, one: Round) -> None:
-    """Return when no pod that leaves is there any more."""
+    """Wait until the leaving pods are deleted."""
     step = f"{one.name}-settle"
     end = run.clock.now() + POD_DELETION_SECONDS
     while True:
@@ -201,12 +201,12 @@ def wait_for_pods_to_leave(run: Run, gateways: Gateways, namespace: str, one: Ro
         grace = max(int(p["metadata"].get("deletionGracePeriodSeconds") or 0) for p in there)
         if run.clock.now() > end + grace:
             raise failures.pod_not_deleted(names, run.operation.kind, RETRY)
-        run.detail(step, f"{names} is ending")
+        run.detail(step, f"Waiting for {names} to terminate")
         run.sleep(0.5)
 
 
 def run_commands_after(run: Run, gateways: Gateways, service: Service, one: Round) -> None:
-    """Run what follows when nodes came or went, then delete the volumes that must not be found again."""
+    """Run the commands that follow a round, then delete the volumes that must not be reused."""
     kept = f"The change itself is done: {_size_text(one.after, one)}." if one.workload else "The new version runs."
     run.left_behind = (
         f"{kept} The commands after it did not run; retry to run them." if one.then or one.claims else run.left_behind
@@ -230,7 +230,7 @@ def _delete_claims(run: Run, gateways: Gateways, service: Service, one: Round) -
         ownership.check_object(gateways, service, claim, run.operation.kind)
         if ownership.delete_exactly(gateways.kubernetes, ref, one.claim_uids.get(ref.name, claim["metadata"]["uid"])):
             refs.append(ref)
-            run.log(f"Deleted the volume {ref.name}: its data had been moved before.", step=step)
+            run.log(f"Deleted the volume {ref.name}: its data was already moved.", step=step)
         else:
             run.log(f"The volume {ref.name} was recreated meanwhile, so it is kept.", level="warning", step=step)
     end = run.clock.now() + CLAIM_DELETION_SECONDS

@@ -44,7 +44,7 @@ def awaited_hooks(objects: Sequence[Object]) -> list[Object]:
 
 
 class HookWatcher(threading.Thread):
-    """Looks at the hooks beside a waiting Helm, which says nothing before they end.
+    """Polls the hooks while Helm waits, since Helm reports nothing until they finish.
 
     A hook may be deleted the moment it fails, so the last output is kept as it is seen.
     """
@@ -114,7 +114,7 @@ def _has_status(seen: LiveObjects, condition: str, phase: str) -> bool:
 
 @contextmanager
 def watched(run: Run, gateways: Gateways, objects: Sequence[Object], namespace: str) -> Iterator[HookWatcher]:
-    """Watch the hooks while Helm runs inside; their last look is taken when Helm has failed."""
+    """Watch the hooks while Helm runs inside; poll them once more when Helm fails."""
     watch = HookWatcher(gateways, awaited_hooks(objects), namespace)
     if not watch.hooks:
         yield watch
@@ -144,7 +144,7 @@ def failure(run: Run, watch: HookWatcher, message: str) -> OperationFailed | Non
         cause_document |= {"kind": why.kind, "name": why.name, "reason": why.code, "message": why.detail}
         title = f"The hook cannot run: {why.title}"
     elif "timed out" in message or "deadline exceeded" in message:
-        title = f"The hook {hook} did not end in time"
+        title = f"The hook {hook} did not finish in time"
         ways.insert(0, hook_timed_out())
     return OperationFailed(
         f"{title}. {shown[-1] if shown and why is None else message}",

@@ -1,4 +1,4 @@
-"""Whether the host names and certificates that a release's Ingresses name can be had, asked of the cluster."""
+"""Checks that the host names and certificates of a release's Ingresses are available on the cluster."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ ROUTES = kinds.collection("HTTPRoute")
 
 
 def findings(kubernetes: KubernetesGateway, objects: Sequence[Object], namespace: str) -> list[Finding]:
-    """Return what stands against the Ingresses and HTTPRoutes among the objects; nothing is asked without any.
+    """Return the findings for the Ingresses and HTTPRoutes among the objects; no request is made without any.
 
     What one that is there names already is no finding.
     """
@@ -58,7 +58,7 @@ def _made_certificates(objects: Sequence[Object]) -> set[str]:
 
 
 def _route_findings(kubernetes: KubernetesGateway, wanted: Sequence[Object], namespace: str) -> list[Finding]:
-    """Return what keeps the Gateways from leading domains to these HTTPRoutes."""
+    """Return the findings that prevent the Gateways from routing domains to these HTTPRoutes."""
     there = list_seen(kubernetes, ROUTES, namespace)
     own = _own(there, wanted, namespace)
     led = {(gateway, host) for obj in wanted for gateway, host, _ in gateways.places(obj, namespace)}

@@ -41,7 +41,7 @@ def unfinished_services(limit: int = 50) -> list[Service]:
 
 
 def has_applied_everything(operation: Operation) -> bool:
-    """Return whether only the wait for it to work, and what follows that, had been missing."""
+    """Return whether only the wait for readiness and the steps after it were left."""
     names = {step["name"] for step in operation.steps}
     missing = {step["name"] for step in operation.steps if step["state"] not in ("done", "skipped")}
     # The steps that a cancelled operation did not reach are written as skipped, so further steps count as missing.
@@ -50,7 +50,7 @@ def has_applied_everything(operation: Operation) -> bool:
 
 
 def unfinished_stacks(limit: int = 50) -> list[Stack]:
-    """Return the stacks that a member had stopped which works now, with no other member that failed."""
+    """Return the stacks whose only failed member has since become healthy."""
     members = Service.objects.filter(stack=OuterRef("pk"), state=ServiceState.PRESENT)
     works_now = members.filter(operation__kind=KIND, operation__created_at__gt=OuterRef("operation__finished_at"))
     rows = Stack.objects.filter(
@@ -64,7 +64,7 @@ def unfinished_stacks(limit: int = 50) -> list[Stack]:
 
 
 def request_finish(service: Service) -> Operation | None:
-    """Return the operation that publishes the address of a service that works late, None when something newer began."""
+    """Return the operation that publishes the binding of a service that became ready late; None if superseded."""
     with transaction.atomic():
         row = Service.objects.select_for_update(of=("self",)).select_related("organization").get(pk=service.pk)
         if row.operation_id != service.operation_id or row.state != ServiceState.PRESENT:
@@ -73,7 +73,7 @@ def request_finish(service: Service) -> Operation | None:
             return operations.request(
                 kind=KIND,
                 organization=row.organization,
-                summary="Publish the address: it works now",
+                summary="Publish connection details: the service is now ready",
                 subject=("service", row.pk, row.name),
                 generation=row.generation,
                 input={"after": str(row.operation_id)},

@@ -1,4 +1,4 @@
-"""Reading what is there of a release: its objects as they live, their pods, claims and events."""
+"""Reads the live state of a release: its objects, their pods, claims and events."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The namespace a release is for, as preflight has to know it, and what stands in for one that is not there."""
+"""A release's namespace as preflight sees it, and the substitute for one that does not exist yet."""
 
 from __future__ import annotations
 

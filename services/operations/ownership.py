@@ -1,4 +1,4 @@
-"""Whose a Helm release is. Names say nothing about it: only the service a release belongs to may touch it."""
+"""Ownership of Helm releases. A matching name is not proof: only the owning service may change a release."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ def unmanaged_owners(owners: Collection[str], organization_id: UUID) -> set[str]
 
 
 def infer_release_state(service: Service) -> None:
-    """Set `release` of a service that a worker of an earlier portal installed while this one came: it wrote none."""
+    """Backfill `release` of a service that a worker of the previous portal version installed during an upgrade."""
     if service.state == ServiceState.PRESENT and not service.is_installed:
         applied = Operation.objects.filter(subject_type="service", subject_id=service.pk, memory__has_key="checked")
         service.release = ReleaseState.UNMARKED if applied.exists() else ReleaseState.NONE
@@ -101,7 +101,7 @@ def check_owner(helm: HelmGateway, service: Service, *, installs: bool = False) 
 
 
 def other_release(obj: Object | None, service: Service) -> str:
-    """Return the release that Helm's annotations give an object to, "" when it is the service's or none."""
+    """Return the release that owns an object according to Helm's annotations, "" when it is the service's or none."""
     annotations = mapping_at(obj, "metadata", "annotations")
     name = str(annotations.get(RELEASE_NAME_ANNOTATION) or "")
     namespace = annotations.get(RELEASE_NAMESPACE_ANNOTATION, service.namespace)

@@ -50,12 +50,12 @@ class Comparison:
     changes: list[changes.ObjectChange]
     refusals: list[dict[str, str]]
     warnings: list[dict[str, str]] = field(default_factory=list)
-    is_known: bool = True  # False when the chart cannot be rendered before a right is granted
+    is_known: bool = True  # False when the chart cannot be rendered before a permission is granted
 
 
 @handler("plan", steps=(("compare", "Compare"),), deadline_seconds=90, is_question=True)
 def plan(run: Run) -> None:
-    """Answer with {values, sizes, changes, refusals, warnings, summary} of the change asked about; nothing is touched.
+    """Set the result to {values, sizes, changes, refusals, warnings, summary} of the change, without applying it.
 
     With `parts`, the members of a stack, the answer is about all of them; paths begin with the member.
     """
@@ -107,21 +107,21 @@ def _refusal(code: str, detail: str, way: str = "", path: str = "") -> dict[str,
     return {"code": code, "detail": detail, "way": way, "path": path}
 
 
-def _waits_for_rights(detail: str) -> dict[str, str]:
+def _waits_for_permissions(detail: str) -> dict[str, str]:
     way = "The change shows a manifest that grants the permission, and waits until an administrator applies it."
     return _refusal("preflight.forbidden", detail, way)
 
 
 def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comparison:
-    """Return the changes from what is live to what would be, and what the cluster has against them."""
+    """Return the changes from the live to the desired objects, and the cluster's objections to them."""
     ownership.check_owner(gateways.helm, service, installs=True)
     try:
         rendered = render(service.cluster, gateways, after, upgrade=True)
         if rendered.refusal:
             raise rendered.refusal
     except InvalidChart as exc:
-        if isinstance(exc, failures.LookupForbidden) and admission.denied_right(exc.detail):
-            return Comparison([], [], [_waits_for_rights(exc.detail)], is_known=False)
+        if isinstance(exc, failures.LookupForbidden) and admission.denied_permission(exc.detail):
+            return Comparison([], [], [_waits_for_permissions(exc.detail)], is_known=False)
         return Comparison([], [_refusal(exc.code, exc.detail)])
     objects = [obj for obj in rendered.objects if not is_hook(obj)]
     wanted = [_with_namespace(gateways.kubernetes, obj, service.namespace) for obj in objects]
@@ -184,9 +184,9 @@ def _definitions(
     try:
         changed = definitions.changed_definitions(service, gateways, after.request())
     except Forbidden as error:
-        return [], [_waits_for_rights(f"Definitions in crds/ change. {error.detail}")]
+        return [], [_waits_for_permissions(f"Definitions in crds/ change. {error.detail}")]
     except Conflict as error:
-        return [], [_refusal("definition.unchanged", f"The definitions in crds/ stay as they are: {error.detail}")]
+        return [], [_refusal("definition.unchanged", f"The definitions in crds/ are not updated: {error.detail}")]
     refused += [_refusal("definition.stored_version", why) for why in definitions.refusals(changed)]
     rows = [
         changes.changed(one.live, one.would_be, service.namespace)
@@ -215,7 +215,7 @@ def _answer(finding: Finding) -> dict[str, str]:
 def _with_external_replicas(
     elsewhere: Mapping[external_scaling.Workload, Object | None], wanted: Sequence[Object]
 ) -> list[Object]:
-    """Return the objects with the live number of pods where an autoscaler or another hand decides it: it will stay."""
+    """Return the objects with the live number of pods where an autoscaler or another field manager owns it."""
 
     def with_live_number(obj: Object) -> Object:
         live = elsewhere.get((str(obj.get("kind")), str(obj["metadata"].get("name"))))
@@ -265,7 +265,7 @@ def _live_and_dry_run(
 def _change(
     obj: Object, there: Object | None, would_be: Object | GatewayError, namespace: str
 ) -> changes.ObjectChange | None:
-    """Return the change of one object, None when nothing changes; one that a dry run cannot answer for is laid over."""
+    """Return the change of one object, None when nothing changes; merge locally where a dry run is not possible."""
     if there is None:
         return changes.created(obj, namespace)
     if isinstance(would_be, GatewayError) and not isinstance(would_be, Invalid | Conflict):
@@ -276,7 +276,7 @@ def _change(
 
 
 def _overlay(live: Any, wanted: Any) -> Any:
-    """Return the live data with the wanted laid over it: for objects a dry run cannot answer for."""
+    """Return the desired data merged into the live data, for objects that cannot be dry-run."""
     if isinstance(live, Mapping) and isinstance(wanted, Mapping):
         return {k: _overlay(live.get(k), wanted[k]) if k in wanted else live[k] for k in {**live, **wanted}}
     return wanted

@@ -1,4 +1,4 @@
-"""Preflight: does it fit, on each cluster; asked before an install and again by the worker that installs."""
+"""Preflight checks for each cluster; run before an install and again by the worker that installs."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ from services.operations import (
 )
 from services.operations.desired_release import DesiredRelease
 from services.operations.namespaces import NamespaceState
-from services.operations.rendering import RenderedRelease, render, render_with_rights
+from services.operations.rendering import RenderedRelease, render, render_with_permissions
 from services.rules import admission, demands, domains, preflight_findings
 from services.rules import preflight as rules
 from services.rules.admission import DryRunResult
@@ -53,7 +53,7 @@ CLUSTERS_AT_ONCE = 4
 
 @dataclass(frozen=True)
 class CheckedRelease:
-    """The objects of a release as its cluster will have them, and what stands against applying them."""
+    """The objects of a release as its cluster will have them, and the findings that block applying them."""
 
     objects: list[Object]
     findings: list[Finding]
@@ -79,13 +79,13 @@ def check(
         space = pool.submit(namespaces.inspect, cluster, kubernetes, namespace, there)
         begun = gateways.helm.begin_install(install) if install else None
         rendered = (
-            render_with_rights(cluster, gateways, wanted, upgrade=upgrade, is_new=there is None)
+            render_with_permissions(cluster, gateways, wanted, upgrade=upgrade, is_new=there is None)
             if begun is None
             else RenderedRelease(begun)
         )
         denied = list(rendered.denied)
         if upgrade and owner and rendered.objects:
-            denied += definitions.missing_rights(owner, gateways, wanted.request())
+            denied += definitions.missing_permissions(owner, gateways, wanted.request())
         found = findings(
             cluster, gateways, rendered.objects, wanted, upgrade=upgrade, owner=owner, space=space.result(),
             denied=denied,
@@ -104,9 +104,9 @@ def findings(
     upgrade: bool = False,
     owner: Service | None = None,
     space: NamespaceState,
-    denied: Sequence[grants.Right] = (),
+    denied: Sequence[grants.Permission] = (),
 ) -> list[Finding]:
-    """Return all that stands against these objects on this cluster, looked up now."""
+    """Return the findings for these objects, from the cluster's current state."""
     answers = _dry_run_answers(gateways.kubernetes, objects, wanted, space, upgrade)
     facts = replace(
         _facts(cluster, space, wanted.namespace),
@@ -120,14 +120,16 @@ def findings(
     found = fresh_inventory.assess(
         cluster, gateways.kubernetes, facts, lambda known: rules.assess(objects, known, requires, upgrade)
     )
-    found = _with_manifest(cluster, wanted.release, found, admission.missing_rights(answers, denied, wanted.namespace))
+    found = _with_manifest(
+        cluster, wanted.release, found, admission.missing_permissions(answers, denied, wanted.namespace)
+    )
     found += ingress_checks.findings(gateways.kubernetes, objects, wanted.namespace)
     found += _remarks(wanted, objects, upgrade)
     return [*found, *binding_copies.findings(cluster, gateways, wanted), *_record_size_findings(wanted, objects)]
 
 
 def _remarks(wanted: DesiredRelease, objects: Sequence[Object], upgrade: bool = False) -> list[Finding]:
-    """Return what is worth saying of a release whatever its cluster is."""
+    """Return the findings of a release that do not depend on its cluster."""
     version = wanted.version
     found = [] if upgrade else domains.findings(version.definition, wanted.merged)
     if unusual := list(type_warnings(version.schema, wanted.merged)):
@@ -140,9 +142,9 @@ def _remarks(wanted: DesiredRelease, objects: Sequence[Object], upgrade: bool = 
 
 
 def _with_manifest(
-    cluster: Cluster, release: str, found: Sequence[Finding], lacking: grants.MissingRights
+    cluster: Cluster, release: str, found: Sequence[Finding], lacking: grants.MissingPermissions
 ) -> list[Finding]:
-    """Return the findings; that of missing rights has the manifest that grants them to the portal's account."""
+    """Return the findings; that of missing permissions has the manifest that grants them to the portal's account."""
     if all(finding.code != "preflight.forbidden" for finding in found):
         return list(found)
     namespace, account = portal_account(cluster)
@@ -164,7 +166,7 @@ def _record_size_findings(wanted: DesiredRelease, objects: Sequence[Object]) -> 
 def findings_for_stack(
     cluster: Cluster, gateways: Gateways, parts: Sequence[tuple[str, DesiredRelease, Sequence[Object]]]
 ) -> list[Finding]:
-    """Return all that stands against installing several services, each (title, release, objects), in one namespace."""
+    """Return the findings for installing several services, each (title, release, objects), in one namespace."""
     promised = _published_secrets(wanted for _, wanted, _ in parts)
     unbound = {
         name for _, wanted, objects in parts for name in _missing_binding_secrets(cluster, gateways, objects, wanted)
@@ -185,7 +187,7 @@ def findings_for_stack(
     found = fresh_inventory.assess(
         cluster, gateways.kubernetes, facts, lambda known: rules.assess_together(requested, known)
     )
-    found = _with_manifest(cluster, namespace, found, admission.missing_rights(answers))
+    found = _with_manifest(cluster, namespace, found, admission.missing_permissions(answers))
     together = [obj for _, _, objects in parts for obj in objects]
     published = ingress_checks.findings(gateways.kubernetes, together, namespace)
     remarks = [
@@ -223,7 +225,7 @@ def _dry_run_answers(
     space: NamespaceState,
     upgrade: bool = False,
 ) -> list[DryRunResult]:
-    """Return what the API server says to the objects; nothing is asked where nothing can be applied."""
+    """Return the dry-run results of the objects; skipped where nothing can be applied."""
     if space.is_terminating or not space.exists and space.refusal:
         return []
     return dry_run.ask(kubernetes, list(dry_run.questions(objects, wanted.release, upgrade)), space.place)

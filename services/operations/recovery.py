@@ -55,7 +55,7 @@ def recover_release(run: Run, gateways: Gateways, service: Service) -> Release |
 
 @contextmanager
 def requeued_after_outage(run: Run, cluster: Cluster) -> Iterator[None]:
-    """Take a refusal for a passing one, a few times, when the cluster was away just now.
+    """Treat a refusal as transient, a few times, when the cluster was recently unreachable.
 
     An API server that starts answers before it knows its own rules: for some seconds it forbids what it allows.
     """
@@ -123,7 +123,7 @@ def _fail_pending_revision(run: Run, gateways: Gateways, newest: Release) -> Rel
             _wait_for_foreign_helm(run, newest)
     elif not operations_on_subject(run).filter(memory__applying=newest.revision).exists():
         _wait_for_foreign_helm(run, newest)
-    run.log(f"Revision {newest.revision} was left {newest.status} by a worker that is gone; it is marked as failed.")
+    run.log(f"Revision {newest.revision} was left {newest.status} by a lost worker; marked it as failed.")
     why = "Its worker is gone; taken over by Anywhere"
     return gateways.helm.mark_failed(newest.name, newest.namespace, newest.revision, why)
 
@@ -144,7 +144,7 @@ def _delete_install_without_objects(run: Run, gateways: Gateways, service: Servi
                 return first
         except Forbidden:
             return first
-    run.log("The first install had only run its hooks; it starts again.")
+    run.log("The first install only ran its hooks; starting over.")
     ownership.check_owner(gateways.helm, service, installs=True)
     gateways.helm.delete_record(name, namespace, first.revision)
     return None
@@ -172,7 +172,7 @@ def _wait_for_foreign_helm(run: Run, release: Release) -> None:
 
 
 def is_applied(run: Run, newest: Release | None, part: str = "") -> bool:
-    """Return whether the newest revision is this very operation's work, finished: then nothing is sent again.
+    """Return whether this operation already finished the newest revision, so that it is not applied again.
 
     An operation that applies in several parts names the part.
     """

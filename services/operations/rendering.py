@@ -13,7 +13,7 @@ from typing import Any
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.models import Cluster
-from anywhere.clusters.rules.grants import Right
+from anywhere.clusters.rules.grants import Permission
 from anywhere.helm.errors import InvalidChart
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.helm.render import uses_lookup
@@ -66,7 +66,7 @@ def _online(gateways: Gateways, request: ReleaseRequest, *, upgrade: bool, crds:
 
 @lru_cache(maxsize=256)
 def may_differ_each_time(chart: Path) -> bool:
-    """Return whether templates of a chart make values by chance or by the clock."""
+    """Return whether templates of a chart generate random or time-based values."""
     return bool(_BY_CHANCE.search(gzip.decompress(chart.read_bytes())))
 
 
@@ -76,7 +76,7 @@ class RenderedRelease:
 
     objects: list[Object]
     refusal: InvalidChart | None = None
-    denied: tuple[Right, ...] = ()  # what a `lookup` needs and does not get
+    denied: tuple[Permission, ...] = ()  # what a `lookup` needs and does not get
 
 
 def render(
@@ -109,13 +109,13 @@ def render(
         return RenderedRelease(objects, None if is_met else refusal)
 
 
-def render_with_rights(
+def render_with_permissions(
     cluster: Cluster, gateways: Gateways, wanted: DesiredRelease, *, upgrade: bool, is_new: bool
 ) -> RenderedRelease:
-    """Return what `render` does; for a forbidden `lookup`, its right and the objects that render without it.
+    """Return what `render` does; for a forbidden `lookup`, its permission and the objects that render without it.
 
     Lookups are tried for a new namespace, too, since the install will make them. Those of the portal's own charts need
-    no further rights.
+    no further permissions.
     """
     request = _with_scaling_confirmed(wanted).request()
     try:
@@ -127,12 +127,14 @@ def render_with_rights(
                     raise
         return render(cluster, gateways, wanted, upgrade=upgrade, is_new=is_new)
     except failures.LookupForbidden as forbidden:
-        right = admission.denied_right(forbidden.detail)
-        if right is None:
+        permission = admission.denied_permission(forbidden.detail)
+        if permission is None:
             raise
     with suppress(InvalidChart):
-        return RenderedRelease(_offline(cluster, gateways, request, upgrade=upgrade, crds=not upgrade), denied=(right,))
-    return RenderedRelease([], denied=(right,))
+        return RenderedRelease(
+            _offline(cluster, gateways, request, upgrade=upgrade, crds=not upgrade), denied=(permission,)
+        )
+    return RenderedRelease([], denied=(permission,))
 
 
 def _with_scaling_confirmed(wanted: DesiredRelease) -> DesiredRelease:

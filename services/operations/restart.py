@@ -26,7 +26,7 @@ from services.operations.live_objects import LiveObjects, read_live_objects
 from services.operations.settle import TIMEOUT_SECONDS, settle
 from services.rules import restarts
 
-STEPS = (("find", "Find its workloads"), ("settle", "Wait until it works"))
+STEPS = (("find", "Find the workloads"), ("settle", "Wait for readiness"))
 
 
 @handler("restart", steps=STEPS, deadline_seconds=15 * 60, verifies=True)
@@ -63,7 +63,7 @@ def _plan(run: Run, gateways: Gateways, service: Service, manifest: list[Object]
     for rendered in (obj for obj in manifest if obj.get("kind") in ROLLED_OUT):
         ref = Ref.of(rendered, service.namespace)
         seen = read_live_objects(gateways.kubernetes, [rendered], ref.namespace, events=False)
-        if reason := "it is not there" if seen.missing else restarts.reason_to_skip(seen.objects[0]):
+        if reason := "it does not exist" if seen.missing else restarts.reason_to_skip(seen.objects[0]):
             run.log(f"{ref.kind} {ref.name} is not restarted: {reason}.", level="warning", step="find")
             continue
         workload = {
@@ -109,7 +109,7 @@ def _replace(
     """Delete these pods of a workload, and return its live objects once all its pods are ready."""
     for pod in pods:
         if delete_pod(gateways, service, pod):
-            run.log(f"Deleted the pod {pod['metadata']['name']}; a new one takes its place.", step=step)
+            run.log(f"Deleted the pod {pod['metadata']['name']} so that it is recreated.", step=step)
         else:
             run.sleep(0.5)
     return settle(run, gateways, service, [live], step, until=_has_all_pods, seconds=seconds)

@@ -46,7 +46,7 @@ def _expired_rows(now: datetime) -> Iterator[tuple[str, QuerySet[Any]]]:
 
 
 def delete_in_batches(rows: QuerySet[Any]) -> Iterator[int]:
-    """Yield the number of rows of each batch until none is left or the run has done its share."""
+    """Yield the number of rows of each batch until none is left or the run reaches its limit."""
     for _ in range(MAX_BATCHES):
         keys = list(rows.order_by("pk").values_list("pk", flat=True)[:BATCH_SIZE])
         if not keys:

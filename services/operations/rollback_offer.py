@@ -1,4 +1,4 @@
-"""The way back from a change that was applied and does not work: the last revision that did."""
+"""Offers a rollback to the last working revision after an applied change fails."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def offer_rollback(failure: OperationFailed, service: Service) -> None:
     action = {
         "action": "rollback",
         "title": f"Roll back to revision {last.number}",
-        "detail": "The last one that worked.",
+        "detail": "The last working revision.",
         "revision": last.number,
     }
     failure.next = [action, *(other for other in failure.next if other["action"] != "rollback")]

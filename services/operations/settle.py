@@ -1,4 +1,4 @@
-"""Waiting until what was applied works, and saying early and exactly why it does not."""
+"""Waits until the applied objects are ready, and fails early with the exact cause when they will not be."""
 
 from __future__ import annotations
 

@@ -24,7 +24,7 @@ from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.actions import service_requests
 from services.models import Service, ServiceState, Stack, StackState
-from services.operations import desired_release, failures, preflight, recovery, rights
+from services.operations import desired_release, failures, permissions, preflight, recovery
 from services.rules import preflight_findings
 from services.rules import stacks as rules
 from services.selectors import free_names, stack_details
@@ -105,7 +105,7 @@ def _progress(stack: Stack, verb: str) -> str:
 
 
 def _is_started(service: Service) -> bool:
-    """Return whether something was done about what is asked of a member now, and came as far as Helm."""
+    """Return whether an operation for the member's current desired state got as far as Helm."""
     newest = service.operation
     return service.is_installed and newest is not None and newest.generation >= service.generation
 
@@ -121,11 +121,11 @@ def _preflight(run: Run, stack: Stack) -> None:
     planned = [service for service in stack_details.members(stack) if service.state == ServiceState.PLANNED]
     if not planned:
         if not run.is_done("preflight"):
-            run.skip("preflight", "done before")
+            run.skip("preflight", "already done")
         return
     if "lacking" in run.checkpoint:  # the step has what is waited for, so it is not begun again
         with recovery.requeued_after_outage(run, stack.cluster), run.connect(access_of(stack.cluster)) as gateways:
-            rights.keep_waiting(run, gateways.kubernetes)
+            permissions.keep_waiting(run, gateways.kubernetes)
     with run.step("preflight"):
         for service in planned:
             desired_release.ensure_secrets(run, service)
@@ -144,7 +144,7 @@ def _preflight(run: Run, stack: Stack) -> None:
             run.log(f"{finding.title}: {finding.detail} {finding.fix}", level=level, step="preflight")
         errors = [finding for finding in found if finding.level == "error"]
         if errors:
-            rights.wait_for(run, errors)
+            permissions.wait_for(run, errors)
             raise _does_not_fit(*errors)
         _activate_members(run, stack, planned)
 
@@ -164,7 +164,7 @@ def _activate_members(run: Run, stack: Stack, planned: Sequence[Service]) -> Non
                 raise _does_not_fit(_name_taken(taken.detail))
             with _locked(stack), run.fenced():
                 Service.objects.filter(pk__in=known, state=ServiceState.PLANNED).update(
-                    state=ServiceState.PRESENT, reason="Waits for its turn"
+                    state=ServiceState.PRESENT, reason="Waiting for earlier members"
                 )
     except IntegrityError:
         detail = "Another service with the name of a member was installed in the meantime."
@@ -187,7 +187,7 @@ def _apply_member(run: Run, stack: Stack, service: Service, verb: str) -> None:
         child = _current_operation(run, service)
         if child is None:
             if _is_installed(service) and not _has_failed(service):
-                run.detail(service.member, "installed before" if verb == "installed" else "as it was")
+                run.detail(service.member, "already installed" if verb == "installed" else "unchanged")
                 return
             child = _start_member_operation(run, stack, service, verb)
         run.set_step_operation(service.member, child.pk)
@@ -291,7 +291,7 @@ def _uninstall_member(run: Run, stack: Stack, service: Service) -> None:
         child = Operation.objects.filter(parent=run.operation, subject_id=service.pk, state=State.SUCCEEDED).first()
         with run.step(service.member):
             if child is None:
-                run.detail(service.member, "uninstalled before")
+                run.detail(service.member, "already uninstalled")
             else:
                 run.log(f"{service.name} is uninstalled.", step=service.member)
         return

@@ -22,7 +22,7 @@ from services.operations import binding_copies, desired_release, ownership, reco
 from services.operations.uninstall_scope import ReleaseObject
 
 DELETION_SECONDS = 180
-STEPS = (("remove", "Remove"), ("gone", "Wait until it is gone"), ("data", "Volumes"))
+STEPS = (("remove", "Uninstall the release"), ("gone", "Wait for deletion"), ("data", "Keep or delete volumes"))
 
 
 @handler("uninstall", steps=STEPS, deadline_seconds=20 * 60, verifies=True)
@@ -73,11 +73,11 @@ def _delete_service(run: Run, service: Service) -> None:
     run.confirm()
     if service.state == ServiceState.UNINSTALLED:
         for name, _ in STEPS:
-            run.skip(name, "done before")
+            run.skip(name, "already done")
         run.result = {"data_kept": service.data_kept, "data_deleted": False}
         return
     for name, _ in STEPS:
-        run.skip(name, "left as it is" if service.is_installed else "was never installed")
+        run.skip(name, "left unchanged" if service.is_installed else "was never installed")
     if service.is_installed:
         run.log(f"The objects in {service.namespace} on {service.cluster.name} were not changed.", level="warning")
     _save_uninstalled(run, service, [], release=ReleaseState(service.release))
@@ -139,7 +139,7 @@ def _save_scope(run: Run, gateways: Gateways, service: Service) -> None:
 
 
 def _save_earlier_scope(run: Run, gateways: Gateways, service: Service) -> None:
-    """Note what an earlier uninstall saw of a release that is gone now, or else what was seen of it last.
+    """Record the scope of a deleted release from an earlier uninstall, or else from its last observed state.
 
     Where a release of another owner has the name by now, none of its objects counts as the service's.
     """
@@ -200,7 +200,7 @@ def _keep_or_delete_volumes(
     there = [volume for volume in noted if volumes.exists(gateways, volume, service.namespace, stays=True)]
     lost = [volume.name for volume in noted if volume not in there]
     if lost:
-        run.log(f"Deleted by the cluster, contrary to the request: {', '.join(lost)}.", level="error", step="data")
+        run.log(f"Deleted by the cluster instead of being kept: {', '.join(lost)}.", level="error", step="data")
     names = ", ".join(volume.name for volume in there)
     run.log(f"Kept in {service.namespace}: {names}." if there else "There are no volumes to keep.", step="data")
     return there, bool(lost)
@@ -223,7 +223,7 @@ def _delete_unless_taken(run: Run, gateways: Gateways, service: Service, item: R
     if live is None or item.uid not in ("", live["metadata"]["uid"]):
         return False
     if ownership.other_release(live, service) or gateways.helm.owner(service.name, service.namespace) is not None:
-        run.log(f"Another release has {item.kind} {item.name} now; it is left alone.", level="warning", step="data")
+        run.log(f"Kept {item.kind} {item.name}: it now belongs to another release.", level="warning", step="data")
         run.save_checkpoint(somebody_elses=True)
         return False
     is_deleted = ownership.delete_exactly(gateways.kubernetes, ref, live["metadata"]["uid"])

@@ -23,7 +23,7 @@ SHARED_OBJECT_NOTE = "It is not in the service's namespace, so others may use it
 
 @dataclass(frozen=True)
 class ReleaseObject:
-    """One object of a release. `note` says what else there is to know of it."""
+    """One object of a release. `note` holds additional information about it."""
 
     kind: str
     name: str
@@ -35,7 +35,7 @@ class ReleaseObject:
     note: str = ""
 
     def as_dict(self) -> dict[str, Any]:
-        """Return what a later attempt is to know."""
+        """Return the data to save for a later attempt."""
         return asdict(self)
 
     def ref(self, namespace: str) -> Ref:
@@ -177,7 +177,7 @@ def applied_objects(gateways: Gateways, name: str, namespace: str, revision: int
 
 
 def retain_volumes(gateways: Gateways, name: str, namespace: str, volumes: Sequence[ReleaseObject]) -> None:
-    """Make sure that the volumes of a release outlive it, whatever would take them along.
+    """Make sure that the volumes of a release outlive it.
 
     Helm deletes claims that are plain objects of the chart, a StatefulSet may delete those it made, and the cluster
     deletes what is owned by an object that is gone.

@@ -34,7 +34,7 @@ def expand_volumes(
     namespace: str,
     check_owner: Callable[[Object], None],
 ) -> None:
-    """Grow what has to grow before Helm applies the rest. Repeatable: sizes reached already are left alone.
+    """Expand the volumes before Helm applies the rest. Idempotent: volumes of the desired size are skipped.
 
     `check_owner` raises for a StatefulSet that may not be touched.
     """
@@ -58,7 +58,7 @@ def expand_volumes(
         with open_cluster(access) as certain:
             _recreate_stateful_set(certain, live[key], changes.recreated_object(live[key], sets[key]))
             _share_restart_annotations(certain, live[key], sets[key])
-        what = "Volumes of {} are growing" if one.sizes else "The labels of the volume claims of {} have changed"
+        what = "Expanding the volumes of {}" if one.sizes else "The labels of the volume claims of {} have changed"
         run.log(f"{what.format(one.statefulset)}; its pods keep running.", step="apply")
     run.raise_if_cancelled()
 
@@ -90,7 +90,7 @@ def _find_claim(gateways: Gateways, namespace: str, name: str) -> Mapping[str, A
 
 
 def check_storage_classes(gateways: Gateways, growing: Sequence[Growth]) -> None:
-    """Raise OperationFailed when the storage class of a volume that is to grow does not let it."""
+    """Raise OperationFailed when the storage class of a volume does not allow its expansion."""
     for one in growing:
         if not one.sizes:
             continue
@@ -113,4 +113,4 @@ def _expand_claim(run: Run, gateways: Gateways, one: Growth, name: str, size: fl
         gateways.kubernetes.patch(Ref.named("PersistentVolumeClaim", name, one.namespace), patch)
     except (Invalid, Forbidden) as exc:
         raise failures.volume_expansion_refused(exc.detail) from exc
-    run.log(f"Asked for a larger volume {name}.", step="apply")
+    run.log(f"Requested expansion of the volume {name}.", step="apply")

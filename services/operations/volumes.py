@@ -157,7 +157,7 @@ def _find_user(gateways: Gateways, volume: Volume, claim: Object | None) -> str:
 
 @handler(
     "delete_volume",
-    steps=(("check", "Check that nothing uses it"), ("delete", "Delete")),
+    steps=(("check", "Check that the volume is unused"), ("delete", "Delete")),
     deadline_seconds=5 * 60,
     verifies=True,
 )

@@ -13,7 +13,7 @@ from typing import Any
 
 from anywhere.clusters.rules.access import WRITE
 from anywhere.clusters.rules.findings import Finding
-from anywhere.clusters.rules.grants import MissingRights, Right
+from anywhere.clusters.rules.grants import MissingPermissions, Permission
 from services.rules import preflight_findings
 
 Object = Mapping[str, Any]
@@ -93,7 +93,7 @@ def finding_code(answer: DryRunResult) -> str:
         if pattern.search(answer.detail):
             return code
     if _NO_RIGHT.search(answer.detail):
-        return "" if answer.question.part_of else "preflight.forbidden"  # its controller has rights of its own
+        return "" if answer.question.part_of else "preflight.forbidden"  # its controller has permissions of its own
     return "preflight.invalid" if answer.code == "cluster.invalid" else "preflight.admission"
 
 
@@ -101,11 +101,11 @@ def findings(
     answers: Iterable[DryRunResult],
     ignored: Iterable[str] = (),
     brought: Container[tuple[str, str]] = (),
-    denied: Sequence[Right] = (),
+    denied: Sequence[Permission] = (),
 ) -> list[Finding]:
     """Return one finding for each reason why objects are refused, without the codes that are ignored.
 
-    `brought` are the (apiVersion, kind) that the releases define themselves; `denied` the rights that are missing
+    `brought` are the (apiVersion, kind) that the releases define themselves; `denied` the permissions that are missing
     for other things than the objects.
     """
     refused: dict[str, list[DryRunResult]] = {"preflight.forbidden": []} if denied else {}
@@ -177,23 +177,25 @@ def _quota(several: Sequence[DryRunResult]) -> Finding:
     return preflight_findings.quota_needs_limits(detail) if needs_limits else preflight_findings.quota_exceeded(detail)
 
 
-def _forbidden(several: Sequence[DryRunResult], denied: Sequence[Right]) -> Finding:
+def _forbidden(several: Sequence[DryRunResult], denied: Sequence[Permission]) -> Finding:
     named = [*map(_right, several), *(f"{one.verb} {one.resource}" for one in denied)]
     return preflight_findings.permissions_missing(", ".join(dict.fromkeys(named)))
 
 
-def denied_right(message: str) -> Right | None:
-    """Return the right that a refusal of the RBAC authorizer names; None for other messages."""
+def denied_permission(message: str) -> Permission | None:
+    """Return the permission that a refusal of the RBAC authorizer names; None for other messages."""
     found = _DENIED.search(message)
-    return Right(**found.groupdict("")) if found else None
+    return Permission(**found.groupdict("")) if found else None
 
 
-def missing_rights(answers: Iterable[DryRunResult], denied: Iterable[Right] = (), namespace: str = "") -> MissingRights:
-    """Return what the account needs to make the objects that it may not, and the `denied` rights.
+def missing_permissions(
+    answers: Iterable[DryRunResult], denied: Iterable[Permission] = (), namespace: str = ""
+) -> MissingPermissions:
+    """Return what the account needs to make the objects that it may not, and the `denied` permissions.
 
-    `namespace` is that of the release. Who makes a role needs the rights in it, and who binds one the right to bind it.
+    `namespace` is that of the release. Creating a role requires its permissions; binding one requires `bind`.
     """
-    lacking = MissingRights()
+    lacking = MissingPermissions()
     for answer in answers:
         if finding_code(answer) != "preflight.forbidden":
             continue
@@ -208,13 +210,13 @@ def missing_rights(answers: Iterable[DryRunResult], denied: Iterable[Right] = ()
             )
         wanted = lacking.namespaced if answer.is_namespaced else lacking.cluster
         wanted += [policy for policy in policies if policy not in wanted]
-    for right in denied:
-        policy = {"apiGroups": [right.group], "resources": [right.resource], "verbs": [right.verb]}
-        if right.namespace in ("", namespace):
-            wanted = lacking.namespaced if right.namespace else lacking.cluster
+    for permission in denied:
+        policy = {"apiGroups": [permission.group], "resources": [permission.resource], "verbs": [permission.verb]}
+        if permission.namespace in ("", namespace):
+            wanted = lacking.namespaced if permission.namespace else lacking.cluster
         else:
-            wanted = lacking.elsewhere.setdefault(right.namespace, [])
-        wanted.append(policy | ({"resourceNames": [right.name]} if right.name else {}))
+            wanted = lacking.elsewhere.setdefault(permission.namespace, [])
+        wanted.append(policy | ({"resourceNames": [permission.name]} if permission.name else {}))
     return lacking
 
 

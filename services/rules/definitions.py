@@ -26,7 +26,7 @@ def loss(definition: Object, versions: Iterable[str]) -> str:
     """Return why a definition is not replaced."""
     return (
         f"The new version of the chart no longer defines {', '.join(versions)} of {definition['metadata']['name']}, "
-        "in which objects are stored on the cluster. They could not be read any more."
+        "in which objects are stored on the cluster. They would become unreadable."
     )
 
 

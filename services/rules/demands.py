@@ -1,4 +1,4 @@
-"""What rendered objects ask of a cluster: requests for CPU and memory, pods, volumes, kinds, rights."""
+"""What rendered objects ask of a cluster: requests for CPU and memory, pods, volumes, kinds, permissions."""
 
 from __future__ import annotations
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from anywhere.clusters.rules.findings import Finding
-from anywhere.clusters.rules.grants import Right
+from anywhere.clusters.rules.grants import Permission
 from anywhere.lib import quantities
 from services.rules import admission, demands, preflight_findings
 from services.rules.admission import DryRunResult
@@ -48,7 +48,7 @@ class Facts:
     release: str = ""
     unbound: Sequence[str] = ()
     brought: frozenset[tuple[str, str]] = frozenset()  # (apiVersion, kind) that come with services installed beside it
-    denied: Sequence[Right] = ()  # what the chart's lookups and the definitions in crds/ need and do not get
+    denied: Sequence[Permission] = ()  # what the chart's lookups and the definitions in crds/ need and do not get
 
 
 def verdict(findings: Sequence[Finding]) -> str:

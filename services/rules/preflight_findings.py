@@ -335,16 +335,16 @@ def pod_security_violated(level: str, detail: str) -> Finding:
     )  # fmt: skip
 
 
-def permissions_missing(rights: str) -> Finding:
-    """Return the finding of a credential without the rights, such as "list pods", that an install needs."""
+def permissions_missing(permissions: str) -> Finding:
+    """Return the finding of a credential without the permissions, such as "list pods", that an install needs."""
     return Finding(
-        "error", "preflight.forbidden", "Permissions are missing", f"The credential may not {rights}.",
+        "error", "preflight.forbidden", "Permissions are missing", f"The credential may not {permissions}.",
         "Replace the credential by one that may, or ask the cluster's administrator for these permissions.",
     )  # fmt: skip
 
 
 def with_manifest(finding: Finding, manifest: str) -> Finding:
-    """Return the finding of missing rights with the manifest that grants them."""
+    """Return the finding of missing permissions with the manifest that grants them."""
     return replace(finding, fix="An administrator of the cluster can grant this with the manifest.", manifest=manifest)
 
 

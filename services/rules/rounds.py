@@ -77,7 +77,7 @@ class Round:
         return f"{'Remove' if self.shrinks else 'Add'} {self._who()}"
 
     def _wait(self) -> str:
-        return f"Wait until {self._who()} {'left' if self.shrinks else 'joined'} and the rest works"
+        return f"Wait for {self._who()} to {'leave' if self.shrinks else 'join'} and for all pods to be ready"
 
     def _who(self) -> str:
         """Return the names of who comes or goes; only a StatefulSet knows those to come."""

@@ -86,7 +86,7 @@ SUBMIT = (
 )
 DRIVER = {"name": "driver", "image": SPARK, "env": _environment(PROGRAM=PROGRAM), "command": ["sh", "-c", SUBMIT]}
 PLAIN_SPARK_JOB = {
-    "rights.yaml": json.dumps({
+    "permissions.yaml": json.dumps({
         "apiVersion": "rbac.authorization.k8s.io/v1", "kind": "RoleBinding", "metadata": {"name": "driver"},
         "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "edit"},
         "subjects": [{"kind": "ServiceAccount", "name": "default"}],

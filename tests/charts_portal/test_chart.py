@@ -1,4 +1,4 @@
-"""The portal's own chart: renders, fits the schemas of Kubernetes, runs without rights, refuses odd values."""
+"""The portal's own chart: renders, fits the schemas of Kubernetes, runs unprivileged, refuses odd values."""
 
 from __future__ import annotations
 

@@ -195,7 +195,7 @@ def test_who_is_only_told_decides_and_is_offered_the_way_back() -> None:
     assert not Operation.objects.filter(kind="rollback").exists()
 
 
-def test_the_rights_of_who_allowed_updates_are_checked_again() -> None:
+def test_the_permissions_of_who_allowed_updates_are_checked_again() -> None:
     world = World(1)
     Membership.objects.filter(user=world.consumer).update(role=Role.VIEWER)
     rollout = world.start(100)

@@ -467,7 +467,7 @@ class FakeHelm:
             return self._store(request.release, request.namespace, objects, request.values, description, request.owner)
 
     def _keep_replicas(self, obj: Object, namespace: str) -> None:
-        """Leave the number of pods as it is, which is one where nobody has said it."""
+        """Keep the number of pods, which defaults to one."""
         ref = Ref.of(obj, namespace)
         live = self.cluster.objects.get((ref.api_version, ref.kind, ref.namespace, ref.name), {})
         obj["spec"]["replicas"] = live.get("spec", {}).get("replicas", 1)

@@ -140,7 +140,7 @@ class KubernetesContract:
             gateways.kubernetes.replace({**old, "data": {"a": "3"}})
         assert gateways.kubernetes.get(Ref.of(old))["data"] == {"a": "2"}
 
-    def test_the_server_tells_its_version_kinds_and_rights(self, gateways: Gateways, namespace: str) -> None:
+    def test_the_server_tells_its_version_kinds_and_permissions(self, gateways: Gateways, namespace: str) -> None:
         kubernetes = gateways.kubernetes
         assert kubernetes.version().number >= (1, 29)
         assert {"v1", "apps/v1", "apps/v1/Deployment", "v1/Pod"} <= set(kubernetes.api_versions())

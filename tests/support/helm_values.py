@@ -39,15 +39,15 @@ class Helm:
     """The real Helm, with a chart that says which values it was given."""
 
     def __init__(self, program: str, folder: Path) -> None:
-        self.program, self.chart = program, folder / "said"
+        self.program, self.chart = program, folder / "sample"
         (self.chart / "templates").mkdir(parents=True)
-        (self.chart / "Chart.yaml").write_text("apiVersion: v2\nname: said\nversion: 1.0.0\n")
-        (self.chart / "templates" / "said.yaml").write_text("data: {{ toJson .Values | b64enc }}\n")
+        (self.chart / "Chart.yaml").write_text("apiVersion: v2\nname: sample\nversion: 1.0.0\n")
+        (self.chart / "templates" / "sample.yaml").write_text("data: {{ toJson .Values | b64enc }}\n")
 
     def values(self, *arguments: str, text: str = "") -> Any:
         """Return the values that the chart sees, None when Helm refuses them."""
         import base64
 
-        argv = [self.program, "template", "said", str(self.chart), *arguments]
+        argv = [self.program, "template", "sample", str(self.chart), *arguments]
         ended = subprocess.run(argv, input=text.encode(), capture_output=True, timeout=30, check=False)
         return json.loads(base64.b64decode(ended.stdout.split()[-1])) if ended.returncode == 0 else None

@@ -20,7 +20,7 @@ def relay(targets: Sequence[Address], host: str = "127.0.0.1", port: int = 0, *,
         """One connection, and the one to a server that belongs to it."""
 
         def handle(self) -> None:
-            """Copy both ways until both ends have said all."""
+            """Copy both ways until both ends have finished sending."""
             there = first_that_answers(targets)
             if there is None:
                 return

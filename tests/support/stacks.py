@@ -19,7 +19,7 @@ set -eu
 d=/bindings/database c=/bindings/cache
 export PGPASSWORD="$(cat $d/password)"
 until psql -h "$(cat $d/host)" -p "$(cat $d/port)" -U "$(cat $d/username)" -d "$(cat $d/database)" \\
-  -c "create table if not exists shop(said text)" -c "insert into shop values ('bound')"; do sleep 1; done
+  -c "create table if not exists shop(note text)" -c "insert into shop values ('bound')"; do sleep 1; done
 exec 3<>"/dev/tcp/$(cat $c/host)/$(cat $c/port)"
 printf 'AUTH %s %s\\r\\nSET shop bound\\r\\nGET shop\\r\\n' "$(cat $c/username)" "$(cat $c/password)" >&3
 for _ in 1 2 3 4; do read -r line <&3; echo "$line"; done | grep bound

@@ -547,7 +547,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Read what the cluster has. */
+        /** @description Read the cluster inventory. */
         post: operations["clusters_refresh"];
         delete?: never;
         options?: never;
@@ -2803,7 +2803,7 @@ export interface components {
     schemas: {
         /** @enum {string} */
         AboutEnum: "processes" | "queue" | "clusters" | "database" | "notices" | "disk";
-        /** @description How far the portal's rights reach, and what will not work. */
+        /** @description The scope of the portal's permissions, and what will not work. */
         Access: {
             mode: components["schemas"]["ModeEnum"];
             namespace: string | null;
@@ -5481,7 +5481,7 @@ export interface components {
             pods: number;
             gpu: number;
         };
-        /** @description One right, with the reason for it. */
+        /** @description One permission, with the reason for it. */
         Rule: {
             api_groups: string[];
             resources: string[];

@@ -187,7 +187,7 @@ def quiet(
     channel: Annotated[str, typer.Argument(help="The channel, by its name or id.")],
     hours: Annotated[str, typer.Argument(help="From when to when, such as 22:00-07:00; or off.")],
     time_zone: Annotated[str, typer.Option(help="A fixed time zone, such as Europe/Berlin.")] = "",
-    person: Annotated[str, typer.Option(help="The member whose time zone they follow; left out: you.")] = "",
+    person: Annotated[str, typer.Option(help="The member whose time zone they follow; you by default.")] = "",
 ) -> None:
     """Set the quiet hours of a channel: only critical alerts are sent then, the others afterwards."""
     wanted = None if hours == "off" else _parse_quiet_hours(hours, time_zone, person)

@@ -72,7 +72,7 @@ def _badges(card: dict) -> str:
 @app.command("verify")
 def verify(
     provider: Annotated[str, typer.Argument(help="The provider's name in addresses.")],
-    stop: Annotated[bool, typer.Option("--stop", help="No longer.")] = False,
+    stop: Annotated[bool, typer.Option("--stop", help="Remove the verification.")] = False,
 ) -> None:
     """Mark a provider as a verified publisher; for administrators of the portal."""
     found = connected().save("POST", f"providers/{quote(provider, safe='')}/verification/", {"verified": not stop})

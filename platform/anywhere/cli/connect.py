@@ -63,7 +63,8 @@ def connect(
     ] = "",
     endpoint: Annotated[str, typer.Option(help="The endpoint to forward; the first by default.")] = "",
     execute: Annotated[
-        bool, typer.Option("--exec", help="Start a client here that is signed in, such as psql, and forward meanwhile.")
+        bool,
+        typer.Option("--exec", help="Start a signed-in local client, such as psql, and forward a port while it runs."),
     ] = False,
 ) -> int:
     """Show how to connect, or bring the service to this machine: no kubeconfig is needed for that.
@@ -193,7 +194,7 @@ class _Forwarding:
                 output.out.print(Text(f"\n{_fill(snippet['text'], facts).strip()}"), soft_wrap=True)
         output.out.print(Text(f"\nThe password: anywhere connect {name} --show", "dim"), soft_wrap=True)
         for client in self.offer["clients"][:1]:
-            text = f"A client that is signed in: anywhere connect {name} --exec {client['name']}"
+            text = f"Start a signed-in client: anywhere connect {name} --exec {client['name']}"
             output.out.print(Text(text, "dim"), soft_wrap=True)
         output.flush()
 

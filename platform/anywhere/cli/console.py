@@ -35,7 +35,7 @@ ENDS = {
 def console(
     name: ServiceName,
     program: Annotated[
-        str, typer.Argument(metavar="[CONSOLE]", help="psql, shell, …; left out: the first that the package has.")
+        str, typer.Argument(metavar="[CONSOLE]", help="psql, shell, …; by default, the package's first console.")
     ] = "",
     pod: Annotated[str, typer.Option(help="In this pod.")] = "",
     container: Annotated[str, typer.Option(help="In this container; without a CONSOLE a shell.")] = "",

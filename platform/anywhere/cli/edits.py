@@ -59,7 +59,7 @@ def _paths(values: Mapping[str, Any], above: str = "") -> Iterator[str]:
 
 
 def takes_plan_size(client: Client, service: dict[str, Any], body: dict[str, Any], option: bool | None) -> bool:
-    """Return whether to take the sizes of the new plan: as said on the command line, else as the person answers.
+    """Return whether to use the sizes of the new plan: from the command line, else by asking the user.
 
     Where nobody can answer, the sizes are kept, and the command says so.
     """

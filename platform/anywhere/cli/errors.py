@@ -66,7 +66,7 @@ def logs_incomplete(server: str) -> CliError:
 
 def server_moved(address: str) -> CliError:
     """Return the error of a server that redirects to another address: the token is not sent there."""
-    return CliError("The server has another address", f"It redirects to {address or 'none'}. Sign in there.", REFUSED)
+    return CliError("The server has moved", f"It redirects to {address or 'none'}. Sign in there.", REFUSED)
 
 
 def not_anywhere(status: int) -> CliError:
@@ -141,8 +141,8 @@ def client_missing(service: str) -> CliError:
 
 def client_in_quotes(words: str) -> CliError:
     """Return the error of a client that is given with its arguments as one word."""
-    detail = f"Leave out the quotes around all of it: --exec {words}"
-    return CliError("The client and its arguments are one word", detail, USAGE)
+    detail = f"Remove the outer quotes: --exec {words}"
+    return CliError("The client and its arguments were passed as one argument", detail, USAGE)
 
 
 def client_not_installed(program: str, install: str, service: str) -> CliError:

@@ -22,7 +22,7 @@ def join(
     name: Annotated[str, typer.Argument(help="What to call it; one whose credential has expired gets a new one.")],
     namespace: Annotated[str, typer.Option(help="Restrict the access to one namespace.")] = "",
     replace: Annotated[
-        bool, typer.Option("--replace", help="Replace the credential of the cluster of this name, which works.")
+        bool, typer.Option("--replace", help="Replace the credential of the existing cluster, even if it is valid.")
     ] = False,
     agent: Annotated[
         bool, typer.Option("--agent", help="Reach it through an agent, even if the portal could connect to it itself.")

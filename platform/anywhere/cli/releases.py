@@ -106,5 +106,5 @@ def follow(
     if output.options.json:
         output.document(found)
         return
-    offered = f"Offered now: {found['update']['version']}." if found["update"] else "It has the version it is offered."
+    offered = f"Offered now: {found['update']['version']}." if found["update"] else "It is up to date."
     output.out.print(f"{name} follows {found['channel'] or 'the newest version'}. {offered}")

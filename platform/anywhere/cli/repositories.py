@@ -23,7 +23,7 @@ KeyFile = Annotated[
 ]
 Mirror = Annotated[str, typer.Option(help="An address that is used instead of the repository's.")]
 Charts = Annotated[list[str] | None, typer.Option(help="A chart of a registry that does not list its own.")]
-AuthHost = Annotated[str, typer.Option(help="Another host that gets user and password, for tokens.")]
+AuthHost = Annotated[str, typer.Option(help="Another host that may receive the credentials, to issue tokens.")]
 
 
 @app.command("list")
@@ -174,7 +174,7 @@ def _suggestion(client: Client, name: str) -> Any:
 
 
 def _state(row: dict[str, Any]) -> str:
-    labels = {"new": "is read for the first time", "ok": "ok", "kept": "previous list kept", "failing": "fails"}
+    labels = {"new": "first refresh in progress", "ok": "ok", "kept": "previous list kept", "failing": "fails"}
     return labels[row["state"]]
 
 
@@ -190,7 +190,7 @@ def _print_report(report: dict[str, Any]) -> None:
     write(f"{output.count(report['packages'], 'package')} in {output.count(report['versions'], 'version')}.")
     counts = {
         "{} new": report["added"],
-        "{} with another archive than before; installed services keep theirs": report["changed"],
+        "{} with a changed archive; installed services keep theirs": report["changed"],
         "{} gone from the repository": report["gone"],
         "{} libraries, which are not shown": report["libraries"],
         "{} not offered": report["refused"],

@@ -145,7 +145,7 @@ def change(
 @app.command("rollback")
 def rollback(
     name: ServiceName,
-    revision: Annotated[int, typer.Argument(help="The revision, as in the history; without it, the one before.")] = 0,
+    revision: Annotated[int, typer.Argument(help="The revision, as in the history; the previous one by default.")] = 0,
     cluster: Cluster = "",
     namespace: Namespace = "",
     wait: Wait = False,

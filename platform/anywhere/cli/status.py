@@ -26,7 +26,7 @@ def status() -> int:
         output.out.print(Text.assemble((f"✗ {one['title']}", STYLES[one["severity"]]), f"  {one['detail']}"))
         output.out.print(Text(f"  {one['next']}", "dim"))
     if not found["findings"]:
-        output.out.print(Text("✓ Everything runs.", "green"))
+        output.out.print(Text("✓ Everything is running.", "green"))
     output.out.print()
     states = {True: Text("running"), False: Text("missing", "red")}
     rows = [

@@ -35,7 +35,8 @@ def timeline(
     since: Annotated[str, typer.Option(help="Start time: 2h, 7d, or 2030-01-31T08:00 in local time.")] = "24h",
     until: Annotated[str, typer.Option(help="End time, in the same formats; now when left out.")] = "",
     kind: Annotated[
-        list[EntryKind] | None, typer.Option(help="Only this; may be repeated. Only log counts errors in the logs.")
+        list[EntryKind] | None,
+        typer.Option(help="Only this kind; may be repeated. Log errors are counted only with --kind log."),
     ] = None,
     cluster: Cluster = "",
     namespace: Namespace = "",

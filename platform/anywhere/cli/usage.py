@@ -21,7 +21,7 @@ LINES_CUT = "These are the largest lines. The total counts all, and --csv prints
 
 
 def usage(
-    month: Annotated[str, typer.Option(help="Such as 2026-12; the current month without it.")] = "",
+    month: Annotated[str, typer.Option(help="Such as 2026-12; the current month by default.")] = "",
     provider: Annotated[str, typer.Option(help="Show what everybody used of this provider's packages.")] = "",
     as_csv: Annotated[bool, typer.Option("--csv", help="Print the lines as CSV.")] = False,
 ) -> None:
@@ -86,12 +86,12 @@ PARTS = ("per_hour", "per_cpu_hour", "per_memory_hour", "per_storage_month")
 def set_price(
     package: PackageName,
     currency: Annotated[str, typer.Option(help="A three-letter code, such as EUR.")],
-    plan: Annotated[str, typer.Option(help="The plan; all that have no price of their own without it.")] = "",
+    plan: Annotated[str, typer.Option(help="The plan; by default, all plans without their own price.")] = "",
     per_hour: Annotated[str, typer.Option(help="For an hour of the plan.")] = "0",
     per_cpu_hour: Annotated[str, typer.Option(help="For each requested core and hour.")] = "0",
     per_memory_hour: Annotated[str, typer.Option(help="For each requested GiB of memory and hour.")] = "0",
     per_storage_month: Annotated[str, typer.Option(help="For each GiB of volumes and 730 hours.")] = "0",
-    since: Annotated[str, typer.Option(help="Start time, such as 2027-01-01T00:00Z; now without it.")] = "",
+    since: Annotated[str, typer.Option(help="Start time, such as 2027-01-01T00:00Z; now by default.")] = "",
 ) -> None:
     """Set what a plan costs from now on or later. What was used already keeps its price."""
     body = {"plan": plan, "currency": currency, "since": since or None}

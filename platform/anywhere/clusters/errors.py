@@ -191,7 +191,7 @@ class JoinCodeRefused(UserFault):
 
 
 def join_code_refused() -> JoinCodeRefused:
-    """Return the error of a code that nothing waits for; which of the reasons it is, is not said."""
+    """Return the error for a join code that is not pending, without revealing the reason."""
     return JoinCodeRefused(
         "the command was used, cancelled, or is older than 30 minutes. Get a new one in Anywhere: Clusters, Connect a "
         "cluster."
@@ -244,7 +244,7 @@ def joined_other_cluster(name: str) -> OtherCluster:
 
 def joined_by_two() -> OtherCluster:
     """Return the error of a command that runs for two clusters at once; it connects the one that came last."""
-    return OtherCluster("another cluster came with this command in the meantime. Get a command of its own for each.")
+    return OtherCluster("another cluster has already used this command. Get a separate command for each cluster.")
 
 
 def known_cluster(name: str, cluster_id: str) -> AlreadyRegistered:

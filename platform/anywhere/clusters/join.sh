@@ -1,5 +1,5 @@
 #!/bin/sh
-# Connects the cluster of kubectl's current context to Anywhere. It creates an account there with the rights that the
+# Connects the cluster of kubectl's current context to Anywhere. It creates an account there with the permissions that the
 # portal shows, and sends the portal a token of that account. How you sign in yourself is not sent.
 set -eu
 umask 077
@@ -42,7 +42,7 @@ prepare() {
   visit=$(sed -n 's/^visit //p' "$work/answer")
 }
 
-# Create the account and its rights; what is created first owns the rest, so that it can be deleted in one go.
+# Create the account and its permissions; what is created first owns the rest, so that it can be deleted in one go.
 create() {
   owner=
   for stage in 1 2 3; do
@@ -53,7 +53,7 @@ create() {
   done
 }
 
-# Ask the cluster about the rights of whoever signs in. $1: the kind of review, $2: its spec; what follows is for kubectl.
+# Ask the cluster about the permissions of whoever signs in. $1: the kind of review, $2: its spec; what follows is for kubectl.
 review() {
   printf '{"apiVersion":"authorization.k8s.io/v1","kind":"%s","spec":%s}' "$1" "$2" >"$work/review"
   shift 2
@@ -113,9 +113,9 @@ main() {
   if ! create 2>"$work/refused"; then
     ! grep -q 'namespaces "[^"]*" not found' "$work/refused" ||
       fail "$name has no namespace $space. Create it with: kubectl create namespace $space"
-    # Kubernetes lets nobody give more rights than they have.
+    # Kubernetes lets nobody give more permissions than they have.
     prepare "$(review SelfSubjectRulesReview "{\"namespace\":\"$space\"}" -o json)"
-    create || fail "your account may not create a service account with rights in $name. Ask an administrator of the \
+    create || fail "your account may not create a service account with permissions in $name. Ask an administrator of the \
 cluster to run the command."
   fi
   say "Created the account $account in the namespace $space"

@@ -12,7 +12,7 @@ from anywhere.accounts.models import Organization
 from anywhere.clusters.connection import address_policy
 from anywhere.clusters.errors import KubeconfigRefused
 from anywhere.clusters.models import Cluster, ClusterState, Credential
-from anywhere.clusters.rules import access as rights
+from anywhere.clusters.rules import access as access_rules
 from anywhere.clusters.rules import kubeconfig as rules
 from anywhere.clusters.rules.findings import Finding
 from anywhere.clusters.rules.kubeconfig_record import Kubeconfig
@@ -146,8 +146,8 @@ def inspect(
         "current_context": document.current_context or None,
         "chosen": _chosen(record) if record else None,
         "dropped": list(document.dropped),
-        "will_create": rights.plan(
-            rights.account_name(organization.pk, record.server.url if record else "", namespace), namespace
+        "will_create": access_rules.plan(
+            access_rules.account_name(organization.pk, record.server.url if record else "", namespace), namespace
         ).as_dict(),
         "findings": [one.as_dict() for one in (*findings, *(record.findings if record else ()))],
     }

@@ -86,7 +86,7 @@ def start(
             if signal.read(1):
                 return HeldHelm(pipes, word, _objects(manifests), values)
         except GatewayError:
-            pass  # what is wrong with the chart or its manifests is said by whoever renders it separately
+            pass  # errors in the chart or its manifests are reported by the separate render
         except BaseException:
             _end(pipes, word)
             raise

@@ -138,7 +138,7 @@ class BadResponse(GatewayError):
     """The answer is not what a Kubernetes API server says."""
 
     code = "cluster.bad_response"
-    title = "The server's answer is not that of a Kubernetes cluster"
+    title = "The response is not from a Kubernetes API server"
 
 
 class TooLarge(GatewayError):

@@ -183,10 +183,10 @@ class KubernetesGateway(Protocol):
         """Return the JSON that an HTTP service in the cluster answers to a GET, sent through the API server.
 
         `as_form` sends the query as a form by POST: a long one neither meets a limit for addresses nor fills the audit
-        log of the cluster. That needs the right `create`, a GET the right `get`.
+        log of the cluster. A POST needs the permission `create`, a GET needs `get`.
 
-        `service` is written "http:name:port", exactly as in the right to ask it (services/proxy). Forbidden without
-        that right, NotFound without the service, Unreachable when no pod answers behind it, Invalid for a question that
+        `service` is written "http:name:port", exactly as in the RBAC rule for services/proxy. Forbidden without that
+        permission, NotFound without the service, Unreachable when no pod answers behind it, Invalid for a request that
         the service itself refuses, TooLarge and TimedOut beyond the limits.
         """
         ...

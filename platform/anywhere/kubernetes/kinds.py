@@ -79,11 +79,11 @@ class Kind:
 
     `plural`: where it is not the kind in lowercase with an s. `older_versions` of the API are understood too.
     `owner`: the kind whose controller makes these objects, where it is always the same one.
-    `health`: its rule; without one, an object is well when it is there. `trim`: what is kept of an object in memory.
-    `watched`: on every cluster, so accounts get the right to read it; other kinds with a health rule are watched only
-    where a release has one, with the rights that its install asked for.
+    `health`: its rule; without one, an object is healthy when it exists. `trim`: what is kept of an object in memory.
+    `watched`: on every cluster, so accounts may read it; other kinds with a health rule are watched only
+    where a release has one, with the permissions that its install asked for.
     `awaited`: an operation waits until such an object works; for others it is enough that Helm applied them.
-    `auxiliary`: it only supports other objects, so a service is well while it is starting.
+    `auxiliary`: it only supports other objects, so a service is healthy while it is starting.
     `pods`: which ones it asks for, None when it runs none.
     """
 
@@ -202,7 +202,7 @@ KINDS = (
     Kind("ResourceQuota", "v1"),
     Kind("LimitRange", "v1"),
     Kind("Lease", "coordination.k8s.io/v1"),
-    # Rights.
+    # Permissions.
     Kind("ServiceAccount", "v1"),
     Kind("Role", "rbac.authorization.k8s.io/v1"),
     Kind("RoleBinding", "rbac.authorization.k8s.io/v1"),

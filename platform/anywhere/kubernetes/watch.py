@@ -222,7 +222,7 @@ class ClusterStream:
     ) -> AsyncIterator[InteractiveCommand]:
         """Return a command that was started in a container, to talk to; `pod` is the path of the pod.
 
-        Closing the connection does not end what runs at a terminal. Forbidden without the right to pods/exec.
+        Closing the connection does not end what runs at a terminal. Forbidden without access to pods/exec.
         """
         query = [("command", word) for word in command] + [("container", container), ("stdin", "true")]
         query += [("stdout", "true"), ("tty", "true") if tty else ("stderr", "true")]
@@ -231,7 +231,7 @@ class ClusterStream:
 
     @asynccontextmanager
     async def port(self, pod: str, port: int) -> AsyncIterator[PodPort]:
-        """Return a connection to a port of a pod; `pod` is its path. Forbidden without the right to pods/portforward.
+        """Return a connection to a port of a pod; `pod` is its path. Forbidden without access to pods/portforward.
 
         Whether something listens there is known with the first `read`.
         """

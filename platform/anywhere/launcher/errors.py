@@ -145,7 +145,7 @@ def helm_missing(what: str, output: str, do: str) -> CannotStart:
 
 def program_ending(name: str, lines: str, log: Path) -> CannotStart:
     """Return the error of a program that ends each time it is started."""
-    return CannotStart(f"{name} keeps ending.\n{lines}", f"Read {log}.")
+    return CannotStart(f"{name} keeps exiting.\n{lines}", f"Read {log}.")
 
 
 def not_ready(seconds: float, missing: Sequence[str], logs: Path) -> CannotStart:

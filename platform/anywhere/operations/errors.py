@@ -165,11 +165,11 @@ def cancelled_before_start() -> dict[str, Any]:
     return cancelled_document("Cancelled", "It had not started.", code="operation.cancelled")
 
 
-def right_lost(left: str) -> dict[str, Any]:
+def permission_lost(left: str) -> dict[str, Any]:
     """Return the error document of an operation whose requester lost the role for it."""
     detail = f"The requester is no longer a member of the organization, or has a lower role now. {left}"
     return cancelled_document(
-        title="The requester may no longer do this", detail=detail, kept=left, code="operation.right_lost"
+        title="The requester no longer has permission", detail=detail, kept=left, code="operation.right_lost"
     )
 
 

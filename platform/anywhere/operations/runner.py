@@ -146,7 +146,7 @@ def _finish_cancelled(run: Run, stop: Cancelled) -> str:
     if newer is not None:
         error = superseded_error(newer)
     elif not access.is_still_allowed(run.operation):
-        error = errors.right_lost(left)
+        error = errors.permission_lost(left)
     else:
         error = cancelled_document("Cancelled", left, left, code="operation.cancelled")
     run.finish(State.SUPERSEDED if newer_id else State.CANCELLED, error)

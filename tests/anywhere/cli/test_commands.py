@@ -32,7 +32,7 @@ def test_the_state_of_the_portal_itself(aw: CommandLine):
     found = aw.wait_for(lambda: (s := aw.json("status", code=None))["findings"] == [] and s, 60)
     assert {one["kind"] for one in found["processes"]} == {"web", "events", "gate", "worker", "watcher", "beat"}
     shown = aw.run("status")
-    assert "Everything runs" in shown and "worker@" in shown
+    assert "Everything is running" in shown and "worker@" in shown
 
 
 def test_what_a_cluster_has_is_read_again_when_asked_for(aw: CommandLine):

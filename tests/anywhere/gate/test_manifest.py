@@ -17,7 +17,7 @@ def by_kind(**options):
     return {one["kind"]: one for one in found}
 
 
-def test_the_agent_has_no_rights_and_the_strictest_pod():
+def test_the_agent_has_no_permissions_and_the_strictest_pod():
     found = by_kind()
     assert list(found) == ["Namespace", "ServiceAccount", "Secret", "ConfigMap", "Deployment"]
     pod = found["Deployment"]["spec"]["template"]["spec"]

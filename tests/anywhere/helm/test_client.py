@@ -94,13 +94,13 @@ def test_a_chart_is_rendered_without_any_credential(
 CONFIG_MAP = """\
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: said}
+metadata: {name: sample}
 data: {word: {{ .Values.word | toJson }}, opens: 22:30, version: {{ .Capabilities.KubeVersion.Version }}}
 """
 
 
 def test_a_chart_sees_every_character_and_the_whole_version_of_the_cluster(access: ClusterAccess, places: Path) -> None:
-    chart = write_chart(places / "charts", "said", {"said.yaml": CONFIG_MAP})
+    chart = write_chart(places / "charts", "sample", {"sample.yaml": CONFIG_MAP})
     word, version = "\U0001f600 \U00020bb7野家 \\ud83d", "v1.33.5-gke.1080.2.3"
     with connect(access) as gateways:
         objects = gateways.helm.template(ReleaseRequest("web", "shop", chart, {"word": word}), version)
@@ -286,7 +286,7 @@ metadata: {name: hook, annotations: {helm.sh/hook: post-install}}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: said}
+metadata: {name: sample}
 data: {word: {{ .Values.word | toJson }}, opens: 22:30, chance: {{ randAlphaNum 20 | quote }}, yes: "on"}
 """
 
@@ -294,14 +294,14 @@ data: {word: {{ .Values.word | toJson }}, opens: 22:30, chance: {{ randAlphaNum 
 def test_an_install_that_was_begun_applies_what_was_rendered_when_it_is_requested(
     access: ClusterAccess, places: Path, session: Session
 ) -> None:
-    chart = write_chart(places / "charts", "said", {"said.yaml": HOOKED})
+    chart = write_chart(places / "charts", "sample", {"sample.yaml": HOOKED})
     request = ReleaseRequest("web", "shop", chart, {"word": "\U0001f600 \\ud83d: 'x'"})
     with connect(access) as gateways:
         rendered, hook = gateways.helm.begin_install(request)
         assert gateways.helm.status("web", "shop") is None
         session.make("/api/v1/namespaces", {"metadata": {"name": "shop"}})
         assert gateways.helm.install_or_upgrade(request).revision == 1
-        live = session.get("/api/v1/namespaces/shop/configmaps/said")
+        live = session.get("/api/v1/namespaces/shop/configmaps/sample")
     assert live["data"] == rendered["data"] and rendered["data"]["word"] == request.values["word"]
     assert "annotations" not in rendered["metadata"] and hook["metadata"]["annotations"] == {
         "helm.sh/hook": "post-install"

@@ -67,7 +67,7 @@ def test_what_is_applied_can_be_read_as_yaml(serve: Serve) -> None:
         conversation.answer("200 OK", b"{}")
 
     wanted = {"kind": "ConfigMap", "data": {"word": "\U0001f600 \x85"}}
-    path, kind = "/api/v1/namespaces/shop/configmaps/said", "application/apply-patch+yaml"
+    path, kind = "/api/v1/namespaces/shop/configmaps/sample", "application/apply-patch+yaml"
     _api(serve(speak)).request("PATCH", path, body=wanted, content_type=kind)
     assert helm_yaml.load(heard[0].partition(b"\r\n\r\n")[2].decode()) == wanted
 

@@ -76,7 +76,7 @@ def test_compose_moves_the_addresses_of_the_gate_with_its_port() -> None:
     assert gate["environment"]["ANYWHERE_PAGES_URL"] == "http://apps.localhost:9002"
 
 
-def test_compose_gives_our_processes_no_rights() -> None:
+def test_compose_gives_our_processes_no_privileges() -> None:
     for service in OURS.values():
         assert service["read_only"] is True and service["cap_drop"] == ["ALL"]
         assert not service.get("privileged")

@@ -60,7 +60,7 @@ def release(
 
 
 @pytest.fixture(scope="module")
-def rights(api: client.CoreV1Api, namespace: str) -> Iterator[None]:
+def metrics_permissions(api: client.CoreV1Api, namespace: str) -> Iterator[None]:
     """Create the service account and permissions for Prometheus that registering a cluster creates."""
     rbac, named = client.RbacAuthorizationV1Api(api.api_client), {"metadata": {"name": namespace}}
     rbac.create_cluster_role({**named, "rules": [rule.as_policy() for rule in access.METRICS]})

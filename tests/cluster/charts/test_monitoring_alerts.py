@@ -1,4 +1,4 @@
-"""Each alert of each chart fires when it should and only then, said by Prometheus' own promtool with alerts.yaml.
+"""Each alert of each chart fires when it should and only then, checked by Prometheus' own promtool with alerts.yaml.
 
 What is ill fires among neighbours that are well, and what is well stays silent among neighbours that are ill: the same
 release in another namespace, and a release of the same namespace whose name begins alike.

@@ -33,7 +33,7 @@ EMPTY = {"replicas-behind"}  # one server has no replica
 
 
 @pytest.fixture(scope="module")
-def cache(rights: None, release: Callable[[str, str], Release]) -> Release:
+def cache(metrics_permissions: None, release: Callable[[str, str], Release]) -> Release:
     """Return a Valkey with its exporter that has been in use, and a Prometheus beside it."""
     prometheus, made = release("prometheus", "monitoring"), release("cache", "valkey")
     made.apply(OUTSIDE)

@@ -1,4 +1,4 @@
-"""Every chart installs by an account whose rights end at one namespace, and still refuses what is missing there."""
+"""Every chart installs by an account limited to one namespace, and still refuses what is missing there."""
 
 import base64
 from collections.abc import Callable

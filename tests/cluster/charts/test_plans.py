@@ -13,7 +13,7 @@ from tests.cluster.charts.ledger import Healthy, keep
 from tests.cluster.charts.release import SLOW, Release, eventually
 from tests.cluster.charts.sizes import LESS
 
-pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.usefixtures("rights")]
+pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.usefixtures("metrics_permissions")]
 PLANS = [(chart, path.stem) for chart in CHARTS for path in sorted((ROOT / chart / "plans").glob("*.yaml"))]
 # What the values below may change of a plan: how much of the machine it takes, and how far it may grow by itself.
 AMOUNTS = {"cpu", "memory", "size", "scratch", "maximum"}

@@ -59,7 +59,7 @@ def repositories(desk: Seat) -> Iterator[dict[str, HttpRepository]]:
 
 
 @pytest.fixture
-def rights(kubectl: Callable[..., str]) -> Iterator[Callable[[str], None]]:
+def permissions(kubectl: Callable[..., str]) -> Iterator[Callable[[str], None]]:
     """Return a function that applies a manifest as the cluster's administrator; it is taken back in the end."""
     given: list[str] = []
 
@@ -80,7 +80,7 @@ def ends(page: Page, title: str) -> None:
 def install(page: Page, chart: Chart, name: str, grant: Callable[[str], None]) -> None:
     """Find the chart in the catalogue and install it with the values that suit the cluster.
 
-    `grant` gets the manifest of missing rights, where there are any.
+    `grant` gets the manifest of missing permissions, where there are any.
     """
     page.goto(f"{page.url.split('/o/')[0]}/o/home/catalogue?q={chart.name}")
     package = page.get_by_role("main").locator(f'a[href*="{chart.repository}%2F{chart.name}"]')
@@ -165,14 +165,14 @@ def test_a_chart_of_others_by_the_browser(
     forward: Any,
     kubectl: Callable[..., str],
     name: str,
-    rights: Callable[[str], None],
+    permissions: Callable[[str], None],
 ) -> None:
     page, case = desk.page, CASES[chart.reference]
 
     def client(port: int) -> Client:
         return case.client(port, login)
 
-    install(page, chart, name, rights)
+    install(page, chart, name, permissions)
     shown, login = connect(page)
     hosts = re.findall(rf"([a-z0-9-]+)\.{name}\.svc\S*:{case.port}\b", shown)
     assert hosts, f"no address with port {case.port}: {shown}"

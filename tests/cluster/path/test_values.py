@@ -20,7 +20,7 @@ CONFIG_MAP = """\
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: "{{ .Release.Name }}"}
-data: {opens: 22:30, said: {{ toJson .Values | quote }}, owner: {{ required "Name an owner." .Values.owner }}}
+data: {opens: 22:30, given: {{ toJson .Values | quote }}, owner: {{ required "Name an owner." .Values.owner }}}
 """
 ALLOWED = """\
 apiVersion: rbac.authorization.k8s.io/v1
@@ -49,7 +49,7 @@ def publishable(folder: Path, name: str) -> Path:
     files = {
         "crds/gadget.yaml": CRD.replace("NAME", name),
         "templates/gadget.yaml": GADGET.replace("NAME", name),
-        "templates/said.yaml": CONFIG_MAP,
+        "templates/given.yaml": CONFIG_MAP,
         "templates/deployment.yaml": None,
         "ci/example-values.yaml": "owner: somebody\n",
         "values.yaml": VALUES,
@@ -75,7 +75,7 @@ def test_values_arrive_as_with_helm_and_the_kinds_of_a_chart_come_first(
     assert aw.json("install", published, name, *options, stdin=GIVEN)["state"] == "succeeded"
     found = json.loads(kubectl("-n", name, "get", "configmap", name, "-o", "json"))["data"]
     assert (found["opens"], found["owner"]) == ("22:30", "ada")
-    assert json.loads(found["said"]) == {
+    assert json.loads(found["given"]) == {
         "owner": "ada", "limits": {"cpu": "500m"}, "image": {"tag": "1.5.2"}, "auth": {"password": "12345678"},
         "more": {"since": "2024-04-01", "mode": 256, "true": True, "word": "\U0001f600"},
     }  # fmt: skip

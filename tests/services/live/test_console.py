@@ -1,4 +1,4 @@
-"""Consoles over the portal's WebSocket, on a practice cluster: who may, what is said, what is written down."""
+"""Consoles over the portal's WebSocket, on a practice cluster: access, messages and the audit trail."""
 
 from __future__ import annotations
 
@@ -136,7 +136,7 @@ async def test_other_pages_and_people_stay_out(service, bearer, token):
     assert await entries() == [("organization.allow_consoles", "")] * 2
 
 
-async def test_rights_that_end_and_idle_people_close_it(service, bearer, install, monkeypatch, settings):
+async def test_permissions_that_end_and_idle_people_close_it(service, bearer, install, monkeypatch, settings):
     monkeypatch.setattr(live, "SIGN_SECONDS", 0.5)
     await sync_to_async(install)(1)
     async with opened(service, bearer) as browser:

@@ -59,8 +59,10 @@ def limited(service: Service, practice: Session) -> Callable[..., None]:
         accounts = "/api/v1/namespaces/default/serviceaccounts"
         practice.make(accounts, {"metadata": {"name": "portal"}})
         basic = ["configmaps", "secrets", "namespaces", "pods", "events", "persistentvolumeclaims"]
-        rights = grants.MissingRights(cluster=[{"apiGroups": [""], "resources": basic, "verbs": ["*"]}, *rules])
-        grant(practice, grants.manifest("basic", "portal", "default", rights, ""))
+        permissions = grants.MissingPermissions(
+            cluster=[{"apiGroups": [""], "resources": basic, "verbs": ["*"]}, *rules]
+        )
+        grant(practice, grants.manifest("basic", "portal", "default", permissions, ""))
         credential = service.cluster.credentials.get()
         credential.purpose, credential.namespace, credential.service_account = "portal", "default", "portal"
         credential.secret = {"token": practice.make(f"{accounts}/portal/token", {"spec": {}})["status"]["token"]}
@@ -128,21 +130,21 @@ def test_an_install_waits_for_the_right_of_a_lookup(service, practice, publish, 
     _, operation = request_install(service, version)
     manifest = awaited_manifest(operation)
     assert (finding["code"], finding["manifest"]) == ("preflight.forbidden", manifest)
-    assert list(grants.rights_of(manifest)) == [("get", "", "serviceaccounts", "default", "portal")]
+    assert list(grants.permissions_of(manifest)) == [("get", "", "serviceaccounts", "default", "portal")]
     grant(practice, manifest)
     assert finish(operation).state == "succeeded", operation.error
     assert practice.get("/api/v1/namespaces/app/configmaps/found")["data"] == {"value": "portal"}
 
 
-def test_one_manifest_has_the_rights_of_a_lookup_and_of_objects(service, publish, limited):
+def test_one_manifest_has_the_permissions_of_a_lookup_and_of_objects(service, publish, limited):
     limited()
     files = {
         "templates/a.yaml": CONFIG_MAP + '{{ lookup "v1" "Node" "" "" | len | quote }}',
         "templates/b.yaml": "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: app}",
     }
     (finding,) = findings(service, publish(files))
-    rights = {(one.verb, one.resource) for one in grants.rights_of(finding["manifest"])}
-    assert {("list", "nodes"), ("create", "serviceaccounts")} <= rights
+    permissions = {(one.verb, one.resource) for one in grants.permissions_of(finding["manifest"])}
+    assert {("list", "nodes"), ("create", "serviceaccounts")} <= permissions
 
 
 def test_a_forbidden_lookup_does_not_refuse_the_plan_of_an_upgrade(service, publish, limited):
@@ -166,13 +168,13 @@ def test_an_upgrade_waits_for_the_right_to_change_definitions(service, practice,
     assert [one["code"] for one in plan_of(installed, newer)["warnings"]] == ["preflight.forbidden"]
     upgrade = request_upgrade(installed, newer)
     manifest = awaited_manifest(upgrade)
-    assert {one.name for one in grants.rights_of(manifest)} == {"gadgets.example.com"}
+    assert {one.name for one in grants.permissions_of(manifest)} == {"gadgets.example.com"}
     grant(practice, manifest)
     assert finish(upgrade).state == "succeeded", upgrade.error
     assert len(practice.get(f"{DEFINITIONS}/gadgets.example.com")["spec"]["versions"]) == 2
 
 
-def test_definitions_that_an_administrator_has_updated_need_no_right(service, practice, publish, limited):
+def test_definitions_that_an_administrator_has_updated_need_no_permission(service, practice, publish, limited):
     installed, operation = request_install(service, publish({}))
     finish(operation)
     limited(READ_DEFINITIONS)

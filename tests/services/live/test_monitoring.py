@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from anywhere.clusters.models import Credential
-from services.live.monitoring import NO_RIGHTS
+from services.live.monitoring import NO_PERMISSIONS
 from services.models import Service
 from tests.support import factories, fakes
 
@@ -56,7 +56,7 @@ def test_a_cluster_without_monitoring_names_what_looks_like_one(place):
 def test_an_account_that_was_made_before_is_told_to_be_replaced(place):
     place.there.forbidden.add(("get", "services/proxy"))
     _, found = place.ask()
-    assert found["state"] == "no_rights" and NO_RIGHTS in found["detail"]
+    assert found["state"] == "no_rights" and NO_PERMISSIONS in found["detail"]
 
 
 def test_one_of_an_unusual_name_needs_a_right_of_its_own(place):

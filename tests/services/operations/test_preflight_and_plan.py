@@ -284,7 +284,7 @@ def test_preflight_asks_for_the_right_on_a_kind_that_the_chart_brings(world: Wor
     assert "manifest" not in finding, "nobody knows the account"
 
 
-def test_an_install_without_the_rights_for_it_waits_with_the_manifest_that_grants_them(
+def test_an_install_without_the_permissions_for_it_waits_with_the_manifest_that_grants_them(
     world: World, monkeypatch
 ) -> None:
     monkeypatch.setattr(world.cell, "render", lambda request: objects_with_a_kind_of_their_own())

@@ -272,8 +272,10 @@ def test_a_finding_says_which_members_it_is_about(world, pair):
     assert work_all(operation).error["title"].startswith("First store, Second store: ")
 
 
-def test_a_stack_waits_for_the_rights_that_its_members_lack(world, pair, monkeypatch):
-    lacking = grants.MissingRights(namespaced=[{"apiGroups": ["x.io"], "resources": ["gadgets"], "verbs": ["create"]}])
+def test_a_stack_waits_for_the_permissions_that_its_members_lack(world, pair, monkeypatch):
+    lacking = grants.MissingPermissions(
+        namespaced=[{"apiGroups": ["x.io"], "resources": ["gadgets"], "verbs": ["create"]}]
+    )
     manifest = grants.manifest("x", "portal", "anywhere", lacking, "")
     missing = preflight_findings.with_manifest(preflight_findings.permissions_missing("create gadgets"), manifest)
     find, lack = preflight.findings_for_stack, ("create", "gadgets")

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from anywhere.clusters.rules import grants
-from services.rules.admission import DryRunResult, Question, findings, foreign, missing_rights
+from services.rules.admission import DryRunResult, Question, findings, foreign, missing_permissions
 from services.rules.preflight_findings import quota_needs_limits
 
 SECURITY = (
@@ -73,7 +73,7 @@ def test_one_manifest_grants_all_that_is_missing_also_what_roles_pass_on() -> No
     role = forbidden("ClusterRole", f"clusterroles.{group}", is_namespaced=False, rules=[metrics])
     to = {"kind": "ClusterRole", "name": "view"}
     binding = forbidden("ClusterRoleBinding", f"clusterrolebindings.{group}", is_namespaced=False, roleRef=to)
-    lacking = missing_rights([forbidden("CronJob", "cronjobs.batch"), role, binding, role])
+    lacking = missing_permissions([forbidden("CronJob", "cronjobs.batch"), role, binding, role])
     made = list(yaml.safe_load_all(grants.manifest("db", "portal-1", "system", lacking, "")))
     assert [obj["kind"] for obj in made] == ["ClusterRole", "ClusterRoleBinding"]
     assert [rule.get("resources") for rule in made[0]["rules"]] == [
@@ -83,9 +83,9 @@ def test_one_manifest_grants_all_that_is_missing_also_what_roles_pass_on() -> No
     assert (made[0]["rules"][3]["resourceNames"], made[0]["rules"][3]["verbs"]) == (["view"], ["bind"])
 
 
-def test_an_account_of_one_namespace_gets_rights_on_namespaced_kinds_there_alone() -> None:
+def test_an_account_of_one_namespace_gets_permissions_on_namespaced_kinds_there_alone() -> None:
     definition = forbidden("CustomResourceDefinition", "customresourcedefinitions.x", is_namespaced=False)
-    lacking = missing_rights([forbidden("CronJob", "cronjobs.batch"), definition])
+    lacking = missing_permissions([forbidden("CronJob", "cronjobs.batch"), definition])
     made = list(yaml.safe_load_all(grants.manifest("db", "portal-1", "team", lacking, "team")))
     assert [(obj["kind"], obj["metadata"].get("namespace")) for obj in made] == [
         ("ClusterRole", None), ("ClusterRoleBinding", None), ("Role", "team"), ("RoleBinding", "team"),

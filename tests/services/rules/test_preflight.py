@@ -175,7 +175,7 @@ def test_a_change_is_not_held_against_the_room_it_has_already():
     assert assess([workload()], seen, {}, upgrade=True) == []
 
 
-def test_names_namespaces_and_rights():
+def test_names_namespaces_and_permissions():
     assert codes([], facts(name_taken_by="A release db is there.")) == ["preflight.name_taken"]
     assert codes([], facts(namespace_terminating=True)) == ["preflight.namespace_terminating"]
     assert codes([], facts(only_namespace="team", namespace_exists=False)) == ["preflight.namespace_not_allowed"]

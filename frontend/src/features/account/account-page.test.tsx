@@ -47,7 +47,7 @@ test('a token is ended after a sentence says what happens', async () => {
   await waitFor(() => expect(calls).toHaveLength(1))
 })
 
-test('a wrong current password is said at its field', async () => {
+test('a wrong current password is shown at its field', async () => {
   portal([])
   answer(
     'post',

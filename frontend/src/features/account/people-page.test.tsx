@@ -81,7 +81,7 @@ test('who is invited accepts, and the organization is theirs', async () => {
   expect(calls).toHaveLength(1)
 })
 
-test('a new organization opens, and a taken name is said at its field', async () => {
+test('a new organization opens, and a taken name is shown at its field', async () => {
   answer('get', 'invitations/', listOf([]))
   answer(
     'post',

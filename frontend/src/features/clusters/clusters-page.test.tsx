@@ -332,7 +332,7 @@ describe('one cluster', () => {
     const card = await screen.findByRole('region', { name: 'Monitoring' })
     await waitFor(() => expect(card.querySelector('.v')).toHaveClass(`v-${verdict}`))
   })
-  test('an account with the rights of an earlier version leads to another credential', async () => {
+  test('an account with the permissions of an earlier version leads to another credential', async () => {
     const { user, search } = open({ ...cluster, access: { ...cluster.access, outdated: true } })
     await user.click(await screen.findByRole('link', { name: 'Replace credential' }))
     await waitFor(() => expect(search()).toEqual({ do: 'credential' }))

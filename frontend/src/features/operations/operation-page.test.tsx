@@ -212,7 +212,7 @@ test('stops after saying what that means', async () => {
 
 test("a failure shows the cause, what was kept, the cluster's words and the ways out", async () => {
   answer('get', 'operations/o1/', failed)
-  answer('get', 'operations/o1/events/', listOf([event(1, { message: 'said before' })]))
+  answer('get', 'operations/o1/events/', listOf([event(1, { message: 'earlier line' })]))
   answer('get', 'services/s1/', service)
   const retries = answer('post', 'services/s1/retry/', { ...operation, id: 'o2' }, 202)
   answer('get', 'operations/o2/', { ...operation, id: 'o2', state: 'succeeded' })
@@ -224,7 +224,7 @@ test("a failure shows the cause, what was kept, the cluster's words and the ways
     'ErrImagePull: manifest unknown',
   )
   expect(screen.getByText('last line')).toBeInTheDocument()
-  expect(await screen.findByText('said before')).toBeInTheDocument()
+  expect(await screen.findByText('earlier line')).toBeInTheDocument()
   expect(await violations()).toEqual([])
   expect(screen.getByRole('link', { name: 'Change values' })).toHaveAttribute(
     'href',
@@ -235,7 +235,7 @@ test("a failure shows the cause, what was kept, the cluster's words and the ways
   expect(retries).toHaveLength(1)
 })
 
-test('rights that are missing come as a manifest to copy, before the retry', async () => {
+test('permissions that are missing come as a manifest to copy, before the retry', async () => {
   const manifest = 'kind: ClusterRole\nrules: []\n'
   const next = [
     { action: 'grant', title: 'Grant the permissions', detail: 'Apply this manifest, then retry.', manifest },
@@ -279,7 +279,7 @@ test('a way that only a person can choose is gone by a retry that is allowed to'
 
 test('a change that is applied and does not work says so, and goes back by one click', async () => {
   const next = [
-    { action: 'rollback', title: 'Roll back to revision 3', detail: 'The last one that worked.', revision: 3 },
+    { action: 'rollback', title: 'Roll back to revision 3', detail: 'The last working revision.', revision: 3 },
     ...(failed.error?.next ?? []),
   ]
   answer('get', 'operations/o1/', {
@@ -401,7 +401,7 @@ const ofStack: Operation = {
   steps: [
     {
       name: 'preflight',
-      title: 'Check that all of it fits',
+      title: 'Run preflight checks for all members',
       state: 'done',
       started_at: '2026-11-21T14:00:01Z',
       finished_at: '2026-11-21T14:00:03Z',

@@ -34,7 +34,7 @@ test('a field moves among its group, and at its end into the next one', () => {
   expect(withFieldMoved({}, shown, 'user', -1)).toEqual({})
 })
 
-test('words are said without moving a field, and an empty text gives back that of the chart', () => {
+test('texts change without moving a field, and an empty text restores that of the chart', () => {
   const relabelled = withTexts({}, shown, 'tag', { label: 'Edition' })
   expect(relabelled.fields).toEqual([{ path: 'user' }, { path: 'tag', label: 'Edition' }, { path: 'size' }])
   expect(withTexts(relabelled, shown, 'tag', { label: '' }).fields).toEqual([
@@ -146,7 +146,7 @@ test('what is not saved is not lost by a click, and can be undone', async () => 
   expect(screen.getByText(providerTexts.saved)).toBeInTheDocument()
 })
 
-test('what the chart has no place for is said at its field, and keeps from saving', async () => {
+test('what the chart has no place for is shown at its field, and blocks saving', async () => {
   const unfit = [{ place: 'defaults.user', detail: 'This has to be text.' }]
   answer('get', `${place}corrections/`, seen)
   answer('post', `${place}corrections/`, { ...seen, unfit })

@@ -11,7 +11,7 @@ from rest_framework import serializers
 
 from anywhere.clusters.models import Cluster, ClusterState, Credential, Join, JoinState
 from anywhere.clusters.practice import FAULTS
-from anywhere.clusters.rules import access as rights
+from anywhere.clusters.rules import access as access_rules
 from anywhere.clusters.rules import log_link
 from anywhere.lib.api.serializers import In, Out, PartialIn
 from anywhere.operations.api.serializers import OperationOut
@@ -192,7 +192,7 @@ class ChosenOut(Out):
 
 
 class RuleOut(Out):
-    """One right, with the reason for it."""
+    """One permission, with the reason for it."""
 
     api_groups = serializers.ListField(child=serializers.CharField())
     resources = serializers.ListField(child=serializers.CharField())
@@ -274,7 +274,7 @@ class NewJoinOut(JoinOut):
     @extend_schema_field(WillCreateOut)
     def get_will_create(self, join: Join) -> dict[str, Any]:
         """Return the preview of what the command creates."""
-        return rights.plan(join.account, join.namespace).as_dict()
+        return access_rules.plan(join.account, join.namespace).as_dict()
 
 
 class RoomOut(Out):
@@ -371,7 +371,7 @@ class InventoryOut(Out):
 
 
 class AccessOut(Out):
-    """How far the portal's rights reach, and what will not work."""
+    """The scope of the portal's permissions, and what will not work."""
 
     mode = serializers.ChoiceField(choices=["cluster", "namespace"])
     namespace = serializers.CharField(allow_null=True)
@@ -449,9 +449,9 @@ class ClusterOut(Out):
 
     @extend_schema_field(AccessOut)
     def get_access(self, cluster: Cluster) -> dict[str, Any]:
-        """Return the reach of our rights."""
+        """Return the scope of the portal's permissions."""
         own = _portal_credential(cluster)
-        outdated = own is not None and own.kind == "service-account" and own.rights != rights.digest()
+        outdated = own is not None and own.kind == "service-account" and own.rights != access_rules.digest()
         return {
             "mode": cluster.access_mode,
             "namespace": cluster.namespace or None,

@@ -148,7 +148,7 @@ class ClusterRefresh(ApiView):
 
     @extend_schema(operation_id="clusters_refresh", request=EmptyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Read what the cluster has."""
+        """Read the cluster inventory."""
         cluster = access.get_cluster(request.user, id, to="change")
         self.read(EmptyIn)
         return self.accepted(OperationOut(actions.request_refresh(cluster, request.user)).data)

@@ -125,7 +125,7 @@ def claim(kubernetes: KubernetesGateway, plan: rules.AccessRequest, registration
     ref = Ref.named("ServiceAccount", plan.account, plan.namespace)
     try:
         stored = kubernetes.patch(ref, {"metadata": {"annotations": {rules.REGISTRATION: str(registration)}}})
-    except (Forbidden, NotFound):  # its rights were cut down; it is known by its labels then
+    except (Forbidden, NotFound):  # its permissions were cut down; it is known by its labels then
         return ""
     return ownership.owner_uid(stored, cluster_wide=plan.mode == "cluster")
 

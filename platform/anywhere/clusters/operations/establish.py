@@ -31,11 +31,11 @@ STEPS = (
     ("create", "Create the account"),
     ("token", "Request a token"),
     ("verify", "Check the token"),
-    ("forget", "Keep only the portal's credential"),
-    ("inventory", "Read what the cluster has"),
+    ("forget", "Discard the uploaded credential"),
+    ("inventory", "Read the cluster inventory"),
 )
 AGENT_SECONDS = 300.0  # it may have to load its image first
-SETTLE_SECONDS = 10.0  # a cluster may take a moment to know new rights
+SETTLE_SECONDS = 10.0  # a cluster may take a moment to know new permissions
 
 
 @dataclass
@@ -220,7 +220,7 @@ def _issue_token(run: Run, kubernetes: KubernetesGateway, found: Establishment, 
 
 
 def _renewed(run: Run, kubernetes: KubernetesGateway, found: Establishment, given: str) -> AccountToken:
-    """Return a longer token of our account, asked for with the given one, which is kept only if it has no end."""
+    """Return a longer token of our account, requested with the given one, which is kept only if it never expires."""
     expires_at = str(run.input.get("expires_at") or "")
     ends = run.clock.now() + SETTLE_SECONDS
     while True:
@@ -235,7 +235,7 @@ def _renewed(run: Run, kubernetes: KubernetesGateway, found: Establishment, give
 
 
 def _verify(run: Run, cluster: Cluster, found: Establishment, given: ClusterAccess) -> None:
-    """Ask with the new token what it may do, until the cluster has noticed the new rights; then claim the account."""
+    """Poll the new token's permissions until they take effect, then claim the account."""
     access = replace(given, client_certificate=None, client_key=None, token=found.secret["token"])
     only_namespace = None if found.plan.mode == "cluster" else found.plan.namespace
     wanted = [*rules.NAMESPACED, *rules.CLUSTER_WIDE]

@@ -10,7 +10,7 @@ from anywhere.kubernetes.errors import GatewayError, TimedOut
 from anywhere.operations.errors import OperationFailed
 
 NOTHING_CREATED = "Nothing was created in the cluster."
-CREDENTIAL_KEPT = "The credential that the portal had before stays in use."
+CREDENTIAL_KEPT = "The previous credential stays in use."
 RETRY_WITH_KUBECONFIG = {
     "action": "replace_credential",
     "title": "Upload a kubeconfig again",
@@ -70,7 +70,7 @@ def permissions_missing(namespace: str, lacking: Sequence[AccessRule]) -> Operat
 def token_not_renewed(account: str) -> OperationFailed:
     """Return the failure for an account that may not ask for a token of its own, so that its access would soon end."""
     return OperationFailed(
-        f"The cluster issues the account {account} no new token, and the given one expires within the hour. "
+        f"The cluster did not issue a new token for {account}, and the given one expires within the hour. "
         "Connect the cluster again.",
         code="cluster.token_refused",
         title="The cluster issued no token",

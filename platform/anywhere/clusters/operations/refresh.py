@@ -13,7 +13,7 @@ from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 
 
-@handler("refresh", steps=(("connect", "Connect"), ("inventory", "Read what the cluster has")), deadline_seconds=90)
+@handler("refresh", steps=(("connect", "Connect"), ("inventory", "Read the cluster inventory")), deadline_seconds=90)
 def refresh(run: Run) -> None:
     """Read the inventory; a cluster that does not answer keeps its last known facts."""
     cluster = cluster_of(run)
@@ -25,7 +25,7 @@ def refresh(run: Run) -> None:
             except GatewayError as error:
                 run.raise_if_cancelled()
                 failure = failures.connection_failure(error, access.server)
-                failure.kept, failure.next = "The last known facts are kept.", []
+                failure.kept, failure.next = "The last known inventory is kept.", []
                 raise failure from error
         with run.step("inventory"):
             document = inventory.read(gateways.kubernetes, cluster.namespace)

@@ -66,7 +66,7 @@ def _delete_account(run: Run, cluster: Cluster) -> str:
         by_hand = account.deletion_command(name, cluster.namespace)
         if cluster.through_agent:
             by_hand = agent.deletion_command(cluster, name)
-        advice = f"Unless somebody else has created it again, delete it by: {by_hand}"
+        advice = f"Unless somebody else has created it again, delete it with: {by_hand}"
         return f"The portal's account was not deleted: {error.detail} {advice}"
     if left:
         run.log(left, level="warning", step="account")
@@ -92,13 +92,13 @@ def _delete_what_is_ours(kubernetes: KubernetesGateway, cluster: Cluster, creden
         account.delete(kubernetes, name, cluster.namespace, ownership.owner_uid(found, cluster_wide=cluster_wide))
     except Conflict:
         return _left_alone(cluster, name, ownership.CREATED_AGAIN)
-    return f"Left alone, since this connection did not create it: {', '.join(foreign)}." if foreign else ""
+    return f"Not deleted, since this connection did not create it: {', '.join(foreign)}." if foreign else ""
 
 
 def _left_alone(cluster: Cluster, name: str, why: str) -> str:
-    warning = f"The account {name} was left alone: {why}."
+    warning = f"The account {name} was not deleted: {why}."
     if cluster.through_agent:
-        return f"{warning} If the agent is still there, delete it by: {agent.deletion_command(cluster, '')}"
+        return f"{warning} If the agent is still there, delete it with: {agent.deletion_command(cluster, '')}"
     return warning
 
 
@@ -107,7 +107,7 @@ def _left_by_registrations(cluster: Cluster) -> str:
     tried = Operation.objects.filter(subject_type="cluster", subject_id=cluster.pk, memory__has_key="created")
     last = tried.order_by("-created_at").first()
     what, command = unused(cluster, last.memory) if last and not cluster.is_practice else ("", "")
-    return f"{what} If it is still there, delete it by: {command}" if what else ""
+    return f"{what} If it is still there, delete it with: {command}" if what else ""
 
 
 def mark_removed(cluster: Cluster) -> None:

@@ -1,4 +1,4 @@
-"""What the portal creates in a cluster for itself: a namespace, a service account, and exactly these rights.
+"""What the portal creates in a cluster for itself: a namespace, a service account, and exactly these permissions.
 
 Two shapes: for the whole cluster (ClusterRole), and for one namespace (Role) when the credential may not create cluster
 roles or the person chose a namespace. Everything hangs on one owner, so that deleting the cluster role (or the system
@@ -258,7 +258,7 @@ _CLUSTER_WIDE = (
 )
 
 
-def with_watch_rights(rules: tuple[AccessRule, ...], kinds: Iterable[Kind]) -> tuple[AccessRule, ...]:
+def with_watch_permissions(rules: tuple[AccessRule, ...], kinds: Iterable[Kind]) -> tuple[AccessRule, ...]:
     """Return the rules, and one to read each watched kind that they do not cover."""
     reading = [rule for rule in rules if set(READ) <= set(rule.verbs) and not rule.resource_names]
     covered = {pair for rule in reading for pair in product(rule.api_groups, rule.resources)}
@@ -271,8 +271,8 @@ def with_watch_rights(rules: tuple[AccessRule, ...], kinds: Iterable[Kind]) -> t
     )
 
 
-NAMESPACED = with_watch_rights(_NAMESPACED, (kind for kind in KINDS if kind.namespaced))
-CLUSTER_WIDE = with_watch_rights(_CLUSTER_WIDE, (kind for kind in KINDS if not kind.namespaced))
+NAMESPACED = with_watch_permissions(_NAMESPACED, (kind for kind in KINDS if kind.namespaced))
+CLUSTER_WIDE = with_watch_permissions(_CLUSTER_WIDE, (kind for kind in KINDS if not kind.namespaced))
 _COLLECTING = "Prometheus finds what to collect from; it has an account of its own, once you install monitoring."
 METRICS = (
     _rule_for(("Node", "Pod"), ("list", "watch"), _COLLECTING),
@@ -291,7 +291,7 @@ class AccessRequest:
     metrics: tuple[AccessRule, ...] = ()  # of the account that Prometheus runs under
 
     def own_rules(self) -> tuple[AccessRule, ...]:
-        """Return the rights our account has over itself, in its namespace."""
+        """Return the permissions our account has over itself, in its namespace."""
         why = "The account renews its own token before it expires."
         return (AccessRule(("",), ("serviceaccounts/token",), ("create",), why, resource_names=(self.account,)),)
 
@@ -312,7 +312,7 @@ class AccessRequest:
         return [space, role, account, own, own_binding, binding, *self._metrics_objects()]
 
     def _metrics_objects(self) -> list[dict[str, Any]]:
-        """Return the rights of Prometheus; the package makes the account itself."""
+        """Return the permissions of Prometheus; the package makes the account itself."""
         if not self.metrics:
             return []
         name = f"{self.account}-metrics"
@@ -363,9 +363,9 @@ def plan(account: str, namespace: str = "") -> AccessRequest:
 
 @cache
 def digest() -> str:
-    """Return a digest of the rights that accounts are created with today."""
-    rights = [rule.as_policy() for rule in (*NAMESPACED, *CLUSTER_WIDE, *METRICS)]
-    return hashlib.sha256(json.dumps(rights).encode()).hexdigest()[:16]
+    """Return a digest of the permissions that accounts are created with today."""
+    permissions = [rule.as_policy() for rule in (*NAMESPACED, *CLUSTER_WIDE, *METRICS)]
+    return hashlib.sha256(json.dumps(permissions).encode()).hexdigest()[:16]
 
 
 def owned_by(obj: dict[str, Any], owner: dict[str, Any]) -> dict[str, Any]:
@@ -392,7 +392,7 @@ def _held(rule: AccessRule, group: str, resource: str, may: HasPermission) -> tu
 
 
 def missing(rules: Sequence[AccessRule], may: HasPermission) -> list[AccessRule]:
-    """Return the rules of which a telling right is not there (the strongest verb on each resource is asked for)."""
+    """Return the rules that are not granted, checking only the strongest verb on each resource."""
     found = []
     for rule in rules:
         verb = "create" if "create" in rule.verbs else "list" if "list" in rule.verbs else rule.verbs[0]

@@ -1,4 +1,4 @@
-"""Further rights for the portal's account: a manifest that an administrator of the cluster applies. Pure."""
+"""Further permissions for the portal's account: a manifest that an administrator of the cluster applies. Pure."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ Policy = dict[str, Any]  # a rule as it stands in a role
 
 
 @dataclass(frozen=True)
-class MissingRights:
-    """The rights that an account lacks: for the whole cluster, inside of its own namespace, and in others by name."""
+class MissingPermissions:
+    """The permissions that an account lacks: cluster-wide, in its own namespace, and in other namespaces."""
 
     cluster: list[Policy] = field(default_factory=list)
     namespaced: list[Policy] = field(default_factory=list)
     elsewhere: dict[str, list[Policy]] = field(default_factory=dict)
 
 
-class Right(NamedTuple):
+class Permission(NamedTuple):
     """One verb on one resource; `namespace` and `name` are "" for all."""
 
     verb: str
@@ -34,21 +34,23 @@ class Right(NamedTuple):
     name: str
 
 
-def rights_of(manifest: str) -> Iterator[Right]:
-    """Yield the rights that the roles of a manifest grant, those on addresses left out."""
+def permissions_of(manifest: str) -> Iterator[Permission]:
+    """Yield the permissions that the roles of a manifest grant, except non-resource URLs."""
     for role in yaml.safe_load_all(manifest):
         for rule in role.get("rules") or []:
             names = rule.get("resourceNames") or [""]
             requested = product(rule["verbs"], rule.get("apiGroups") or [], rule.get("resources") or [], names)
             for verb, group, resource, name in requested:
-                yield Right(verb, group, resource, role["metadata"].get("namespace", ""), name)
+                yield Permission(verb, group, resource, role["metadata"].get("namespace", ""), name)
 
 
-def manifest(release: str, account: str, account_namespace: str, lacking: MissingRights, only_namespace: str) -> str:
+def manifest(
+    release: str, account: str, account_namespace: str, lacking: MissingPermissions, only_namespace: str
+) -> str:
     """Return the roles and bindings that give an account what it lacks for a release, as YAML.
 
-    An account of one namespace gets the rights on namespaced kinds there alone. The name tells the rights, so that a
-    later manifest for the same release does not take the place of this one.
+    An account restricted to one namespace gets permissions on namespaced kinds only there. The name is derived from
+    the permissions, so that a later manifest for the same release does not replace this one.
     """
     to = AccessRequest("cluster", account_namespace, account, ())
     everywhere = lacking.cluster if only_namespace else [*lacking.cluster, *lacking.namespaced]

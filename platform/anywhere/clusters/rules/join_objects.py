@@ -43,7 +43,7 @@ def _below(obj: dict[str, Any], owner: dict[str, Any]) -> dict[str, Any]:
 
 
 def reduced(plan: AccessRequest, may: HasPermission) -> AccessRequest:
-    """Return the plan with the rights that somebody with these permissions may give."""
+    """Return the plan with the permissions that somebody with these permissions may give."""
     metrics = plan.metrics if may("get", "", "nodes/metrics") else ()
     return replace(plan, rules=tuple(grantable(plan.rules, may)), metrics=metrics)
 

@@ -18,7 +18,7 @@ def has_our_labels(obj: Mapping[str, Any]) -> bool:
 
 
 def owner_uid(account: Mapping[str, Any], *, cluster_wide: bool) -> str:
-    """Return the uid of the object whose deletion takes a service account and its rights away; "" when it has none.
+    """Return the uid of the object that owns a service account and its roles; "" when there is none.
 
     An account may delete its cluster role but not read it, so that uid is taken from the reference to it.
     """

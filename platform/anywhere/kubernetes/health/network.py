@@ -1,4 +1,4 @@
-"""Health of Service, Ingress and HTTPRoute: an address that never comes is said, but is not an illness."""
+"""Health of Service, Ingress and HTTPRoute: a missing address is reported, but is not unhealthy."""
 
 from __future__ import annotations
 

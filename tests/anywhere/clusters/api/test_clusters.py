@@ -50,7 +50,7 @@ def test_looking_at_a_kubeconfig_stores_nothing_and_shows_what_will_be_made(api)
     assert TOKEN not in answer.content.decode()
 
 
-def test_looking_with_a_namespace_shows_the_restricted_rights(api):
+def test_looking_with_a_namespace_shows_the_restricted_permissions(api):
     body = api.post(f"{CLUSTERS}inspect/", {"kubeconfig": text(), "namespace": "shop"}).json()
     assert (body["will_create"]["mode"], body["will_create"]["namespace"]) == ("namespace", "shop")
     assert "ClusterRole" not in body["will_create"]["manifest"]

@@ -122,7 +122,7 @@ def test_a_command_that_runs_for_two_clusters_connects_one(api, fake):
     join, code = ask(api)
     first, second = (visit(post(facts(code, identity=name))) for name in ("one", "two"))
     refused = post({"code": code, "token": TOKEN, "visit": first})
-    assert (refused.status_code, b"another cluster came" in refused.content) == (409, True)
+    assert (refused.status_code, b"another cluster has already used" in refused.content) == (409, True)
     assert not Cluster.objects.exists()
     assert post({"code": code, "token": TOKEN, "visit": second}).status_code == 200
     seen = api.get(f"{JOIN}{join['id']}/").json()
@@ -290,8 +290,8 @@ def test_a_working_cluster_gets_another_credential_when_it_is_named(api, registe
 def test_without_the_right_to_cluster_roles_one_namespace_is_connected(api, fake):
     _, code = ask(api)
     context = {"name": "dev", "context": {"namespace": "shop"}}
-    rights = {"status": {"resourceRules": [{"verbs": ["*"], "apiGroups": [""], "resources": ["pods"]}]}}
-    told = post(facts(code, wide=False, context=context, rights=rights)).content.decode()
+    review = {"status": {"resourceRules": [{"verbs": ["*"], "apiGroups": [""], "resources": ["pods"]}]}}
+    told = post(facts(code, wide=False, context=context, rights=review)).content.decode()
     assert "namespace shop\n" in told and "ClusterRole\n" not in told and "statefulsets" not in told
 
 

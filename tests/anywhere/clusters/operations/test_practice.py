@@ -139,7 +139,7 @@ def kubeconfig_of(made: client.PracticeCluster, token: str) -> str:
 
 
 def a_restricted_token(made: client.PracticeCluster, rules_of_role: list[dict[str, Any]]) -> str:
-    """Return the token of a new account that has only these rights, in the namespace team."""
+    """Return the token of a new account that has only these permissions, in the namespace team."""
     from django.utils import timezone
 
     from anywhere.clusters.connection import access_with, endpoint_from_record

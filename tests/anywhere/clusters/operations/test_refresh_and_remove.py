@@ -127,7 +127,7 @@ def test_removing_deletes_our_account_and_uninstalls_nothing(registered, alice, 
     assert (operation.state, operation.result) == ("succeeded", {"left": []})
     left = {name: fake.objects[key] for key in fake.objects if key[1] == "ClusterRole" for name in [key[3]]}
     owned_by = [one["metadata"]["ownerReferences"][0]["kind"] for one in left.values()]
-    assert owned_by == ["ClusterRole"], "the cluster deletes what our role owns: the rights of Prometheus"
+    assert owned_by == ["ClusterRole"], "the cluster deletes what our role owns: the permissions of Prometheus"
     assert ("apps/v1", "Deployment", "shop", "app") in fake.objects
     assert (Cluster.objects.get().state, Credential.objects.count()) == ("removed", 0)
 

@@ -163,7 +163,7 @@ def test_an_account_that_may_not_create_roles_is_used_itself(fake, acme, alice, 
     assert kinds(fake) == set()
 
 
-def test_a_credential_without_the_needed_rights_is_refused_and_forgotten(fake, acme, alice, carry_out):
+def test_a_credential_without_the_needed_permissions_is_refused_and_forgotten(fake, acme, alice, carry_out):
     fake.forbidden |= {("create", "clusterroles"), ("create", "namespaces"), ("create", "serviceaccounts")}
     fake.forbidden |= {("create", "secrets"), ("create", "deployments")}
     operation = carry_out(register(acme, alice))
@@ -262,7 +262,7 @@ def test_the_same_cluster_or_name_twice_is_refused(registered, acme, alice):
 
 
 def accounts(fake: Any) -> set[str]:
-    """Return the names of the cluster-wide accounts; the rights of Prometheus belong to them."""
+    """Return the names of the cluster-wide accounts; the permissions of Prometheus belong to them."""
     names = {name for _, kind, _, name in fake.objects if kind == "ClusterRole"}
     return {name for name in names if not name.endswith("-metrics")}
 

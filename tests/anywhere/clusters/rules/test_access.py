@@ -1,4 +1,4 @@
-"""What the portal creates for itself, and what is said when it may do less."""
+"""What the portal creates for itself, and what it reports when it has fewer permissions."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def test_each_right_has_a_reason_and_names_what_it_is_about(rule):
 
 
 @pytest.mark.parametrize("namespace", ["", "shop"])
-def test_commands_in_containers_are_among_the_rights_shown_before(namespace):
+def test_commands_in_containers_are_among_the_permissions_shown_before(namespace):
     shown = access.plan("anywhere-1", namespace).as_dict()
     rules = [rule for rule in shown["rules"] if "pods/exec" in rule["resources"]]
     assert [rule["verbs"] for rule in rules] == [("get", "create")]
@@ -115,7 +115,7 @@ def test_installing_needs_the_vital_rules():
 def test_a_new_watched_kind_brings_the_right_to_read_it():
     rows = [kind for kind in KINDS if kind.namespaced]
     rows += [Kind("Rollout", "argoproj.io/v1alpha1", watched=True), Kind("Workflow", "argoproj.io/v1alpha1")]
-    *before, added = access.with_watch_rights(NAMESPACED, rows)
+    *before, added = access.with_watch_permissions(NAMESPACED, rows)
     assert tuple(before) == NAMESPACED
     assert added.as_policy() == {"apiGroups": ["argoproj.io"], "resources": ["rollouts"], "verbs": list(access.READ)}
     assert not access.is_required(added)

@@ -16,7 +16,7 @@ export function ResourcePreview({
   when?: string
   none?: string
 }): ReactElement {
-  const rights = permissionsByReason(will.rules)
+  const permissions = permissionsByReason(will.rules)
   return (
     <section className={`card dashed${dim ? ' dimmed' : ''}`} aria-label="What will be created there">
       <header>
@@ -52,8 +52,8 @@ export function ResourcePreview({
             All {will.rules.length} permissions<span className="end">what each is for</span>
           </summary>
           <div>
-            <dl className="rights small">
-              {rights.map((group) => (
+            <dl className="permissions small">
+              {permissions.map((group) => (
                 <div key={group.why}>
                   <dt>{group.why}</dt>
                   {group.what.map((line) => (

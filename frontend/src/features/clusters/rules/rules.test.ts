@@ -209,7 +209,7 @@ describe('kubeconfig', () => {
     expect(kubeconfigError('a'.repeat(1024 * 1024))).toBeNull()
     expect(kubeconfigError('a'.repeat(1024 * 1024 + 1))).toBe(clusterTexts.kubeconfigTooLarge)
   })
-  test('rights are grouped by what they are for', () => {
+  test('permissions are grouped by what they are for', () => {
     expect(
       permissionsByReason([
         { why: 'See room', resources: ['nodes'], verbs: ['get', 'list'] },

@@ -7,7 +7,7 @@ const event = (over: Partial<OperationEvent>): OperationEvent => ({
   step: 'apply',
   level: 'info',
   event: 'log',
-  message: 'said',
+  message: 'applied',
   data: null,
   ...over,
 })
@@ -149,5 +149,5 @@ test('the plain log has the messages; everything adds steps and debug lines', ()
   ]
   expect(logLines(lines, true).map((line) => line.seq)).toEqual([1])
   expect(logLines(lines, false).map((line) => line.seq)).toEqual([1, 2, 3])
-  expect(logText([event({})])).toBe('2026-11-21T14:00:20Z info apply: said')
+  expect(logText([event({})])).toBe('2026-11-21T14:00:20Z info apply: applied')
 })

@@ -15,6 +15,6 @@ test('needs are described in words', () => {
     { name: 'Kubernetes', value: packageTexts.orNewer('1.29') },
     { name: packageTexts.storage, value: packageTexts.storageClass },
     { name: 'Gpu', value: '1' },
-    { name: packageTexts.rights, value: packageTexts.oneNamespace },
+    { name: packageTexts.permissions, value: packageTexts.oneNamespace },
   ])
 })

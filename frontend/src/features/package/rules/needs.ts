@@ -21,6 +21,6 @@ export function needsOf(requires: Values): { name: string; value: string }[] {
       value: value === true ? 'needed' : Array.isArray(value) ? value.join(', ') : String(value),
     })
   }
-  needs.push({ name: packageTexts.rights, value: packageTexts.oneNamespace })
+  needs.push({ name: packageTexts.permissions, value: packageTexts.oneNamespace })
   return needs
 }

@@ -9,7 +9,7 @@ export const packageTexts = {
   orNewer: (version: string) => `${version} or newer`,
   storage: 'Storage',
   storageClass: 'a storage class',
-  rights: 'Permissions',
+  permissions: 'Permissions',
   oneNamespace: 'one namespace',
   fits: 'fits',
   needs: 'Requirements',

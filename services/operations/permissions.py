@@ -1,4 +1,4 @@
-"""Waiting for rights: an operation that lacks only those of a manifest continues once somebody has applied it."""
+"""Waiting for permissions: an operation that lacks only those of a manifest continues once somebody has applied it."""
 
 from __future__ import annotations
 
@@ -16,16 +16,16 @@ STEP = "preflight"
 
 
 def keep_waiting(run: Run, kubernetes: KubernetesGateway) -> None:
-    """Return when nothing was waited for, the rights are there or the time is over; else raise CheckAgain."""
+    """Raise CheckAgain while the awaited permissions are missing and the time limit has not passed."""
     manifest = run.checkpoint.get("lacking", "")
     if manifest and _is_time_left(run) and not _are_granted(kubernetes, manifest):
         raise CheckAgain(CHECK_SECONDS)
 
 
 def wait_for(run: Run, errors: Sequence[Finding]) -> None:
-    """Raise CheckAgain when all that stands against an install are rights that a manifest grants.
+    """Raise CheckAgain when an install is blocked only by missing permissions that a manifest grants.
 
-    Return when there is more, when the time is over, or when the same rights are said to be there and are not enough.
+    Return on other errors, after the time limit, or when the same manifest was granted and is not enough.
     """
     manifest = errors[0].manifest or ""
     is_all = all(error.manifest == manifest for error in errors)  # members of a stack have it in common
@@ -46,5 +46,5 @@ def _is_time_left(run: Run) -> bool:
 def _are_granted(kubernetes: KubernetesGateway, manifest: str) -> bool:
     return all(
         kubernetes.can_i(one.verb, one.group, one.resource, one.namespace or None, one.name)
-        for one in grants.rights_of(manifest)
+        for one in grants.permissions_of(manifest)
     )

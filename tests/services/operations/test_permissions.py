@@ -1,4 +1,4 @@
-"""An install that lacks rights waits for them, and goes on by itself."""
+"""An install that lacks permissions waits for them, and goes on by itself."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from anywhere.clusters.rules import grants
 from anywhere.operations import actions as operations
 from anywhere.operations.lease import correct_times_after_clock_change
 from anywhere.operations.models import OperationEvent
-from services.operations import binding_copies, preflight, rights
+from services.operations import binding_copies, permissions, preflight
 from services.operations.preflight import CheckedRelease
 from services.rules import preflight_findings
 from tests.services.operations.conftest import due, finish, let_pass, work
 from tests.support.clock import set_database_clock
 
 pytestmark = pytest.mark.django_db(transaction=True)
-GADGETS = grants.MissingRights(
+GADGETS = grants.MissingPermissions(
     namespaced=[{"apiGroups": ["example.com"], "resources": ["gadgets"], "verbs": ["get", "create"]}]
 )
 MANIFEST = grants.manifest("db", "portal", "anywhere", GADGETS, "")
@@ -44,7 +44,7 @@ def step_of(operation):
     return operation.steps[0]
 
 
-def test_an_install_goes_on_once_the_rights_are_there(world, lacking):
+def test_an_install_goes_on_once_the_permissions_are_there(world, lacking):
     _, operation = world.install()
     assert work(operation) == "waiting"
     step = step_of(operation)
@@ -71,7 +71,7 @@ def test_copies_of_bindings_are_made_for_a_check_not_while_an_install_waits(worl
     assert made == ["preflight"]
 
 
-def test_waiting_for_rights_can_be_cancelled(world, lacking):
+def test_waiting_for_permissions_can_be_cancelled(world, lacking):
     _, operation = world.install()
     assert work(operation) == "waiting"
     operations.cancel(operation)
@@ -82,12 +82,12 @@ def test_waiting_for_rights_can_be_cancelled(world, lacking):
 def test_it_waits_until_the_limit_whatever_the_time_of_day(world, lacking, hours):
     _, operation = world.install()
     assert work(operation) == "waiting"
-    let_pass(operation, rights.LIMIT_SECONDS / 2)
+    let_pass(operation, permissions.LIMIT_SECONDS / 2)
     assert work(operation) == "waiting"
     set_database_clock(hours)
     correct_times_after_clock_change()
     assert work(operation) == "waiting"
-    let_pass(operation, rights.LIMIT_SECONDS / 2 - 60)
+    let_pass(operation, permissions.LIMIT_SECONDS / 2 - 60)
     assert work(operation) == "waiting"
     let_pass(operation, 75)
     ended = finish(operation)
@@ -95,7 +95,7 @@ def test_it_waits_until_the_limit_whatever_the_time_of_day(world, lacking, hours
     assert ended.error["next"][0]["manifest"] == MANIFEST
 
 
-def test_rights_that_are_there_and_not_enough_are_not_waited_for_again(world, lacking):
+def test_permissions_that_are_there_and_not_enough_are_not_waited_for_again(world, lacking):
     _, operation = world.install()
     assert work(operation) == "waiting"
     world.cell.forbidden.clear()
@@ -103,12 +103,12 @@ def test_rights_that_are_there_and_not_enough_are_not_waited_for_again(world, la
     assert finish(operation).state == "failed"
 
 
-def test_the_rights_of_a_manifest_are_asked_for_where_it_grants_them():
-    lacking = grants.MissingRights(
+def test_the_permissions_of_a_manifest_are_asked_for_where_it_grants_them():
+    lacking = grants.MissingPermissions(
         cluster=[{"apiGroups": [""], "resources": ["nodes"], "verbs": ["get"]}],
         namespaced=[{"apiGroups": ["x"], "resources": ["roles"], "resourceNames": ["a", "b"], "verbs": ["bind"]}],
     )
-    found = list(grants.rights_of(grants.manifest("db", "portal", "anywhere", lacking, "shop")))
+    found = list(grants.permissions_of(grants.manifest("db", "portal", "anywhere", lacking, "shop")))
     assert found == [
         ("get", "", "nodes", "", ""),
         ("bind", "x", "roles", "shop", "a"),

@@ -1,4 +1,4 @@
-"""A chart with objects that the portal may not make: the install waits for the rights and goes on by itself."""
+"""A chart with objects that the portal may not make: the install waits for the permissions and goes on by itself."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ metadata: {name: "{{ .Release.Name }}"}
 @pytest.fixture
 def chart(kubectl: Callable[..., str], api: Api, tmp_path: Path) -> Iterator[str]:
     """Return a package with an object of a kind that its cluster knows, and the portal's account not."""
-    name = f"rights-{secrets.token_hex(2)}"
+    name = f"rbac-{secrets.token_hex(2)}"
     kubectl("apply", "-f", "-", stdin=foreign.CRD.replace("NAME", name))
     folder = tmp_path / name
     (folder / "templates").mkdir(parents=True)
@@ -40,7 +40,7 @@ def chart(kubectl: Callable[..., str], api: Api, tmp_path: Path) -> Iterator[str
     kubectl("delete", "crd", f"gadgets.{name}.example.com", "--ignore-not-found", check=False)
 
 
-def test_an_install_waits_for_rights_and_goes_on_once_they_are_granted(
+def test_an_install_waits_for_permissions_and_goes_on_once_they_are_granted(
     chart: str, aw: CommandLine, api: Api, kubectl: Callable[..., str], name: str
 ) -> None:
     operation = aw.json("install", chart, name, "--cluster", "real")
@@ -74,7 +74,9 @@ def test_the_command_hands_the_manifest_to_kubectl_and_goes_on(
             kubectl("delete", "-f", "-", stdin=manifest, check=False)
 
 
-def test_an_install_that_waits_for_rights_can_be_cancelled(chart: str, aw: CommandLine, api: Api, name: str) -> None:
+def test_an_install_that_waits_for_permissions_can_be_cancelled(
+    chart: str, aw: CommandLine, api: Api, name: str
+) -> None:
     operation = aw.json("install", chart, name, "--cluster", "real")
     address = f"operations/{operation['id']}/"
     wait_for(lambda: api.call("GET", address)["steps"][0]["manifest"], seconds=60)
