@@ -38,7 +38,7 @@ class _Subject:
 def answer(cluster: SimulatedCluster, path: str, query: Mapping[str, str]) -> ApiAnswer | None:
     """Return the answer to a question sent through the service proxy; None for any other path.
 
-    Whoever is signed in may ask: accounts of clusters registered before have no right to services/proxy.
+    Whoever is signed in may ask: accounts of clusters registered before have no permission for services/proxy.
     """
     found = _PATH.fullmatch(path)
     if found is None:

@@ -52,7 +52,7 @@ def _from_container(
 ) -> ApiAnswer:
     if target.sub == "exec":
         return ApiAnswer(command=readings.command_of(pod, request.query, request.headers))
-    if target.sub == "portforward":  # by WebSocket it takes the right to get beside the one to create
+    if target.sub == "portforward":  # over WebSocket it needs the verb get as well as create
         cluster.access.check(user, "get", target.resource, target.namespace or "", target.name, target.sub)
         port = ports.port_of(request.query, request.headers)
         return ApiAnswer(port=port, is_open=ports.listens(pod, port))
