@@ -84,8 +84,8 @@ def test_a_release_that_no_service_can_be_called_after_is_refused_unless_a_name_
 ) -> None:
     answer = chart.template(release=release)
     assert answer.returncode != 0
-    assert f"No Service can be called {release}." in answer.stderr
-    assert "give one as fullnameOverride" in answer.stderr
+    assert f"{release} is not a valid Service name." in answer.stderr
+    assert "or set fullnameOverride" in answer.stderr
     check(chart.render(write_values({"fullnameOverride": "orders"}), release=release))
 
 

@@ -192,10 +192,10 @@ def test_a_copy_comes_back_as_it_was(run: Callable, server: http.server.Threadin
     output = run("store").stdout
     (key,) = server.files
     assert key in output and re.fullmatch(rf"{FOLDER}/[0-9T-]+Z\.tar\.gz", key)
-    assert "queue: left out" in output and "restored-2026-01-01T00-00-00-000000Z: left out" in output
+    assert "queue: skipped" in output and "restored-2026-01-01T00-00-00-000000Z: skipped" in output
     assert key in run("list").stdout
     back = home / f"restored-{key.split('/')[1].removesuffix('.tar.gz')}"
-    assert f"is in {back}" in run("restore").stdout
+    assert f"was restored to {back}" in run("restore").stdout
     assert (back / "zz-large").read_bytes() == (home / "zz-large").read_bytes()
     assert [(back / name).read_text() for name in ("a note.txt", "same.txt")] == ["hello", "hello"]
     assert (
@@ -203,7 +203,7 @@ def test_a_copy_comes_back_as_it_was(run: Callable, server: http.server.Threadin
     )
     assert (back / "restored-photo.csv").read_text() == "mine"
     assert not (back / ".cache").exists() and not list(home.glob("*.part"))
-    assert "is there already" in run("restore", code=1).stderr
+    assert "already exists" in run("restore", code=1).stderr
 
 
 def test_the_oldest_go_and_nothing_that_is_no_copy(run: Callable, server: http.server.ThreadingHTTPServer) -> None:
@@ -218,7 +218,7 @@ def test_another_folder_is_read_and_never_written(run: Callable, server: http.se
     run("store")
     (key,) = server.files
     server.files["bea/" + key.split("/")[1]] = server.files.pop(key)
-    assert "is in " in run("restore", came_from="bea").stdout
+    assert "was restored to " in run("restore", came_from="bea").stdout
     run("store", came_from="bea")
     assert sorted(each.split("/")[0] for each in server.files) == ["bea", FOLDER]
 
@@ -235,8 +235,8 @@ def test_a_connection_that_is_cut_is_no_end(run: Callable, server: http.server.T
 @pytest.mark.parametrize(
     ("wrong", "words"),
     [
-        ({"part 2": 500}, "the object store answers 500 RequestTimeTooSkewed"),
-        ({"part 1": 403}, "the object store answers 403 RequestTimeTooSkewed"),
+        ({"part 2": 500}, "the object store returned 500 RequestTimeTooSkewed"),
+        ({"part 1": 403}, "the object store returned 403 RequestTimeTooSkewed"),
     ],
 )
 def test_what_fails_half_way_leaves_nothing(
@@ -311,21 +311,21 @@ def test_nothing_is_written_outside_of_the_copy(
     back = home / "restored-2026-01-02T00-00-00-000000Z"
     assert (back / "fine/b").read_text() == "in" and os.readlink(back / "a") == "../startup"
     assert not list((home / "startup").iterdir()) and not (home / "out.txt").exists() and not (home / "up").exists()
-    assert "a/00.py: left out" in output and "../out.txt: left out" in output and "a: left out" in output
+    assert "a/00.py: skipped" in output and "../out.txt: skipped" in output and "a: skipped" in output
 
 
 def test_one_that_is_named_is_brought_back(run: Callable, server: http.server.ThreadingHTTPServer, home: Path) -> None:
     server.files.update({key: copy_of({"name.txt": key.encode()}, []) for key in OLD})
     run("restore", "2026-01-02")
     assert (home / "restored-2026-01-02T00-00-00-000000Z/name.txt").read_text() == OLD[1]
-    assert "there is no copy team" in run("restore", "team", code=1).stderr
+    assert "there is no backup team" in run("restore", "team", code=1).stderr
 
 
 def test_two_are_not_brought_back_at_once(run: Callable, server: http.server.ThreadingHTTPServer, home: Path) -> None:
     server.files[OLD[1]] = copy_of({"in.txt": b"in"}, [])
     held = os.open(home, os.O_RDONLY)
     fcntl.flock(held, fcntl.LOCK_EX)
-    assert "another one is being brought back" in run("restore", code=1).stderr
+    assert "another restore is in progress" in run("restore", code=1).stderr
     os.close(held)
     run("restore")
 
@@ -362,7 +362,7 @@ def test_folders_that_cannot_be_read_are_named(
         check=True,
         timeout=60,
     )
-    assert "secret: left out, Permission denied" in answer.stdout and len(server.files) == 1
+    assert "secret: skipped, Permission denied" in answer.stdout and len(server.files) == 1
 
 
 @pytest.mark.parametrize("verb", ["store", "list", "restore"])
@@ -370,12 +370,12 @@ def test_without_a_store_the_answer_is_a_sentence(
     run: Callable, server: http.server.ThreadingHTTPServer, verb: str
 ) -> None:
     server.wrong = {"list": 403, "part 1": 403}
-    assert "the object store answers 403 RequestTimeTooSkewed" in run(verb, code=1).stderr
+    assert "the object store returned 403 RequestTimeTooSkewed" in run(verb, code=1).stderr
     server.shutdown()
     server.server_close()
-    assert "the object store does not answer" in run(verb, code=1).stderr
+    assert "the object store does not respond" in run(verb, code=1).stderr
 
 
 def test_no_copy_yet_is_reported(run: Callable) -> None:
-    assert run("list").stdout == "there is no copy yet\n"
-    assert "there is no copy yet in the folder team" in run("restore", code=1).stderr
+    assert run("list").stdout == "there is no backup yet\n"
+    assert "there is no backup yet in the folder team" in run("restore", code=1).stderr

@@ -107,7 +107,7 @@ def test_what_lies_well_stays() -> None:
 def test_more_replicas_than_nodes_that_stay_are_refused_by_name() -> None:
     answer = plan("off", 3, {"orders": [[100, 101, 102, 103]]})
     assert answer.returncode == 3
-    assert "orders-0 has 4 replicas, more than the 3 nodes that stay" in answer.stderr
+    assert "orders-0 has 4 replicas, more than the 3 remaining nodes" in answer.stderr
 
 
 def test_every_topic_is_spread_and_all_together_too() -> None:

@@ -180,7 +180,7 @@ def test_a_controller_founds_nothing_while_another_one_is_not_known(start: Start
     answer = start(refuses, NOBODY_KNOWS, seconds=4)
     assert answer.returncode == 128 + signal.SIGTERM, answer.stderr  # it still waited when it was told to end
     assert answer.stdout == ""
-    assert answer.stderr.count("waiting for the answer of all other controllers") == 1
+    assert answer.stderr.count("waiting for all other controllers to respond") == 1
 
 
 def test_records_without_their_owner_are_left_alone(start: Start, data: Path) -> None:
@@ -189,7 +189,7 @@ def test_records_without_their_owner_are_left_alone(start: Start, data: Path) ->
     records.write_bytes(b"record")
     answer = start(replicas=1)
     assert answer.returncode == 1
-    assert "Nothing is removed" in answer.stderr
+    assert "Nothing was deleted" in answer.stderr
     assert records.read_bytes() == b"record"
     assert answer.stdout == ""
 
@@ -217,7 +217,7 @@ def test_data_that_are_there_are_used(start: Start) -> None:
 def test_a_node_that_leaves_does_not_wait_for_controllers_that_have_ended(start: Start, refuses: str) -> None:
     answer = start(refuses, role="broker", seconds=3, server=STUBBORN, patience=20)
     assert "told" in answer.stdout
-    assert "all controllers have ended" in answer.stderr
+    assert "all controllers have stopped" in answer.stderr
     assert answer.returncode == 128 + signal.SIGKILL, "it ended by itself, by the death of the server"
 
 
@@ -229,7 +229,7 @@ def test_a_server_that_leaves_has_all_its_time(start: Start, refuses: str, liste
     over = why == "it has handed over"
     answer = start(other, role=role, replicas=1, seconds=3, server=STUBBORN, patience=7, handed_over=over)
     assert "told" in answer.stdout
-    assert "all controllers have ended" not in answer.stderr
+    assert "all controllers have stopped" not in answer.stderr
     assert answer.returncode == -signal.SIGKILL, "it was still waiting"
 
 

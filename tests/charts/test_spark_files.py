@@ -152,7 +152,7 @@ def test_another_file_under_the_same_name_is_refused(repository: tuple[str, Path
     (tmp_path / "served/org/example/one/1.0/one-1.0.jar").write_bytes(b"another jar")
     answer = fetch(*repository, tmp_path / "jars", "kafka")
     assert answer.returncode == 1
-    assert "its SHA-256 is another one" in answer.stderr
+    assert "its SHA-256 does not match" in answer.stderr
     assert not list((tmp_path / "jars").iterdir())
 
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# ask.sh ROLE HOST <CQL: asks a node as one of the roles whose passwords lie in /auth, or as the role that a new ring begins with.
+# ask.sh ROLE HOST <CQL: runs CQL on a node as one of the roles whose passwords are in /auth, or as the default role of a new ring.
 set -euo pipefail
 umask 077
 role=$1 host=$2

@@ -1,12 +1,12 @@
 #!/bin/bash
-# What is done to a node while it runs: ring.sh role | grow NODES | leave NODES | room POD | repair | snapshot | restore
+# Operations on a running node: ring.sh role | grow NODES | leave NODES | room POD | repair | snapshot | restore
 set -euo pipefail
 data=/var/lib/cassandra
 say() { echo "$*" >&2; }
 ask() { bash /settings/ask.sh admin "$POD_IP" <<<"$1;"; }
 mode() { nodetool netstats | sed -n 's/^Mode: //p'; }
 
-# Prints the number of copies of every keyspace that has any: KEYSPACE COPIES.
+# Prints the replication factor of every keyspace that has one: KEYSPACE COPIES.
 copies() {
   ask "SELECT keyspace_name, replication FROM system_schema.keyspaces" |
     sed -nE "s/^ *([A-Za-z0-9_]+) \| .*'$DATACENTER': '([0-9]+)'.*/\1 \2/p"
@@ -15,7 +15,7 @@ copies() {
 case $1 in
   role) nodetool status | awk -v me="$POD_IP" '$2 == me {print $1}' ;;
 
-  # One copy more of what belongs to the service, up to three, then what the new copy has to have. Repeated, it repairs once more.
+  # Raises the replication factor of the service's keyspaces one at a time, up to three, and repairs them. A rerun repairs again.
   grow)
     [ "$2" -le 3 ] || exit 0
     copies | while read -r keyspace now; do
@@ -26,13 +26,13 @@ case $1 in
           ask "ALTER KEYSPACE \"$keyspace\" WITH replication = {'class': 'NetworkTopologyStrategy', '$DATACENTER': $now}"
         fi
         nodetool repair -full "$keyspace" </dev/null >&2
-        say "$keyspace has $now copies"
+        say "$keyspace has $now replicas"
         [ "$now" -lt "$2" ] || break
       done
     done
     ;;
 
-  # Room on this node for all that the node that leaves has: more than it will get, unless it is the only one that stays.
+  # Checks that this node has space for all data of the leaving node: more than it will receive, unless it is the only remaining node.
   room)
     leaving=$(getent ahostsv4 "${2%%,*}.$DOMAIN" | awk 'NR == 1 {print $1}')
     load=$(nodetool status | awk -v it="$leaving" '
@@ -40,18 +40,18 @@ case $1 in
                 printf "%d", $3 * factor[$4]}')
     free=$(df -PB1 $data | awk 'NR == 2 {print $4}')
     if [ -n "$load" ] && [ "$free" -lt "$load" ]; then
-      say "$HOSTNAME has $free bytes free, and the node that leaves holds $load. Grow persistence.size first."
+      say "$HOSTNAME has $free bytes free, and the leaving node holds $load. Increase persistence.size first."
       exit 1
     fi
     ;;
 
-  # Hands what this node holds to those that stay. It goes on where an earlier run was cut off.
+  # Decommissions this node, streaming its data to the remaining nodes. Resumes an interrupted run.
   leave)
     [ ! -e $data/left ] || exit 0
     if [ "$(mode)" = NORMAL ]; then
       copies | while read -r keyspace number; do
         if [ "$number" -gt "$2" ]; then
-          say "The keyspace $keyspace has $number copies, and $2 nodes cannot hold them. Keep $number nodes, or lower its replication first."
+          say "The keyspace $keyspace has $number replicas, and $2 nodes cannot hold them. Keep $number nodes, or lower its replication first."
           exit 1
         fi
       done
@@ -63,7 +63,7 @@ case $1 in
 
   repair) nodetool repair -full -pr ;;
 
-  # Takes a snapshot, then removes those that were taken like this before.
+  # Takes a snapshot, then removes the earlier snapshots taken by this command.
   snapshot)
     tag=anywhere-$(date -u +%Y%m%d-%H%M%S)
     old=$(nodetool listsnapshots | awk '$1 ~ /^anywhere-/ {print $1}' | sort -u)
@@ -72,7 +72,7 @@ case $1 in
     say "$HOSTNAME has the snapshot $tag"
     ;;
 
-  # Reads the rows of the latest snapshot again, beside those that are there. The files of the snapshot stay.
+  # Imports the rows of the latest snapshot in addition to the existing ones. The snapshot files are kept.
   restore)
     tag=$(nodetool listsnapshots | awk '$1 ~ /^anywhere-/ {print $1}' | sort -u | tail -1)
     if [ -z "$tag" ]; then say "$HOSTNAME has no snapshot."; exit 1; fi
@@ -83,7 +83,7 @@ case $1 in
       compgen -G "$folder/*-Data.db" >/dev/null || continue
       nodetool import --copy-data "$keyspace" "${table%-*}" "$folder"
     done
-    say "$HOSTNAME has read the snapshot $tag"
+    say "$HOSTNAME has imported the snapshot $tag"
     ;;
 
   *) say "ring.sh role | grow NODES | leave NODES | room POD | repair | snapshot | restore"; exit 2 ;;

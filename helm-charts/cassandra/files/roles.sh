@@ -1,13 +1,13 @@
 #!/bin/bash
-# Makes the superuser, the role and the keyspace of the applications, and shuts out the role that a new ring begins with. It may run
-# any number of times: what is there stays, and the password of the applications becomes that of the Secret.
+# Creates the superuser and the application role and keyspace, and disables the default role of a new ring. Idempotent: existing
+# objects are kept, and the application password is set to the one in the Secret.
 set -euo pipefail
 umask 077
 say() { echo "roles: $*" >&2; }
 admin=$(cat /auth/admin-password) password=$(cat /auth/password)
 errors=$(mktemp)
 
-# ask ROLE HOST CQL: prints the answer of a node; an error goes to the log without the passwords.
+# ask ROLE HOST CQL: prints a node's response; an error goes to the log without the passwords.
 ask() {
   bash /settings/ask.sh "$1" "$2" <<<"$3;" 2>"$errors" && return 0
   local text; text=$(<"$errors"); text=${text//"$admin"/…}; text=${text//"$password"/…}
@@ -18,12 +18,12 @@ ask() {
 copied() { echo "ALTER KEYSPACE \"$1\" WITH replication = {'class': 'NetworkTopologyStrategy', '$DATACENTER': $COPIES}"; }
 listens() { timeout 3 bash -c ">/dev/tcp/$1/9042" 2>/dev/null; }
 
-# As long as the ring lets "cassandra" in, it is new: nobody has a role in it. What is known of roles gets its copies, and what is
-# known of the superuser is written once more, so that every copy has it.
+# A ring that still accepts the "cassandra" login is new and has no other roles. The role data is replicated, then the superuser is
+# written again so that every replica has it.
 found() {
   local host=$1 answer nodes super="admin WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '$admin'"
   nodes=$(ask cassandra "$host" "SELECT peer FROM system.peers" | grep -cE '([0-9]+\.){3}[0-9]+') || true
-  if [ "$((nodes + 1))" -lt "$COPIES" ]; then say "waiting for $COPIES nodes, there are $((nodes + 1))"; return 1; fi
+  if [ "$((nodes + 1))" -lt "$COPIES" ]; then say "waiting for $COPIES nodes, found $((nodes + 1))"; return 1; fi
   ask cassandra "$host" "CREATE ROLE IF NOT EXISTS $super" || return 1
   answer=$(ask cassandra "$host" "SELECT replication FROM system_schema.keyspaces WHERE keyspace_name IN ('system_auth', 'system_distributed', 'system_traces')") || return 1
   if [[ $answer == *SimpleStrategy* ]]; then
@@ -44,7 +44,7 @@ apply() {
     GRANT ALL PERMISSIONS ON KEYSPACE \"$KEYSPACE\" TO \"$APP_USER\""
 }
 
-# All copies are waited for, but no longer than ten minutes once a node answers: to ask costs more than to look at a port.
+# Waits for all replicas, but at most ten minutes once one node responds. A port check is cheaper than a query.
 ready=() since=$SECONDS
 until [ ${#ready[@]} -ge "$COPIES" ] || { [ ${#ready[@]} -gt 0 ] && [ $((SECONDS - since)) -gt 600 ]; }; do
   sleep 3

@@ -1,11 +1,11 @@
 #!/bin/bash
-# Writes this node's settings, finds out how it enters the ring, then becomes the server.
+# Writes this node's configuration, decides how it joins the ring, then execs the server.
 #
-# A node that was ready once (the file "joined" says so) starts as what it was. A node without data asks the others: it founds the
-# ring, joins it, or takes the place of the one node of the ring that has no pod any more: itself, before its disk was lost.
-# Seeds are the first three nodes. A node that has not joined yet is never a seed of its own: a seed would join without its data.
+# A node that has been ready before (marked by the file "joined") restarts as it was. A node without data queries the others and starts
+# a new ring, joins the existing one, or replaces the only ring member that has no pod: itself, before its disk was lost.
+# The first three nodes are seeds. A node that has not joined yet is never its own seed: a seed would join without bootstrapping.
 set -euo pipefail
-# Files belong to the group of the volume too: a platform that gives user ids may give another one.
+# Keep files accessible to the volume's group: a platform that assigns user IDs may assign a different one later.
 umask 007
 
 say() { echo "start: $*" >&2; }
@@ -15,7 +15,7 @@ name=${HOSTNAME%-*}
 replace= founds=
 
 if [ -e $data/left ]; then
-  say "this node has left the ring. If it is to come back as a new one, delete its claim data-$HOSTNAME and its pod."
+  say "this node has left the ring. To rejoin as a new node, delete its claim data-$HOSTNAME and its pod."
   trap 'exit 0' TERM
   sleep infinity &
   wait
@@ -25,7 +25,7 @@ address_of() { getent ahostsv4 "$name-$1.$DOMAIN" 2>/dev/null | awk 'NR == 1 {pr
 listens() { timeout 3 bash -c ">/dev/tcp/$1/9042" 2>/dev/null; }
 has() { local each; for each in "${@:2}"; do [ "$each" != "$1" ] || return 0; done; return 1; }
 
-# Prints the addresses in the ring as the node at $1 knows it, those of nodes that are down too.
+# Prints the addresses in the ring as seen by the node at $1, including nodes that are down.
 ring_at() {
   local role
   for role in admin cassandra; do
@@ -35,7 +35,7 @@ ring_at() {
   return 1
 }
 
-# Ends when it is clear how this node enters the ring: sets "replace", or "founds" and the file "joined" for the founder.
+# Returns once it is known how this node joins the ring: sets "replace", or for the first node "founds" and the file "joined".
 enter() {
   local number address others ring gone each last
   while true; do
@@ -47,19 +47,19 @@ enter() {
       elif [ -n "$address" ] || [ "$number" -lt "$ordinal" ]; then others+=(none); fi
     done
     if [ ${#others[@]} = 0 ]; then
-      say "there is no other node: this one founds the ring"
+      say "there is no other node: starting a new ring"
       touch $data/joined
       founds=yes
       return
     fi
-    if has none "${others[@]}"; then say "waiting until the other nodes answer"; sleep 5; continue; fi
-    if ! ring=$(ring_at "${others[0]}"); then say "waiting until ${others[0]} tells who is in the ring"; sleep 5; continue; fi
+    if has none "${others[@]}"; then say "waiting for the other nodes to respond"; sleep 5; continue; fi
+    if ! ring=$(ring_at "${others[0]}"); then say "waiting for ${others[0]} to list the members of the ring"; sleep 5; continue; fi
     for each in "${others[@]}"; do has "$each" $ring || gone+=(none); done
     if has none "${gone[@]}"; then say "waiting until all nodes are in the ring"; sleep 5; continue; fi
     for each in $ring; do has "$each" "${others[@]}" || gone+=("$each"); done
     case ${#gone[@]} in
       0) say "joining the ring"; return ;;
-      1) replace=${gone[0]}; say "taking the place of the node that was at $replace, whose disk is gone"; return ;;
+      1) replace=${gone[0]}; say "replacing the node that was at $replace, whose disk was lost"; return ;;
     esac
     say "the nodes at ${gone[*]} are in the ring but have no pod, and this one has no data. It cannot tell which of them it was." \
       "Remove those that will not come back, from another pod: nodetool status, then nodetool removenode HOST-ID."
@@ -73,7 +73,7 @@ rack=rack1
 if [ "$RACKS" != 1 ]; then
   [ -s $data/rack ] || { [ -z "${ZONE:-}" ] || echo "$ZONE" >$data/rack; }
   rack=$(cat $data/rack 2>/dev/null) || {
-    say "the pod has no label topology.kubernetes.io/zone, so its rack is not known. Kubernetes 1.35 and later set it on nodes that have it; or install with racks: 1."
+    say "the pod has no label topology.kubernetes.io/zone, so its rack is unknown. Kubernetes 1.35 and later set it from the label of the node. Alternatively, install with racks: 1."
     exit 1
   }
 fi
@@ -96,7 +96,7 @@ printf 'dc=%s\nrack=%s\n' "$DATACENTER" "$rack" >"$CASSANDRA_CONF/cassandra-rack
   echo "seed_provider: [{class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{seeds: \"$seeds\"}]}]"
 } >"$CASSANDRA_CONF/cassandra.yaml"
 if [ -n "$founds" ]; then
-  # Cassandra would wait a minute to hear of other nodes before it picks the first node's tokens, which are random in any case.
+  # Cassandra would wait a minute for gossip from other nodes before it picks the first node's tokens, which are random in any case.
   count=$(sed -n 's/^num_tokens: //p' /settings/cassandra.yaml)
   echo "initial_token: \"$(od -An -td8 -w8 -N$((count * 8)) /dev/urandom | tr -d ' ' | paste -sd,)\"" >>"$CASSANDRA_CONF/cassandra.yaml"
   JVM_EXTRA_OPTS="${JVM_EXTRA_OPTS:-} -Dcassandra.skip_wait_for_gossip_to_settle=0 -Dcassandra.superuser_setup_delay_ms=0"

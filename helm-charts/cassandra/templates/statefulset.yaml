@@ -6,9 +6,9 @@ metadata:
 spec:
   serviceName: {{ include "common.headless" . }}
   replicas: {{ .Values.replicas }}
-  # One node joins at a time. Nothing in the pod depends on the number of nodes, so that a change of it restarts none.
+  # One node joins at a time. Nothing in the pod depends on the number of nodes, so scaling restarts no pod.
   podManagementPolicy: OrderedReady
-  # The others learn a little later than Kubernetes that a node is back.
+  # The other nodes notice that a node is back slightly later than Kubernetes does.
   minReadySeconds: 10
   selector:
     matchLabels:
@@ -66,7 +66,7 @@ spec:
           ports:
             - {name: cql, containerPort: 9042}
             - {name: internode, containerPort: 7000}
-          # Clients are let in only when a node has joined. That may take hours for one that gets many data.
+          # A node accepts clients only after it has joined, which can take hours if it streams a lot of data.
           startupProbe:
             exec:
               command: [bash, -c, ">/dev/tcp/127.0.0.1/9042 && touch /var/lib/cassandra/joined"]

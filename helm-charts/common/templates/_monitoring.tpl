@@ -1,4 +1,4 @@
-{{/* Annotations of pods that offer metrics, for a Prometheus that goes by them. Takes a part with "port" and "path" (left out: /metrics). */}}
+{{/* Annotations of pods that expose metrics, for Prometheus service discovery. Takes a component with "port" and "path" (default: /metrics). */}}
 {{- define "common.metricsAnnotations" -}}
 {{- if dig "enabled" false (.context.Values.metrics | default dict) -}}
 prometheus.io/scrape: "true"
@@ -8,8 +8,8 @@ prometheus.io/path: {{ default "/metrics" .path }}
 {{- end }}
 
 {{/*
-What a Prometheus Operator reads: a PodMonitor for the port "metrics" of all pods, and the alerts of monitoring/alerts.yaml. Both only
-with metrics.enabled and metrics.operator, and where the cluster knows the kinds. Takes (dict "context" $ "path" "/metrics").
+Objects for the Prometheus Operator: a PodMonitor for the port "metrics" of all pods, and the alerts of monitoring/alerts.yaml. Both only
+with metrics.enabled and metrics.operator, and if the cluster has the CRDs. Takes (dict "context" $ "path" "/metrics").
 */}}
 {{- define "common.monitoring" -}}
 {{- $root := .context -}}

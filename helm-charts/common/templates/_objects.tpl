@@ -1,5 +1,5 @@
-{{/* Gives every pod of a part a name of its own, also before it is ready. Takes a part with "ports" (dict "postgresql" 5432); "ready" true: pods that are ready alone;
-"keep" true: it outlives the release, for pods that need each other while they end. */}}
+{{/* Gives every pod of a component a DNS name, even before it is ready. Takes a component with "ports" (dict "postgresql" 5432); "ready" true: ready pods only;
+"keep" true: it outlives the release, for pods that need each other during shutdown. */}}
 {{- define "common.headlessService" -}}
 apiVersion: v1
 kind: Service
@@ -24,9 +24,9 @@ spec:
 {{- end }}
 
 {{/*
-What clients connect to. Takes a part with "name" and "port", or with "ports" for several, a list of (dict "name" "port").
+The Service that clients connect to. Takes a component with "name" and "port", or with "ports" for several, a list of (dict "name" "port").
 Type, node port (of the first port) and annotations come from .Values.service, or from "service" ({} for one inside the cluster).
-"selector" for more labels that the pods must have, "suffix" behind the name.
+"selector" for more labels that the pods must have, "suffix" to append to the name.
 */}}
 {{- define "common.clientService" -}}
 {{- $service := hasKey . "service" | ternary .service .context.Values.service | default dict -}}
@@ -57,10 +57,10 @@ spec:
     {{- end }}
 {{- end }}
 
-{{/* An Ingress of .Values.ingress {enabled, className, host, path, tls, annotations, gateway}, or an HTTPRoute where it names a Gateway. Takes a part with the Service's port: "port" is its name, "number" its number. */}}
+{{/* An Ingress of .Values.ingress {enabled, className, host, path, tls, annotations, gateway}, or an HTTPRoute where it names a Gateway. Takes a component with the Service's port: "port" is its name, "number" its number. */}}
 {{- define "common.ingress" -}}
 {{- $ingress := .context.Values.ingress -}}
-{{- if not $ingress.host }}{{ fail "\n\ningress.enabled needs ingress.host, the name under which people open it.\n" }}{{ end -}}
+{{- if not $ingress.host }}{{ fail "\n\ningress.enabled needs ingress.host, the host name that users open.\n" }}{{ end -}}
 {{- if $ingress.gateway -}}
 {{- $gateway := splitList "/" $ingress.gateway -}}
 apiVersion: gateway.networking.k8s.io/v1
@@ -108,7 +108,7 @@ spec:
 {{- end }}
 {{- end }}
 
-{{/* One pod of a part at a time may be evicted, and a pod that is not well never blocks a drain. Takes a part. */}}
+{{/* One pod of a component at a time may be evicted, and an unhealthy pod never blocks a drain. Takes a component. */}}
 {{- define "common.disruptionBudget" -}}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -122,7 +122,7 @@ spec:
       {{- include "common.selector" . | nindent 6 }}
 {{- end }}
 
-{{/* Scales the Deployment (or "kind") of a part by its use of CPU. Takes a part; reads values.autoscaling {minimum, maximum, cpuPercent}. */}}
+{{/* Scales the Deployment (or "kind") of a component by CPU utilization. Takes a component; reads values.autoscaling {minimum, maximum, cpuPercent}. */}}
 {{- define "common.autoscaler" -}}
 {{- $auto := (default .context.Values .values).autoscaling -}}
 apiVersion: autoscaling/v2
@@ -146,8 +146,8 @@ spec:
 {{- end }}
 
 {{/*
-Who may connect to a part. Takes a part with "ports" (list "client"), those for clients, "inner", those for pods of the release alone,
-"open", those for everybody. With metrics.enabled, every pod of the cluster may read the port "metrics".
+The NetworkPolicy of a component. Takes a component with "ports" (list "client") for clients, "inner" for pods of the release only,
+and "open" for everybody. With metrics.enabled, every pod of the cluster may read the port "metrics".
 */}}
 {{- define "common.networkPolicy" -}}
 {{- $clients := .context.Values.networkPolicy.clients -}}

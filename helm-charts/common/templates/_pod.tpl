@@ -1,12 +1,12 @@
 {{/*
-Pod settings of the restricted Pod Security Standard. Takes a part with "uid", "gid" when it is another number,
+Pod settings of the restricted Pod Security Standard. Takes a component with "uid", "gid" when it differs,
 and "sysctls" (dict "NAME" VALUE), of those that the standard allows.
-With global.openshift the platform gives the ids, and the pod asks for none.
+With global.openshift the platform assigns the IDs, and the pod requests none.
 */}}
 {{- define "common.pod" -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
-{{- /* When a machine is lost, so are questions to the DNS that were on their way: one costs a second, and not five in which a server stands still. */}}
+{{- /* When a node is lost, so are DNS queries in flight: time out after one second instead of blocking the server for five. */}}
 dnsConfig: {options: [{name: timeout, value: "1"}, {name: attempts, value: "3"}]}
 securityContext:
   runAsNonRoot: true
@@ -48,13 +48,13 @@ securityContext:
     drop: [ALL]
 {{- end }}
 
-{{/* Image and when to pull it. Takes (dict "context" $ "image" …) as common.image does. */}}
+{{/* Image and pull policy. Takes (dict "context" $ "image" …) as common.image does. */}}
 {{- define "common.containerImage" -}}
 image: {{ include "common.image" . }}
 imagePullPolicy: {{ default .context.Values.image.pullPolicy (dig "pullPolicy" "" (default dict .image)) }}
 {{- end }}
 
-{{/* Memory is asked for and limited alike; CPU is asked for, and limited only when somebody says so. Takes a part. */}}
+{{/* The memory request equals its limit; CPU has a request, and a limit only if one is set. Takes a component. */}}
 {{- define "common.resources" -}}
 {{- $resources := (default .context.Values .values).resources -}}
 {{- include "common.refuseCpu" $resources -}}
@@ -69,7 +69,7 @@ resources:
     memory: {{ $resources.memory }}
 {{- end }}
 
-{{/* Pods of one part on different nodes and zones, as far as there are any. Takes a part. */}}
+{{/* Spreads the pods of a component over nodes and zones where possible. Takes a component. */}}
 {{- define "common.spread" -}}
 topologySpreadConstraints:
   {{- range list "kubernetes.io/hostname" "topology.kubernetes.io/zone" }}
@@ -82,7 +82,7 @@ topologySpreadConstraints:
   {{- end }}
 {{- end }}
 
-{{/* The claim of each pod of a part. It stays when the release is uninstalled. Takes a part; "volume" is its name, left out: data. */}}
+{{/* The claim of each pod of a component. It is kept when the release is uninstalled. Takes a component; "volume" is its name (default: data). */}}
 {{- define "common.claims" -}}
 {{- $persistence := (default .context.Values .values).persistence -}}
 persistentVolumeClaimRetentionPolicy:
@@ -108,8 +108,8 @@ volumeClaimTemplates:
 {{- end }}
 
 {{/*
-The pod of `helm test`. Takes (dict "context" $ "uid" 999 "memory" "128Mi" "script" "..."); the binding Secret lies in /binding.
-"image" for another image than the server's, "env" for a list of variables, "suffix" behind the name of a second one.
+The pod of `helm test`. Takes (dict "context" $ "uid" 999 "memory" "128Mi" "script" "..."); the binding Secret is mounted at /binding.
+"image" for another image than the server's, "env" for a list of variables, "suffix" for the name of a second test pod.
 */}}
 {{- define "common.testPod" -}}
 apiVersion: v1
@@ -162,9 +162,9 @@ command:
 {{- end }}
 
 {{/*
-A Job that brings about what is declared (topics, users, buckets, passwords). It may be repeated: its name holds a digest of its pod,
-so a change makes a new one and nothing else does. Takes a part with "pod", the text of the pod's spec without restartPolicy, and
-"seconds", its deadline (left out: 900).
+An idempotent Job that applies what is declared (topics, users, buckets, passwords). Its name contains a hash of its pod spec,
+so only a change creates a new Job. Takes a component with "pod", the text of the pod's spec without restartPolicy, and
+"seconds", its deadline (default: 900).
 */}}
 {{- define "common.job" -}}
 apiVersion: batch/v1

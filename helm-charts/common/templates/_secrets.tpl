@@ -1,4 +1,4 @@
-{{/* The Secret that stays with the data when the release is uninstalled. */}}
+{{/* The Secret that is kept with the data when the release is uninstalled. */}}
 {{- define "common.keptName" -}}
 {{- printf "%s-auth" (include "common.fullname" .) -}}
 {{- end }}
@@ -8,8 +8,8 @@
 {{- end }}
 
 {{/*
-A new secret value of letters and digits: made from auth.seed where there is one, and then the same at each render, else by chance.
-Takes (dict "context" $ "key" "token" "length" 40); without "length" it has 24 of them, and 64 at most.
+A new alphanumeric secret value: derived from auth.seed if set, and then the same in every render, otherwise random.
+Takes (dict "context" $ "key" "token" "length" 40); "length" defaults to 24 and is at most 64.
 */}}
 {{- define "common.made" -}}
 {{- $length := default 24 .length | int -}}
@@ -21,10 +21,10 @@ Takes (dict "context" $ "key" "token" "length" 40); without "length" it has 24 o
 {{- end }}
 
 {{/*
-A secret value: the one given, or else the one kept beside the data, or else a new one.
-Takes (dict "context" $ "key" "password" "given" .Values.auth.password), "length" of a new one, or "new", a new one.
-With "fixed", the path of the value, another one than that which is kept is refused: the data belong to it.
-Asked again in the same render, it gives the same value.
+A secret value: the one given, or else the one kept with the data, or else a new one.
+Takes (dict "context" $ "key" "password" "given" .Values.auth.password), "length" of a new one, or "new", the new value itself.
+With "fixed", the path of the value, a value that differs from the kept one is refused: the data depends on it.
+Repeated calls in the same render return the same value.
 */}}
 {{- define "common.secretValue" -}}
 {{- if not (hasKey .context.Values "made") }}{{ $_ := set .context.Values "made" dict }}{{ end -}}
@@ -33,7 +33,7 @@ Asked again in the same render, it gives the same value.
 {{- $new := default (include "common.made" .) .new -}}
 {{- $before := get $kept .key | b64dec -}}
 {{- if and .fixed .given $before (ne .given $before) -}}
-{{- fail (printf "\n\n%s cannot be another one than the data were made with. Leave it empty: what is kept with the data is used. When the data are gone, delete the Secret %s.\n" .fixed (include "common.keptName" .context)) -}}
+{{- fail (printf "\n\n%s cannot differ from the value that the data was created with. Leave it empty to use the stored value. If the data has been deleted, delete the Secret %s.\n" .fixed (include "common.keptName" .context)) -}}
 {{- end -}}
 {{- $_ := set .context.Values.made .key (default (default $new $before) .given) -}}
 {{- end -}}
@@ -41,8 +41,8 @@ Asked again in the same render, it gives the same value.
 {{- end }}
 
 {{/*
-Metadata of the kept Secret. It remembers the version of the server that wrote the data last, and the domain of the cluster. Takes the context, or
-(dict "context" $ "remember" (dict "nodes" 3)) for more to remember; common.remembered gives it back.
+Metadata of the kept Secret. It records the version of the server that wrote the data last, and the cluster domain. Takes the context, or
+(dict "context" $ "remember" (dict "nodes" 3)) to record more; common.remembered returns it.
 */}}
 {{- define "common.keptMetadata" -}}
 {{- $root := default . .context -}}
@@ -59,12 +59,12 @@ annotations:
   {{- end }}
 {{- end }}
 
-{{/* What the kept Secret remembers under this key, or nothing. Takes (dict "context" $ "key" "nodes"). */}}
+{{/* What the kept Secret records under this key, or nothing. Takes (dict "context" $ "key" "nodes"). */}}
 {{- define "common.remembered" -}}
 {{- dig "metadata" "annotations" (printf "anywhere/%s" .key) "" (include "common.kept" .context | fromJson) -}}
 {{- end }}
 
-{{/* What stands under this key in the live binding Secret, or nothing. Takes (dict "context" $ "key" "host"). */}}
+{{/* The value of this key in the live binding Secret, or nothing. Takes (dict "context" $ "key" "host"). */}}
 {{- define "common.bound" -}}
 {{- $live := lookup "v1" "Secret" .context.Release.Namespace (include "common.bindingName" .context) | default dict -}}
 {{- dig "data" .key "" $live | b64dec -}}
@@ -74,7 +74,7 @@ annotations:
 {{ include "common.fullname" . }}-binding
 {{- end }}
 
-{{/* A servicebinding.io Secret. Takes (dict "context" $ "type" "postgresql" "entries" (dict ...)); "suffix" behind the name, for one of more users. */}}
+{{/* A servicebinding.io Secret. Takes (dict "context" $ "type" "postgresql" "entries" (dict ...)); "suffix" is appended to the name, for additional users. */}}
 {{- define "common.binding" -}}
 apiVersion: v1
 kind: Secret

@@ -27,7 +27,7 @@ from s3 import FAILURES, known, lasting, opened, signed
 
 SETTINGS = json.loads(Path("/etc/anywhere/settings.json").read_text())["backup"]
 HOME = Path(os.environ["HOME"])
-PART = 16 << 20  # bytes; S3 takes parts of 5 MiB and more, 10 000 of them at most, so they grow with the copy
+PART = 16 << 20  # bytes; S3 takes parts of 5 MiB and more, 10 000 of them at most, so they grow with the backup
 TRIES = 5
 NAME = "%Y-%m-%dT%H-%M-%S-%fZ.tar.gz"
 STAMP = r"\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-\d{6}Z"
@@ -40,17 +40,17 @@ class BackupRefused(Exception):
 
 
 def ask(verb: str, key: str = "", query: dict[str, str] | None = None, body: bytes = b"") -> tuple[dict, bytes]:
-    """Return headers and body of the store's answer, retrying after failures; raise BackupRefused at last."""
+    """Return the response's headers and body, retrying after failures; raise BackupRefused if all attempts fail."""
     for left in reversed(range(TRIES)):
         try:
             with opened(signed(verb, known("bucket"), key, query, body)) as answer:
                 return dict(answer.headers), answer.read()
         except urllib.error.HTTPError as error:
             if not left or lasting(error):
-                raise BackupRefused(f"the object store answers {error.code} {reason(error)}") from None
+                raise BackupRefused(f"the object store returned {error.code} {reason(error)}") from None
         except FAILURES as error:
             if not left:
-                raise BackupRefused(f"the object store does not answer: {error}") from None
+                raise BackupRefused(f"the object store does not respond: {error}") from None
         time.sleep(2 ** (TRIES - left))
     raise AssertionError
 
@@ -65,11 +65,11 @@ def reason(error: urllib.error.HTTPError) -> str:
 
 
 def tree(body: bytes) -> list[tuple[str, str]]:
-    """Return name and text of every element of an answer in XML. Raises BackupRefused for another answer."""
+    """Return name and text of every element of an XML response. Raises BackupRefused for any other response."""
     try:
         return [(item.tag.rpartition("}")[2], item.text or "") for item in ElementTree.fromstring(body).iter()]
     except ElementTree.ParseError:
-        raise BackupRefused("what answers is no object store: it does not speak XML") from None
+        raise BackupRefused("the endpoint is not an object store: its response is not XML") from None
 
 
 def copies(folder: str) -> list[str]:
@@ -112,7 +112,7 @@ class MultipartUpload(io.RawIOBase):
         if not self.upload:
             self.upload = dict(tree(ask("POST", self.key, {"uploads": ""})[1])).get("UploadId", "")
             if not self.upload:
-                raise BackupRefused("the object store begins no upload in parts")
+                raise BackupRefused("the object store did not start a multipart upload")
         query = {"partNumber": str(len(self.tags) + 1), "uploadId": self.upload}
         headers, _ = ask("PUT", self.key, query, bytes(self.buffer[:size]))
         self.over = False
@@ -134,9 +134,11 @@ class MultipartUpload(io.RawIOBase):
         try:
             elements = dict(tree(ask("POST", self.key, {"uploadId": self.upload}, whole)[1]))
             if "ETag" not in elements:
-                raise BackupRefused(f"the object store did not put the parts together: {elements.get('Code', '')}")
+                raise BackupRefused(
+                    f"the object store did not complete the multipart upload: {elements.get('Code', '')}"
+                )
         except BackupRefused as error:
-            # A first try may have succeeded and its answer been lost.
+            # An earlier attempt may have succeeded and its response been lost.
             try:
                 ask("HEAD", self.key)
             except BackupRefused:
@@ -180,7 +182,7 @@ def store() -> None:
     for old in copies(folder)[: -SETTINGS["keep"]]:
         if old < upload.key:
             ask("DELETE", old)
-            print(f"{old}: deleted, the newest {SETTINGS['keep']} stay")
+            print(f"{old}: deleted, keeping the newest {SETTINGS['keep']}")
 
 
 def tidy(folder: str) -> None:
@@ -208,7 +210,7 @@ def walked(folder: Path) -> Iterator[Path]:
         for entry in entries:
             file = Path(entry.path)
             if LEFT_OUT.fullmatch(str(file.relative_to(HOME))):
-                left_out(file, "it is in no copy")
+                left_out(file, "it is excluded from backups")
                 continue
             yield file
             if entry.is_dir(follow_symlinks=False):
@@ -217,7 +219,7 @@ def walked(folder: Path) -> Iterator[Path]:
 
 def left_out(file: Path, why: str | None) -> None:
     """Report a path that is not backed up."""
-    print(f"{file.relative_to(HOME)}: left out, {why}")
+    print(f"{file.relative_to(HOME)}: skipped, {why}")
 
 
 def add(archive: tarfile.TarFile, file: Path) -> int:
@@ -225,15 +227,15 @@ def add(archive: tarfile.TarFile, file: Path) -> int:
     with contextlib.ExitStack() as stack:
         try:
             member = archive.gettarinfo(file, arcname=str(file.relative_to(HOME)))
-            archive.inodes.clear()  # a second name of a file is a file of its own in the copy
+            archive.inodes.clear()  # a hard link is stored as a separate file
             if member is None or not (member.isreg() or member.isdir() or member.issym()):
-                left_out(file, "it is no file")
+                left_out(file, "it is not a regular file")
                 return 0
             content = stack.enter_context(file.open("rb")) if member.isreg() else None
         except (FileNotFoundError, PermissionError, NotADirectoryError) as error:
             left_out(file, error.strerror)
             return 0
-        # From here on the copy counts on the file: an error is one of the copy.
+        # The archive now expects this file: any error fails the backup.
         archive.addfile(member, FixedSizeReader(content, member.size) if content else None)
     archive.members.clear()  # they would fill the memory
     return 1
@@ -252,7 +254,7 @@ class Download(io.RawIOBase):
         data = self.answer.read(size)
         self.left -= len(data)
         if not data and self.left > 0:
-            raise BackupRefused(f"the connection to the object store broke, with {self.left} bytes to come")
+            raise BackupRefused(f"the connection to the object store broke, with {self.left} bytes remaining")
         return data
 
 
@@ -262,14 +264,14 @@ def restore(which: str = "") -> None:
     try:
         fcntl.flock(alone, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
-        raise BackupRefused("another one is being brought back: wait until it is there") from None
+        raise BackupRefused("another restore is in progress: wait until it finishes") from None
     found = [key for key in copies(SETTINGS["from"]) if key.rpartition("/")[2].startswith(which)]
     if not found:
-        raise BackupRefused(f"there is no copy {which or 'yet'} in the folder {SETTINGS['from']} of the bucket")
+        raise BackupRefused(f"there is no backup {which or 'yet'} in the folder {SETTINGS['from']} of the bucket")
     name = found[-1].rpartition("/")[2].removesuffix(".tar.gz")
     target, part = HOME / f"restored-{name}", HOME / f"restored-{name}.part"
     if target.exists():
-        raise BackupRefused(f"{target} is there already: delete it or take the files from it")
+        raise BackupRefused(f"{target} already exists: delete it or take the files from it")
     for old in HOME.glob("restored-*.part"):
         if LEFT_OUT.fullmatch(old.name):
             shutil.rmtree(old)
@@ -278,16 +280,16 @@ def restore(which: str = "") -> None:
             download, free = Download(answer), shutil.disk_usage(HOME).free
             if download.left > free:
                 raise BackupRefused(
-                    f"the copy has {download.left} bytes and {free} are free in the home folder: make room"
+                    f"the backup has {download.left} bytes and {free} are free in the home folder: free up space"
                 )
             part.mkdir()
             unpack(download, part)
         part.rename(target)
     except urllib.error.HTTPError as error:
-        raise BackupRefused(f"the object store answers {error.code} {reason(error)}") from None
+        raise BackupRefused(f"the object store returned {error.code} {reason(error)}") from None
     finally:
         shutil.rmtree(part, ignore_errors=True)
-    print(f"{found[-1]} is in {target}: move what you need to its place")
+    print(f"{found[-1]} was restored to {target}: move the files you need into place")
 
 
 def unpack(download: Download, part: Path) -> None:
@@ -302,25 +304,25 @@ def unpack(download: Download, part: Path) -> None:
             try:
                 archive.extract(member, part, filter="data")
             except tarfile.FilterError as error:
-                print(f"{member.name}: left out, {error}")
+                print(f"{member.name}: skipped, {error}")
             except (OSError, RecursionError) as error:
                 if isinstance(error, OSError) and error.errno != errno.ENAMETOOLONG:
                     raise
-                print(f"{member.name}: left out, its path is too long")
+                print(f"{member.name}: skipped, its path is too long")
         while download.read(1 << 20):
             pass
     inside = part.resolve()
     for name, target in links:
         place = Path(os.path.normpath(part / name))
-        # A link may stand where another one leads to.
+        # An earlier link may redirect the parent of this one.
         if not place.parent.resolve().is_relative_to(inside):
-            print(f"{name}: left out, it is outside of the copy")
+            print(f"{name}: skipped, it is outside the restored folder")
             continue
         try:
             place.parent.mkdir(parents=True, exist_ok=True)
             place.symlink_to(target)
         except OSError as error:
-            print(f"{name}: left out, {error.strerror}")
+            print(f"{name}: skipped, {error.strerror}")
 
 
 def main(verb: str = "", *more: str) -> None:
@@ -332,7 +334,7 @@ def main(verb: str = "", *more: str) -> None:
     elif verb == "restore":
         restore(*more[:1])
     else:
-        print("\n".join(copies(SETTINGS["from"])) or "there is no copy yet")
+        print("\n".join(copies(SETTINGS["from"])) or "there is no backup yet")
 
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit("stopped"))

@@ -1,11 +1,11 @@
-"""Sets what kernels and terminals know of bound services, from the files below /bindings. Each kernel reads them."""
+"""Set the environment of kernels and terminals from the bindings in /bindings. Each kernel reads them."""
 
 import os
 from pathlib import Path
 
 
 def environment(root: Path = Path("/bindings")) -> dict[str, str]:
-    """The variables that the bound services stand for."""
+    """Return the environment variables for the bound services."""
     found = {}
 
     def read(service: str, key: str) -> str:

@@ -1,4 +1,4 @@
-"""Prints in one word what the server does just now: busy while a kernel computes, else idle."""
+"""Print the server's current state: busy while a kernel is executing, otherwise idle."""
 
 import json
 from pathlib import Path

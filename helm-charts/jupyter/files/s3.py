@@ -1,4 +1,4 @@
-"""Speaks S3 with the bound object store. Keys are read from /bindings and never printed."""
+"""A minimal S3 client for the bound object store. Keys are read from /bindings and never printed."""
 
 import hashlib
 import hmac
@@ -53,7 +53,7 @@ def signed(verb, bucket, key="", query=None, body=b""):
 
 
 def opened(request):
-    """Return the answer to a request. Certificates are trusted that the image or the binding knows."""
+    """Return the response to a request, trusting the CA certificates of the image and of the binding."""
     trust = ssl.create_default_context()
     if (BINDING / "certificates").is_file():
         trust.load_verify_locations(BINDING / "certificates")
@@ -61,8 +61,8 @@ def opened(request):
 
 
 def lasting(error):
-    """Tell whether asking again is of no use."""
+    """Return whether the error is permanent, so that a retry is pointless."""
     return isinstance(error, urllib.error.HTTPError) and error.code < 500 and error.code not in (408, 429)
 
 
-FAILURES = (OSError, http.client.HTTPException)  # of the network or of who answers
+FAILURES = (OSError, http.client.HTTPException)  # network and protocol errors

@@ -18,14 +18,14 @@ c.ServerApp.base_url = settings["baseUrl"]
 c.ServerApp.terminals_enabled = settings["terminals"]
 c.ServerApp.quit_button = False
 c.IdentityProvider.token = Path("/etc/anywhere-auth/token").read_text().strip()
-# Who has signed in stays so when the pod restarts, and no longer when the token changes.
+# Sessions survive a pod restart, and end when the token changes.
 c.ServerApp.cookie_secret = hashlib.sha256(b"cookies " + c.IdentityProvider.token.encode()).digest()
 c.PasswordIdentityProvider.allow_password_change = False
 c.FileContentsManager.delete_to_trash = False
 c.LabApp.news_url = None
 c.LabApp.check_for_updates_class = "jupyterlab.handlers.announcements.NeverCheckForUpdate"
 
-# Kernels that do nothing are stopped. What a notebook shows stays in its file.
+# Idle kernels are culled. A notebook's output stays in its file.
 c.MappingKernelManager.cull_idle_timeout = settings["kernelSeconds"]
 c.MappingKernelManager.cull_interval = settings["checkSeconds"]
 c.MappingKernelManager.cull_connected = settings["connected"]
@@ -33,7 +33,7 @@ c.MappingKernelManager.cull_busy = False
 c.TerminalManager.cull_inactive_timeout = settings["terminalSeconds"]
 c.TerminalManager.cull_interval = settings["checkSeconds"]
 
-# At a port of its own, which shows numbers and nothing else. Jupyter may read this file more than once.
+# A separate port that serves only metrics. Jupyter may read this file more than once.
 if settings["metrics"]:
     with contextlib.suppress(OSError):
         start_http_server(9404)

@@ -21,7 +21,7 @@ def main() -> None:
     """Build the folder in a temporary location and move it into place when it is complete."""
     target = HOME / SETTINGS["directory"]
     if target.exists() and (not target.is_dir() or any(target.iterdir())):
-        print(f"{target} is there already and stays as it is")
+        print(f"{target} already exists and is left unchanged")
         return
     part = target.parent / f".{target.name}.part"
     shutil.rmtree(part, ignore_errors=True)
@@ -30,7 +30,7 @@ def main() -> None:
     if target.is_dir():
         target.rmdir()
     part.rename(target)
-    print(f"{target} is filled")
+    print(f"{target} is populated")
 
 
 def clone(part: Path) -> None:

@@ -1,4 +1,4 @@
-"""Becomes JupyterLab, with what the bound services say in its environment."""
+"""Exec JupyterLab with the bound services' variables in its environment."""
 
 import os
 

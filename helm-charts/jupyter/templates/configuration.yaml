@@ -4,7 +4,7 @@ metadata:
   {{- include "common.metadata" . | nindent 2 }}
 data:
   settings.json: {{ merge (dict "source" (include "jupyter.source" . | fromJson) "backup" (include "jupyter.backup" . | fromJson)) (include "jupyter.settings" . | fromJson) | toJson | quote }}
-  # JupyterLab does not ask its makers for news.
+  # Disables JupyterLab's news feed.
   page_config.json: '{"disabledExtensions": {"@jupyterlab/apputils-extension:announcements": true}}'
   {{- range $path, $_ := .Files.Glob "files/*.py" }}
   {{ base $path }}: |

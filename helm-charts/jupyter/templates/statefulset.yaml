@@ -64,7 +64,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 300
-          # A server that is slow for a moment is the only one there is: it is not taken away from its person.
+          # A briefly slow server is still the only one, so it is not taken away from its user.
           readinessProbe:
             tcpSocket: {port: http}
             periodSeconds: 5
@@ -79,7 +79,7 @@ spec:
           volumeMounts:
             - {name: home, mountPath: /home/jovyan}
             - {name: settings, mountPath: /etc/anywhere, readOnly: true}
-            # Each kernel reads the bound services anew when it starts.
+            # Each kernel rereads the bindings when it starts.
             - {name: kernels, mountPath: /etc/ipython/startup, readOnly: true}
             - {name: lab, mountPath: /etc/anywhere-lab, readOnly: true}
             - {name: auth, mountPath: /etc/anywhere-auth, readOnly: true}

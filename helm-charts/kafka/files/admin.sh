@@ -1,4 +1,4 @@
-# The commands of Kafka, run by the nodes' own user with as little memory as they need. Other scripts read this one.
+# Runs Kafka's command-line tools as the internal user, with minimal memory. Sourced by other scripts.
 export KAFKA_HEAP_OPTS=-Xmx64m KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxMetaspaceSize=96m"
 export KAFKA_LOG4J_OPTS= KAFKA_JMX_OPTS=" " LOG_DIR=/tmp/logs EXTRA_ARGS=
 servers=${SERVERS:-$HOSTNAME.$DOMAIN:9094}

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Waits, but not for long, until every partition has all its replicas, so that a rolling restart never takes two of them.
+# Waits for a limited time until no partition is under-replicated, so that a rolling restart never takes down two replicas.
 . /etc/kafka/settings/admin.sh
 end=$((SECONDS + 60))
 while [ $SECONDS -lt $end ]; do

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Applies what is declared: users with their passwords and rights, topics with their settings. May be repeated; removes nothing.
+# Applies what is declared: users with their passwords and ACLs, topics with their settings. Idempotent; removes nothing.
 # Each line of DECLARATIONS is one of:
 #   cluster-wide NAME VALUE | user NAME SECRET | allow USER topic|group NAME OPERATIONS | topic NAME PARTITIONS REPLICAS | setting TOPIC NAME=VALUE
 set -euo pipefail
@@ -9,7 +9,7 @@ mkdir -p /tmp/run /tmp/logs
 printf '%s\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=PLAIN \
   "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=\"node\" password=\"$(cat /etc/kafka/auth/internal-password)\";" >$login
 
-# Waits until each of the addresses takes a connection, for 60 tries in all: a command of Kafka that waited would start Java each time.
+# Waits until each address accepts a connection, for 60 attempts in total: retrying a Kafka tool would start a JVM each time.
 wait_for() {
   local address tries=60
   for address in "$@"; do
@@ -17,7 +17,7 @@ wait_for() {
   done
 }
 
-# By the name that all nodes share. DNS remembers a pod's name that is asked for too early as unknown, also for the nodes.
+# Use the name that all nodes share. A pod name looked up too early is negatively cached by DNS, for the nodes too.
 say "waiting for the nodes"
 any=${servers%%,*}
 wait_for "${any#*.}"
@@ -26,11 +26,11 @@ while read -r what name first second; do
   case $what in
     cluster-wide)
       say "every broker: $name=$first"
-      # The first command, so it waits for the nodes to answer.
+      # The first command, so it waits for the nodes to respond.
       until kafka configs --alter --entity-type brokers --entity-default --add-config "$name=$first" >/dev/null; do sleep 3; done ;;
     user)
       say "user $name"
-      # From a file, so that the password stands on no command line; what the command says of it goes into no log.
+      # Read from a file to keep the password off the command line; it is also redacted from the command's output.
       printf 'SCRAM-SHA-512=iterations=8192,password=%s\n' "$(cat "/etc/kafka/auth/$first")" >/tmp/run/user.properties
       kafka configs --alter --entity-type users --entity-name "$name" --add-config-file /tmp/run/user.properties 2>&1 >/dev/null |
         sed 's/password=.*/password=…/' >&2
@@ -62,4 +62,4 @@ while read -r what name first second; do
       kafka configs --alter --entity-type topics --entity-name "$name" --add-config "$first" >/dev/null ;;
   esac
 done <<<"$DECLARATIONS"
-say "all that is declared is there"
+say "all declarations are applied"

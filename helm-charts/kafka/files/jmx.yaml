@@ -1,4 +1,4 @@
-# Which of the server's numbers Prometheus sees, and under which names.
+# The server metrics exported to Prometheus, and their names.
 hostPort: 127.0.0.1:9999
 lowercaseOutputName: true
 whitelistObjectNames:

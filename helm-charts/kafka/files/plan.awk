@@ -1,9 +1,9 @@
 # Reads `kafka-topics --describe` and writes the partitions that change as JSON. Takes first (the id of the first node), number (the
-# nodes that keep records), verb (off or spread) and racks ("100=zone-a 101=zone-b"). A replica that goes is replaced by the node that
-# has the fewest, in the same place. No two replicas of a partition come to lie in one rack if they did not before; where there are
-# fewer racks than replicas, off takes what there is.
+# nodes that store records), verb (off or spread) and racks ("100=zone-a 101=zone-b"). A replica that moves goes to the node that
+# has the fewest, at the same position. Two replicas of a partition never end up in one rack unless they already were; with
+# fewer racks than replicas, off uses whichever rack is available.
 
-# Whether the node may take over from the one at this place.
+# Whether the node may take over the replica at this position.
 function allowed(row, place, to,   other) {
   if ((row, to) in on) return 0
   if (rack[to] == "" || rack[to] == rack[ids[row, place]]) return 1
@@ -12,7 +12,7 @@ function allowed(row, place, to,   other) {
 }
 
 # The node that has the fewest replicas of the scope (a topic, or "" for all) and may take over; with anywhere, also into a rack in use.
-# For all, it has fewer of the topic too, so that topics stay even.
+# For the scope "", it must also have fewer replicas of the topic, so that topics stay balanced.
 function least(row, place, scope, anywhere,   best, id) {
   best = -1
   for (id = first; id < first + number; id++) {
@@ -31,7 +31,7 @@ function move(row, place, to,   from) {
 }
 
 # Moves replicas of partitions from `begin` to `end` off nodes that have more than `most` of the scope to nodes that have at least two
-# fewer, and fewer than `few`. The first replica of a partition, whose node leads it, goes where that node leads more than its share.
+# fewer, and fewer than `few`. The first replica of a partition, whose node leads it, moves when that node leads more than its share.
 function even(scope, begin, end, most, few,   row, step, place, to) {
   for (row = begin; row <= end; row++) for (step = 0; step < size[row]; step++) {
     place = 1 + (step + (leads[ids[row, 1]] * number <= rows)) % size[row]
@@ -66,13 +66,13 @@ END {
       to = least(row, i, topic[row], 0)
       if (to < 0) to = least(row, i, topic[row], 1)
       if (to < 0) {
-        print "move: " topic[row] "-" partition[row] " has " size[row] " replicas, more than the " number " nodes that stay" >"/dev/stderr"
+        print "move: " topic[row] "-" partition[row] " has " size[row] " replicas, more than the " number " remaining nodes" >"/dev/stderr"
         exit 3
       }
       move(row, i, to)
     }
   if (verb == "spread") {
-    # Topic by topic, as some are busier than others; then all together, as many have a few partitions only.
+    # Topic by topic, since some are busier than others; then all together, since many have only a few partitions.
     for (row = begin = 1; row <= rows; row++) if (row == rows || topic[row] != topic[row + 1]) { balance(topic[row], begin, row); begin = row + 1 }
     balance("", 1, rows)
   }

@@ -1,10 +1,10 @@
 #!/bin/bash
-# role.sh: what this node is just now, in one word. role.sh lag: how many of its partitions are behind; of a controller, how many records
-# of the metadata it lacks.
+# role.sh prints this node's current role. role.sh lag prints how many of its partitions are out of sync or, for a controller, how many
+# metadata records it is behind.
 . /etc/kafka/settings/admin.sh
 id=$((FIRST_ID + ${HOSTNAME##*-}))
 
-# controller COLUMN: what stands under this name in the quorum's line of this controller.
+# controller COLUMN: the value of this column in this controller's row of the quorum status.
 controller() {
   /opt/kafka/bin/kafka-metadata-quorum.sh --bootstrap-controller "$HOSTNAME.$DOMAIN:9093" --command-config $login describe --replication |
     awk -v id="$id" -v name="$1" '{sub(/\r$/, "")} $1 == "NodeId" {for (n = 1; n <= NF; n++) if ($n == name) at = n} $1 == id && at {print $at; found = 1} END {exit !found}'

@@ -1,8 +1,8 @@
 #!/bin/bash
-# Writes this node's settings, makes its storage on the first start, then runs the server until it ends.
+# Writes this node's configuration, formats its storage at the first start, then runs the server until it exits.
 #
-# The quorum of the controllers is dynamic. Controller 0 of a new cluster starts it alone; every other one, and every one that lost its
-# disk, begins as an observer and joins by itself. So a node with an empty disk never takes part in founding a quorum that exists.
+# The controller quorum is dynamic. Controller 0 of a new cluster bootstraps it alone; every other controller, and any that lost its
+# disk, starts as an observer and joins automatically. A node with an empty disk thus never bootstraps a quorum that already exists.
 set -euo pipefail
 umask 077
 trap 'exit 143' TERM  # until the server runs
@@ -26,7 +26,7 @@ config=/tmp/run/server.properties
 
 advertised=CONTROLLER://$self:9093
 if [ "$ROLE" != controller ]; then
-  # Through a forwarded port each node is at one of the client's own machine: there the nodes differ by their port.
+  # With port forwarding all nodes are on the client's own machine, so each needs a different port.
   clients=CLIENT://$self:9092,INTERNAL://$self:9094,FORWARDED://127.0.0.1:$((19092 + ordinal))
   if [ -n "${EXTERNAL_PORT:-}" ]; then clients+=,EXTERNAL://$EXTERNAL_HOST:$((EXTERNAL_PORT + ordinal)); fi
   if [ "$ROLE" = node ]; then advertised=$clients,$advertised; else advertised=$clients; fi
@@ -53,7 +53,7 @@ fi
 printf '%s\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=PLAIN "sasl.jaas.config=$inner;" >/tmp/run/admin.properties
 echo "advertised.listeners=$advertised" >>$config
 
-# Where a controller without data says so, until it has found the others.
+# A controller without data listens on this port until it has found the others.
 no_data_port=9096
 say_no_data() {
   mkdir -p /tmp/run/nothing
@@ -61,8 +61,8 @@ say_no_data() {
     -m jdk.httpserver -b 0.0.0.0 -p $no_data_port -d /tmp/run/nothing -o none >/dev/null 2>&1 & telling=$!
 }
 
-# What each controller of other nodes answers: "refused", "empty" when it says that it has no data, "nowhere" when its name is not known,
-# or "silent"; the first one that listens, "there", is the last that is asked.
+# Prints the state of each other controller: "refused", "empty" if it reports having no data, "nowhere" if its name does not resolve,
+# or "silent". Stops at the first one that listens, printing "there".
 answers() {
   local other answer
   for other in $(sed -n 's/^controller.quorum.bootstrap.servers=//p' $config | tr , ' '); do
@@ -78,22 +78,22 @@ others() {
   case $(answers) in *there*) echo there ;; *nowhere* | *silent*) echo unknown ;; *refused*) echo none ;; *) echo empty ;; esac
 }
 
-# Whether all of them have ended: they refuse, or nobody knows their names any more. One that is silent may still be there.
+# Whether all have stopped: they refuse connections, or their names no longer resolve. A silent one may still be running.
 ended() {
   case $(answers) in '' | *there* | *silent*) return 1 ;; esac
 }
 
-# Controllers of a new cluster other than number 0 do not listen before it does. So when another one listens, the cluster is there; when all
-# others have no data, there is none; and one that has data and cannot say so listens within a minute, also on a busy machine.
+# In a new cluster, no other controller listens before controller 0 does. So if another one listens, the cluster exists; if none of the
+# others has data, it does not; and one that has data but cannot report it listens within a minute, even on a busy machine.
 found_or_join() {
   local refused=0 told=
-  [ "$REPLICAS" = 1 ] || sleep 2  # pods that start together get their names meanwhile; DNS remembers an unknown name for 5 to 30 s
+  [ "$REPLICAS" = 1 ] || sleep 2  # pods that start together get their names meanwhile; DNS caches a failed lookup for 5 to 30 s
   until [ "$REPLICAS" = 1 ] || [ $refused = 60 ]; do
     case $(others) in
       there) how=--no-initial-controllers; return ;;
       empty) break ;;
       none) refused=$((refused + 1)) ;;
-      *) refused=0; [ -n "$told" ] || say "no data here: waiting for the answer of all other controllers, which may have some"; told=yes ;;
+      *) refused=0; [ -n "$told" ] || say "this node has no data: waiting for all other controllers to respond, since they may have data"; told=yes ;;
     esac
     sleep 1
   done
@@ -102,10 +102,10 @@ found_or_join() {
 
 data=/var/lib/kafka/data/log
 if [ ! -s "$data/meta.properties" ]; then
-  # What a format that was cut off leaves is empty.
+  # An interrupted format leaves only empty files.
   if [ -n "$(find "$data" -name '*.log' -size +0 2>/dev/null)" ]; then
-    say "the volume has records but no meta.properties, so it is not clear whose they are. Nothing is removed." \
-      "Put the file back; or, when other nodes have the records too, delete the claim data-$HOSTNAME and this pod."
+    say "the volume has records but no meta.properties, so their owner is unknown. Nothing was deleted." \
+      "Restore the file or, if other nodes have the records too, delete the claim data-$HOSTNAME and this pod."
     exit 1
   fi
   how=--no-initial-controllers
@@ -114,13 +114,13 @@ if [ ! -s "$data/meta.properties" ]; then
     if [ "$ordinal" = 0 ]; then found_or_join; else say_no_data; fi
   fi
   if [ "$ROLE" = broker ]; then how=; fi
-  say "making the storage of node $((FIRST_ID + ordinal)) ${how:+($how)}"
+  say "formatting the storage of node $((FIRST_ID + ordinal)) ${how:+($how)}"
   rm -rf "$data"
   # The server's compiler, heap and logging would double the time of this short program.
   KAFKA_HEAP_OPTS=-Xmx128m KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1" KAFKA_JMX_OPTS=" " \
     KAFKA_LOG4J_OPTS=-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory \
     /opt/kafka/bin/kafka-storage.sh format --cluster-id="$(secret cluster-id)" --config "$config" $how
-  # A broker that starts earlier only retries, which takes the processor from a controller on the same machine.
+  # A broker that starts earlier only retries, which takes CPU from a controller on the same machine.
   if [ "$how" != --standalone ]; then
     say "waiting for the controller of another node"
     until [ "$(others)" = there ]; do sleep 1; done
@@ -128,8 +128,8 @@ if [ ! -s "$data/meta.properties" ]; then
   [ -z "$telling" ] || kill "$telling" 2>/dev/null || true
 fi
 
-# A node that leaves hands over what it leads, for which it needs the controllers; once that is done its inner port closes. When all
-# controllers have ended, as when the whole cluster is uninstalled, it would wait for them until the pod's time is over.
+# A controlled shutdown transfers partition leadership, which needs the controllers; afterwards the internal port closes. If all
+# controllers have stopped, as in an uninstall, the node would wait for them until the termination grace period ends.
 leave() {
   local since=$SECONDS
   left=yes
@@ -137,7 +137,7 @@ leave() {
   while kill -0 "$server" 2>/dev/null; do
     if [ "$ROLE" = controller ] || ! (>/dev/tcp/localhost/9094) 2>/dev/null || ! ended; then since=$SECONDS; fi
     if [ $((SECONDS - since)) -ge 30 ]; then
-      say "all controllers have ended: the server ends without handing over, and looks through its records when it starts again"
+      say "all controllers have stopped: stopping the server without a controlled shutdown; it runs log recovery at the next start"
       kill -KILL "$server" 2>/dev/null || true
     fi
     sleep 1
@@ -148,5 +148,5 @@ leave() {
 server=$! left=
 trap leave TERM
 code=0; wait "$server" || code=$?
-if [ -n "$left" ]; then code=0; wait "$server" || code=$?; fi  # the first wait was cut short
+if [ -n "$left" ]; then code=0; wait "$server" || code=$?; fi  # the first wait was interrupted
 exit $code

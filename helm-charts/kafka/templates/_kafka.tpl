@@ -4,12 +4,12 @@
 {{- define "kafka.internalPassword" -}}
 {{- include "common.secretValue" (dict "context" . "key" "internal-password" "given" .Values.auth.internalPassword "fixed" "auth.internalPassword") -}}
 {{- end }}
-{{/* The password of a declared user, made once. Takes (dict "context" $ "name" "shop"). */}}
+{{/* The password of a declared user, generated once. Takes (dict "context" $ "name" "shop"). */}}
 {{- define "kafka.userPassword" -}}
 {{- include "common.secretValue" (dict "context" .context "key" (printf "user-%s" .name) "given" "") -}}
 {{- end }}
 
-{{/* 22 characters that stand for 16 bytes. */}}
+{{/* 22 characters that encode 16 bytes. */}}
 {{- define "kafka.clusterId" -}}
 {{- $new := include "common.made" (dict "context" . "key" "cluster-id" "length" 21) | printf "%sQ" -}}
 {{- include "common.secretValue" (dict "context" . "key" "cluster-id" "given" .Values.clusterId "new" $new "fixed" "clusterId") -}}
@@ -33,7 +33,7 @@
 {{- end -}}
 {{- end }}
 
-{{/* What clients speak. */}}
+{{/* The security protocol of clients. */}}
 {{- define "kafka.protocol" -}}
 {{- ternary "SASL_SSL" "SASL_PLAINTEXT" .Values.tls.enabled -}}
 {{- end }}
@@ -45,11 +45,11 @@
 {{- printf "%dm" (min $heap 6144) -}}
 {{- end }}
 
-{{/* What the Java processes of a part get. Takes (dict "context" $ "resources" … "heap" …). */}}
+{{/* The environment of a component's Java processes. Takes (dict "context" $ "resources" … "heap" …). */}}
 {{- define "kafka.javaEnv" -}}
 {{- $heap := default (include "kafka.heap" .) .heap -}}
 {{- $small := lt (include "common.mebibytes" .resources.memory | int64) 1536 -}}
-{{- /* A small controller computes little and starts sooner without Java's second compiler. */ -}}
+{{- /* A small controller does little work and starts sooner without the C2 compiler. */ -}}
 {{- $compiler := ternary " -XX:TieredStopAtLevel=1" "" (and $small (eq (default "" .role) "controller")) -}}
 - {name: KAFKA_HEAP_OPTS, value: "-Xms{{ $heap }} -Xmx{{ $heap }}"}
 - {name: KAFKA_JVM_PERFORMANCE_OPTS, value: "-server {{ ternary "-XX:+UseSerialGC" "-XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35" $small }}{{ $compiler }} -XX:+ExitOnOutOfMemoryError -Djava.awt.headless=true -Djava.security.properties=/etc/kafka/settings/java.security"}
@@ -87,9 +87,9 @@
   "socket.connection.setup.timeout.max.ms" 500
 -}}
 {{- /*
-A lost machine may have had the active controller, too: the next one, chosen after two seconds, counts the time of a session anew, and the
-nodes must find it before that is over. They ask one controller after the other by chance, and each that is gone costs the time in which a
-connection must be made.
+A lost machine may also have run the active controller. The next one, elected after two seconds, restarts the session timeout, and the
+nodes must find it before that expires. They try the controllers in random order, and each unreachable one costs a full
+connection setup timeout.
 */ -}}
 {{- if ne .role "broker" }}{{ $own = merge $own (dict "controller.quorum.auto.join.enable" true "broker.session.timeout.ms" 4500) }}{{ end -}}
 {{- if ne .role "controller" -}}
@@ -128,7 +128,7 @@ connection must be made.
 {{- include "common.checksum" (cat (include "kafka.configuration" .) (.context.Files.Get "files/log4j2.yaml") (.context.Files.Get "files/java.security") (.context.Files.Get "files/start.sh") (.context.Files.Get "files/before-stop.sh")) -}}
 {{- end }}
 
-{{/* The exporter beside a server, when metrics are on. */}}
+{{/* The metrics exporter sidecar, when metrics are enabled. */}}
 {{- define "kafka.exporter" -}}
 {{- if .Values.metrics.enabled }}
 - name: metrics

@@ -52,7 +52,7 @@ spec:
             periodSeconds: 15
             timeoutSeconds: 10
             failureThreshold: 8
-          # Nodes need a controller to stop in order, so controllers go last when all of the release is removed.
+          # Nodes need a controller for a controlled shutdown, so controllers stop last when the release is removed.
           lifecycle:
             preStop:
               exec: {command: [sleep, "20"]}

@@ -4,7 +4,7 @@
 {{- $ports := ternary (dict "client" 9092 "internal" 9094 "controller" 9093) (dict "client" 9092 "internal" 9094) $alone -}}
 {{ include "common.clientService" (dict "context" . "name" "client" "port" 9092 "service" dict) }}
 ---
-{{- /* Helm takes Services away before the pods; nodes that do not find each other any more cannot hand over, so their names stay. */}}
+{{- /* Helm deletes Services before pods. Nodes that cannot resolve each other cannot shut down cleanly, so this Service is kept. */}}
 {{ include "common.headlessService" (merge (dict "ports" $ports "keep" true) $server) }}
 {{- if .Values.external.enabled }}
 {{- range $ordinal := until (int .Values.replicas) }}

@@ -40,7 +40,7 @@ spec:
             - {name: REPLICAS, value: {{ .Values.replicas | quote }}}
             {{- end }}
             - {name: APP_USER, value: {{ .Values.auth.username | quote }}}
-            # The zone of the node: clusters from 1.35 on write it on the pod; elsewhere it is empty and racks are not told apart.
+            # The node's zone: Kubernetes 1.35 and later set it as a pod label; otherwise it is empty and rack awareness is off.
             - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
             {{- if .Values.external.enabled }}
             - {name: EXTERNAL_PORT, value: {{ .Values.external.firstNodePort | int64 | quote }}}

@@ -1,6 +1,6 @@
 """Fetches a model before its server starts: a file over http, or a file or a folder from the bound object store.
 
-URI says what and SHA256, if it is there, what the file must be.
+URI is the source; SHA256, if set, is the expected digest of the file.
 """
 
 import hashlib
@@ -19,25 +19,25 @@ TRIES = 5
 
 
 class FetchRefused(Exception):
-    """What no further try mends."""
+    """An error that retrying cannot fix."""
 
 
 def again(what, action):
-    """Return what the action returns, trying anew when the network fails; FetchRefused when that is of no use."""
+    """Return the action's result, retrying after network failures; raise FetchRefused if retrying does not help."""
     for left in reversed(range(TRIES)):
         try:
             return action()
         except FAILURES as error:
             if lasting(error):
-                raise FetchRefused(f"the answer is {error.code} {error.reason}") from None
+                raise FetchRefused(f"the server returned {error.code} {error.reason}") from None
             if not left:
                 raise FetchRefused(f"it failed {TRIES} times, last with: {error}") from None
-            print(f"{what}: {error}; again", flush=True)
+            print(f"{what}: {error}; retrying", flush=True)
             time.sleep(2 ** (TRIES - left))
 
 
 def save(request, file):
-    """Write the answer to a file; gives its digest. The file appears whole or not at all."""
+    """Write the response to a file atomically and return its digest."""
 
     def once():
         digest = hashlib.sha256()
@@ -50,7 +50,7 @@ def save(request, file):
                 digest.update(block)
                 size += len(block)
         if expected is not None and size != int(expected):
-            raise ConnectionError(f"{size} of {expected} bytes came")
+            raise ConnectionError(f"received {size} of {expected} bytes")
         part.rename(file)
         print(f"{file}: {size} bytes, SHA-256 {digest.hexdigest()}", flush=True)
         return digest.hexdigest()
@@ -73,19 +73,19 @@ def listing(bucket, prefix):
 
 
 def folder(bucket, prefix):
-    """Fetch what lies below a prefix, each file at its place."""
+    """Fetch all objects under a prefix, keeping their relative paths."""
     keys = [key for key in listing(bucket, prefix) if not key.endswith("/")]
     if not keys:
-        raise FetchRefused("there is nothing in this folder")
+        raise FetchRefused("the folder is empty")
     for key in keys:
         file = TARGET / key[len(prefix) :]
         if TARGET not in Path(os.path.normpath(file)).parents:
-            raise FetchRefused(f"the key {key!r} leads out of the folder")
+            raise FetchRefused(f"the key {key!r} points outside the folder")
         save(lambda key=key: signed("GET", bucket, key), file)
 
 
 def fetch(uri):
-    """Fetch what the address names."""
+    """Fetch the file or folder at the URI."""
     parts = urllib.parse.urlsplit(uri)
     key = parts.path.lstrip("/")
     if parts.scheme == "s3" and key.endswith("/"):

@@ -20,13 +20,13 @@ spec:
       labels:
         {{- include "common.selector" $part | nindent 8 }}
     spec:
-      # That the machine of a copy is off is noticed within 11 s, also while it computes: what it was asked goes to another one.
+      # A replica whose node is powered off is detected within 11 s, even during inference, and its request goes to another replica.
       {{- $patience := dict }}
       {{- if .Values.router.keepalive }}{{ $patience = dict "net.ipv4.tcp_keepalive_time" 5 "net.ipv4.tcp_keepalive_intvl" 2 "net.ipv4.tcp_keepalive_probes" 3 }}{{ end }}
       {{- include "common.pod" (dict "context" . "uid" 101 "sysctls" $patience) | nindent 6 }}
       {{- include "common.spread" $part | nindent 6 }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-      # A router takes no request before every version it sends requests to answers: until then the former routers go on with the former weights.
+      # A router accepts no requests until every version it routes to is ready; until then the old routers keep serving with the old weights.
       initContainers:
         - name: versions
           {{- include "common.containerImage" $image | nindent 10 }}
@@ -59,7 +59,7 @@ spec:
               servers=$(awk '$1 == "nameserver" { print ($2 ~ /:/ ? "[" $2 "]" : $2) }' /etc/resolv.conf | tr '\n' ' ')
               printf '%s' "$CONFIGURATION" | sed "s/NAMESERVERS/$servers/" >/tmp/nginx.conf
               exec nginx -c /tmp/nginx.conf
-          # In the pod itself: a router that is being replaced keeps its weights, also when it starts anew, and so does a rollback.
+          # Stored in the pod spec: a router that is being replaced keeps its weights, even if it restarts, and so does a rollback.
           env:
             - name: CONFIGURATION
               value: |

@@ -63,7 +63,7 @@ spec:
             - {name: MLSERVER_PARALLEL_WORKERS, value: {{ $.Values.parallelWorkers | quote }}}
             - {name: MLSERVER_DEBUG, value: "false"}
             {{- if not (hasPrefix "mlserver_" (default "mlserver_" $model.implementation)) }}
-            # The class lies in the model's folder, or beside its file.
+            # The class is in the model's folder, or next to its file.
             - {name: PYTHONPATH, value: "{{ include "models.place" $model }}:{{ include "models.place" $model | dir }}"}
             {{- end }}
           ports:
@@ -74,7 +74,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 450
-          # The model is loaded. While it computes in the server's own process it does not answer: that is not yet a failure.
+          # The model is loaded. The server does not respond during in-process inference, which is not yet a failure.
           readinessProbe:
             httpGet: {path: {{ include "models.path" $here }}/ready, port: http}
             periodSeconds: 5

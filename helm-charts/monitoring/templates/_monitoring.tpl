@@ -1,14 +1,14 @@
 {{/* The account that the portal granted permissions to when the cluster was connected. */}}
 {{- define "monitoring.account" -}}anywhere-metrics{{- end }}
 
-{{/* Three quarters of the volume in MB, which Prometheus takes as MiB: its log and new blocks need the rest. */}}
+{{/* Three quarters of the volume in MB, which Prometheus takes as MiB: its WAL and new blocks need the rest. */}}
 {{- define "monitoring.retentionSize" -}}
 {{- div (mul (include "common.mebibytes" .Values.persistence.size | int64) 3) 4 -}}MB
 {{- end }}
 
 {{- define "monitoring.refuse" -}}
 {{- include "common.refuseMove" . -}}
-{{- include "common.refuseDowngrade" (dict "context" . "title" "Prometheus" "why" "an earlier version may not read the history that a later one has written." "way" "Stay with this version, or install the earlier one under another name and begin a new history.") -}}
+{{- include "common.refuseDowngrade" (dict "context" . "title" "Prometheus" "why" "an earlier version may not read the history that a later one has written." "way" "Stay with this version, or install the earlier one under another name and start a new history.") -}}
 {{- include "common.refuseSkip" (dict "context" . "title" "Prometheus") -}}
 {{- if lt (include "common.mebibytes" .Values.resources.memory | int64) 256 -}}
 {{- fail (printf "\n\nresources.memory is %s, too little for Prometheus. Give it 256Mi or more.\n" .Values.resources.memory) -}}
@@ -23,7 +23,7 @@ global:
   scrape_interval: {{ .Values.scrape.seconds }}s
   scrape_timeout: 10s
 scrape_configs:
-  # Pods that say so in their annotations. What they call themselves in their numbers never takes the place of namespace and pod.
+  # Pods that opt in through annotations. Their own metric labels never override namespace and pod.
   - job_name: pods
     kubernetes_sd_configs: [{role: pod}]
     sample_limit: {{ int .Values.scrape.samples }}

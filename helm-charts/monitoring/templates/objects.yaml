@@ -31,7 +31,7 @@ spec:
 {{- end }}
 {{- if .Values.ingress.enabled }}
 ---
-# What leads the domain here may run in any namespace.
+# The ingress controller or gateway may run in any namespace.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -4,7 +4,7 @@ metadata:
   {{- include "common.metadata" . | nindent 2 }}
 spec:
   serviceName: {{ include "common.headless" . }}
-  # Never two pods on one history: the next one starts when the former has ended.
+  # Two pods never share the database: the new one starts after the old one has terminated.
   replicas: 1
   podManagementPolicy: Parallel
   selector:
@@ -35,7 +35,7 @@ spec:
             - --query.max-samples=10000000
           ports:
             - {name: http, containerPort: 9090}
-          # After a sudden end it reads its log again, which may take minutes.
+          # After a crash it replays its WAL, which may take minutes.
           startupProbe:
             httpGet: {path: /-/ready, port: http}
             periodSeconds: 3

@@ -1,4 +1,4 @@
-# Moves all objects off this volume server, then lets the masters forget it. It can be repeated; it ends with 0 when nothing is left here.
+# Evacuates this volume server, then unregisters it from the masters. Idempotent; exits with 0 when nothing is left here.
 set -eu
 . /etc/anywhere/admin.sh
 self=$POD_NAME.$DOMAIN:8080
@@ -9,7 +9,7 @@ for try in 1 2 3 4 5 6; do
   shell "volumeServer.evacuate -node $self -apply"
   sleep 3
 done
-[ "$(left)" = 0 ] || { echo "$(left) files of objects are still on $POD_NAME. The other volume servers have no room for them, or too few are up."; exit 1; }
+[ "$(left)" = 0 ] || { echo "$(left) volume files are still on $POD_NAME. The other volume servers have no space for them, or too few are up."; exit 1; }
 shell "volumeServer.leave -node $self -apply"
 sleep 2
 [ "$(left)" = 0 ] || { echo "Objects were written to $POD_NAME while it was leaving. Delete the pod, wait until it is ready, and try again."; exit 1; }

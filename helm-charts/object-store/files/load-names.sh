@@ -1,4 +1,4 @@
-# Reads what save-names.sh printed, and gives the filer these names back.
+# Reads the output of save-names.sh and loads that metadata into the filer.
 set -eu
 . /etc/anywhere/admin.sh
 file=/tmp/names-$$.meta.gz

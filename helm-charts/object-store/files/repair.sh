@@ -1,4 +1,4 @@
-# Makes the copies that are missing. It can be repeated; each run adds one copy of each object that lacks some.
+# Recreates missing replicas. Safe to repeat; each run adds one replica of each under-replicated object.
 set -eu
 . /etc/anywhere/admin.sh
 shell "volume.fix.replication -apply"

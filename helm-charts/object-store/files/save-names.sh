@@ -1,4 +1,4 @@
-# Prints the names of all objects, packed, and where each lies.
+# Prints the compressed filer metadata: the name and location of every object.
 set -eu
 . /etc/anywhere/admin.sh
 file=/tmp/names-$$.meta.gz

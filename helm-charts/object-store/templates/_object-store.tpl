@@ -1,4 +1,4 @@
-{{/* "true" when one server does all of it. */}}
+{{/* "true" when one server runs all components. */}}
 {{- define "objectStore.single" -}}
 {{- if eq (int .Values.volume.replicas) 0 }}true{{ end -}}
 {{- end }}
@@ -22,7 +22,7 @@
 {{- include "common.secretValue" (dict "context" . "key" "internal-key" "given" .Values.auth.internalKey "length" 40) -}}
 {{- end }}
 
-{{/* The key of a user, given, kept or made. Take (dict "context" $ "user" (dict "name" …)). */}}
+{{/* The key of a user, given, kept or generated. Takes (dict "context" $ "user" (dict "name" …)). */}}
 {{- define "objectStore.accessKeyId" -}}
 {{- include "common.secretValue" (dict "context" .context "key" (printf "%s.access-key-id" .user.name) "given" .user.accessKeyId "new" (include "common.made" (dict "context" .context "key" (printf "%s.access-key-id" .user.name) "length" 20) | upper)) -}}
 {{- end }}
@@ -30,7 +30,7 @@
 {{- include "common.secretValue" (dict "context" .context "key" (printf "%s.secret-access-key" .user.name) "given" .user.secretAccessKey "length" 40) -}}
 {{- end }}
 
-{{/* Who may do what, as the S3 servers read it. Without it S3 would be open to everybody. */}}
+{{/* Identities and permissions for the S3 servers. Without it S3 would be open to everybody. */}}
 {{- define "objectStore.identities" -}}
 {{- $root := . -}}
 {{- $found := list (dict "name" "admin" "credentials" (list (dict "accessKey" "anywhere-admin" "secretKey" (include "objectStore.adminSecretKey" $root))) "actions" (list "Admin")) -}}
@@ -47,7 +47,7 @@
 {{- dict "identities" $found | toJson -}}
 {{- end }}
 
-{{/* Other servers and zones that hold a copy: xyz, of which y counts zones and z servers. */}}
+{{/* The replica placement xyz: y counts copies in other zones, z on other servers. */}}
 {{- define "objectStore.placement" -}}
 {{- $more := sub (int .Values.copies) 1 -}}
 {{- if eq .Values.apart "zones" }}0{{ $more }}0{{ else }}00{{ $more }}{{ end -}}
@@ -58,33 +58,33 @@
 {{- include "common.mebibytes" $size -}}
 {{- end }}
 
-{{/* Objects lie in files of this size in MB, each of one bucket: small ones on a small disk, so that many buckets have room. */}}
+{{/* The size in MB of a volume file, which holds objects of one bucket: small on a small disk, so that many buckets fit. */}}
 {{- define "objectStore.fileSize" -}}
 {{- max 64 (min 8192 (div (include "objectStore.disk" . | int64) 128)) -}}
 {{- end }}
 
 {{/*
-How many such files a server may begin: a number of its own, not one that follows what else lies on the disk. There may be more than the
-disk could hold if all were full; a disk that is nearly full takes no more by itself.
+The maximum number of volume files per server: a fixed number, independent of what else is on the disk. It may exceed what the
+disk could hold if all were full; a nearly full disk stops accepting writes anyway.
 */}}
 {{- define "objectStore.files" -}}
 {{- max 256 (div (include "objectStore.disk" . | int64) (include "objectStore.fileSize" . | int64)) -}}
 {{- end }}
 
-{{/* What the pods of all servers know. Takes a part. */}}
+{{/* The environment of all server pods. Takes a component. */}}
 {{- define "objectStore.env" -}}
 - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
 - {name: GOMEMLIMIT, value: {{ div (mul (include "common.mebibytes" (default .context.Values .values).resources.memory | int64) 8) 10 }}MiB}
 {{- range list "WEED_JWT_SIGNING_KEY" "WEED_JWT_FILER_SIGNING_KEY" }}
 - {name: {{ . }}, valueFrom: {secretKeyRef: {name: {{ include "common.keptName" $.context }}, key: internal-key}}}
 {{- end }}
-# A bucket begins with one file of objects, not with seven.
+# A bucket starts with one volume file instead of seven.
 {{- range until 3 }}
 - {name: WEED_MASTER_VOLUME_GROWTH_COPY_{{ add1 . }}, value: "1"}
 {{- end }}
 {{- end }}
 
-{{/* Words of the command of an S3 server; "prefix" is "s3." where it is part of another one. */}}
+{{/* Arguments of an S3 server; "prefix" is "s3." where it is part of another one. */}}
 {{- define "objectStore.s3" -}}
 {{- range list "config=/etc/seaweedfs/identities.json" "port=8333" "port.iceberg=0" "port.lance=0" "autoCreateBucket=false" }}
 - -{{ $.prefix }}{{ . }}
@@ -92,8 +92,8 @@ disk could hold if all were full; a disk that is nearly full takes no more by it
 {{- end }}
 
 {{/*
-The pod of a part. Takes a part with "command" (words of weed), "ports" (name: number, the first probed), "probe", the port's name,
-"health", a path that answers 200 when the server can work, "identities" (true: it reads who may do what), "volume", the name of its claim.
+The pod of a component. Takes a component with "command" (arguments of weed), "ports" (name: number, the first probed), "probe", the port's name,
+"health", a path that returns 200 when the server can work, "identities" (true: it reads the S3 identities), "volume", the name of its claim.
 */}}
 {{- define "objectStore.pod" -}}
 {{- $root := .context -}}
@@ -135,7 +135,7 @@ spec:
         - {name: metrics, containerPort: 9327}
         {{- end }}
       {{- if .drain }}
-      # Clients learn that the pod leaves before it stops to answer.
+      # The pod is removed from the endpoints before it stops responding.
       lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
       {{- end }}
       startupProbe:
@@ -185,7 +185,7 @@ spec:
     {{- end }}
 {{- end }}
 
-{{/* The StatefulSet of a part. Takes what objectStore.pod takes, "replicas" and "settle", seconds between two servers of a roll-out. */}}
+{{/* The StatefulSet of a component. Takes what objectStore.pod takes, "replicas" and "settle", seconds between two servers of a rollout. */}}
 {{- define "objectStore.statefulSet" -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -194,7 +194,7 @@ metadata:
 spec:
   serviceName: {{ include "common.headless" . }}
   replicas: {{ .replicas }}
-  # All begin together, and one that never became ready is replaced at the next change, too. Updates still go one by one.
+  # All pods start in parallel, and one that never became ready is replaced at the next change, too. Updates still go one by one.
   podManagementPolicy: Parallel
   minReadySeconds: {{ .settle }}
   selector:

@@ -2,7 +2,7 @@
 umask 077
 at={{ include "objectStore.endpoint" . }}
 printf 'user = "%s:%s"\n' "$(cat /auth/admin-access-key-id)" "$(cat /auth/admin-secret-access-key)" >/tmp/login
-# The code of an answer. While a server is being replaced there is none, or one that says so: that is waited for, up to five minutes.
+# Prints the HTTP status. While a server is being replaced there is no response, or a temporary error: retry for up to five minutes.
 ask() {
   until=$(($(date +%s) + 300))
   while :; do
@@ -19,12 +19,12 @@ refused() { echo "$1: $(cat /tmp/answer 2>/dev/null)"; exit 1; }
 until [ "$(curl -s --max-time 5 -o /dev/null -w '%{http_code}' $at/healthz)" = 200 ]; do sleep 2; done
 
 bucket() {
-  [ "$(ask -I "$at/$1")" = 200 ] || [ "$(ask -X PUT "$at/$1")" = 200 ] || [ "$(ask -I "$at/$1")" = 200 ] || refused "cannot make the bucket $1"
-  echo "the bucket $1 is there"
+  [ "$(ask -I "$at/$1")" = 200 ] || [ "$(ask -X PUT "$at/$1")" = 200 ] || [ "$(ask -I "$at/$1")" = 200 ] || refused "cannot create the bucket $1"
+  echo "the bucket $1 exists"
 }
 versioning() {
   http_status=$(ask "$at/$1?versioning=") || true
-  [ "$http_status" = 200 ] || refused "cannot ask for the versioning of $1"
+  [ "$http_status" = 200 ] || refused "cannot read the versioning of $1"
   now=$(sed -n 's/.*<Status>\(.*\)<.Status>.*/\1/p' /tmp/answer)
   [ "$now" = "$2" ] || [ "${now:-none}${2}" = noneSuspended ] || {
     body="<VersioningConfiguration><Status>$2</Status></VersioningConfiguration>"

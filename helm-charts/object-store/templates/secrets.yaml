@@ -15,7 +15,7 @@ data:
   {{ $user.name }}.access-key-id: {{ include "objectStore.accessKeyId" $key | b64enc | quote }}
   {{ $user.name }}.secret-access-key: {{ include "objectStore.secretAccessKey" $key | b64enc | quote }}
   {{- end }}
-  # Of the first user, as in NAME-binding.
+  # The key of the first user, as in NAME-binding.
   access-key-id: {{ include "objectStore.accessKeyId" (dict "context" . "user" $first) | b64enc | quote }}
   secret-access-key: {{ include "objectStore.secretAccessKey" (dict "context" . "user" $first) | b64enc | quote }}
   identities.json: {{ include "objectStore.identities" . | b64enc | quote }}

@@ -1,7 +1,7 @@
 {{- define "objectStore.singleCommand" -}}
 - server
 - -dir=/data
-# Only S3 listens outside of the pod: the other servers in it ask nobody who he is.
+# Only S3 listens outside of the pod: the other servers in it have no authentication.
 - -ip=127.0.0.1
 - -ip.bind=127.0.0.1
 - -s3.ip.bind=0.0.0.0

@@ -1,7 +1,7 @@
-# How the other scripts speak to the object store, through the container beside them (store.sh). Sourced.
+# Sourced by the other scripts to reach the object store through the sidecar (store.sh).
 exchange=/exchange patience=600
 
-# exchange PUT|GET|DELETE KEY, exchange LIST PREFIX AFTER: sets status, and leaves what came in $carried. What is sent lies there before.
+# exchange PUT|GET|DELETE KEY, exchange LIST PREFIX AFTER: sets status, and leaves the response in $carried. Put the request body there first.
 begin_exchange() { id=$exchange/$BASHPID-$RANDOM$RANDOM carried=$id.data; }
 exchange() {
   local waited=0
@@ -30,6 +30,6 @@ keys() {
     after=$(tail -1 <<<"$found")
   done
   end_exchange
-  echo "the object store did not list what it has (status $status)" >&2
+  echo "the object store did not list its objects (status $status)" >&2
   return 1
 }

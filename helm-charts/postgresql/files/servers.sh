@@ -1,30 +1,30 @@
-# What the servers of a release know of themselves and of each other. Sourced by the other scripts.
+# The state of this server and of the others in the release. Sourced by the other scripts.
 #
-# One value, "primary", says which server is to be the primary. It brings about no more than this: the server named follows the others
-# until it has all they have and none of them is a primary, then it becomes one (watch.sh). No server becomes a primary by itself.
+# The value "primary" designates the primary. Its only effect is that the designated server replicates from the others until it has
+# caught up and none of them is a primary, and is then promoted (watch.sh). There is no automatic failover.
 export PGPASSFILE=/dev/shm/pgpass
 settings=/etc/postgresql/conf socket=/var/run/postgresql
 name=${HOSTNAME%-*} ordinal=${HOSTNAME##*-} slot=server_${HOSTNAME##*-}
 follows=$socket/follows.conf
-# The server that was the last primary this one knew: what it has must be looked at before another becomes primary.
+# The last primary known to this server: its WAL position must be checked before another server is promoted.
 last_primary=$VOLUME/last-primary
 
 say() { echo "servers: $*" >&2; }
 
-# Asks this server, through its socket, or another one (POD) as the user that replicates.
+# Queries this server through its socket, or another one (POD) as the replication user.
 own() { timeout 30 psql -XAtq -h $socket -U postgres -d postgres -c "$1" 2>/dev/null; }
 at() { echo "host=$1.$DOMAIN port=5432 user=replicator dbname=postgres connect_timeout=3 tcp_user_timeout=5000"; }
 ask() { timeout 8 psql -XAtq "$(at "$1")" -c "$2" 2>/dev/null; }
 
-# The server that is to be the primary: the one to which the Service leads, which is known at once; and while nobody answers there,
-# the one that was mounted, which may be known a minute late.
+# The designated primary: the server that the Service routes to, which is updated immediately; while none responds there,
+# the one in the mounted configuration, which may lag by a minute.
 declared() {
   local primary_name=
   [ -z "$(others)" ] || primary_name=$(timeout 5 psql -XAtq "host=$SERVICE port=5432 user=replicator dbname=postgres connect_timeout=3 tcp_user_timeout=5000" -c 'SHOW cluster_name' 2>/dev/null) || primary_name=
   case $primary_name in "$name"-[0-9]*) echo "$primary_name" ;; *) echo "$name-$(cat $settings/primary)" ;; esac
 }
 
-# The other servers there may be.
+# The other servers that may exist.
 others() {
   local number last=$(($(cat $settings/replicas) - 1))
   for number in $(seq 0 $((last > ordinal ? last : ordinal))); do
@@ -32,7 +32,7 @@ others() {
   done
 }
 
-# "primary|3|0/5000060", "replica|…": what a server is, on which timeline, and up to where it has the log.
+# "primary|3|0/5000060", "replica|…": a server's role, timeline and WAL position.
 facts_query="SELECT CASE WHEN pg_is_in_recovery() THEN 'replica' ELSE 'primary' END,
   CASE WHEN pg_is_in_recovery() THEN greatest((SELECT timeline_id FROM pg_control_checkpoint()),
       (SELECT min_recovery_end_timeline FROM pg_control_recovery()), (SELECT received_tli FROM pg_stat_wal_receiver))
@@ -40,14 +40,14 @@ facts_query="SELECT CASE WHEN pg_is_in_recovery() THEN 'replica' ELSE 'primary' 
   CASE WHEN pg_is_in_recovery() THEN greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) ELSE pg_current_wal_flush_lsn() END"
 facts() { if [ "$1" = "$HOSTNAME" ]; then own "$facts_query"; else ask "$1" "$facts_query"; fi; }
 
-# A position in the log as a number that can be compared.
+# An LSN as a number, for comparisons.
 position() { local high=${1%/*} low=${1#*/}; echo $(((16#$high << 32) + 16#$low)); }
 
-# The place of a position among the names of the log's files, whatever the timeline.
+# The WAL segment name of an LSN, without the timeline.
 segment() { local low=${1#*/}; printf '%08X%08X' "$((16#${1%/*}))" "$((16#$low >> 24))"; }
 
-# Asks all others. Sets leader (who answers as primary; of two, the one with the newer history), leader_timeline, answered (a list of
-# POD|role|timeline|position) and silent (those that do not answer).
+# Queries all other servers. Sets leader (the primary; of two, the one on the later timeline), leader_timeline, answered (a list of
+# POD|role|timeline|position) and silent (those that do not respond).
 survey() {
   local pod pod_facts role timeline place
   leader= leader_timeline=0 answered=() silent=()
@@ -59,7 +59,7 @@ survey() {
   done
 }
 
-# Of those that answered: the one that has more than a server at TIMELINE and PLACE, or nothing.
+# Prints the responding server that is ahead of TIMELINE and PLACE, or nothing.
 ahead_of() {
   local best= best_timeline=$1 best_place each pod role timeline place
   best_place=$(position "$2")
@@ -73,7 +73,7 @@ ahead_of() {
   echo "$best"
 }
 
-# Makes this server follow POD. A primary keeps the log for it in a slot; a replica that is followed for a moment has none.
+# Makes this server replicate from POD. A primary retains WAL for it in a slot; a replica that is followed temporarily has no slot.
 follow() {
   local pod=$1 with=
   if [ "$2" = primary ]; then

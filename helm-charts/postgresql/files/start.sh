@@ -1,6 +1,6 @@
 #!/bin/bash
-# Finds out what this server is, makes its data ready for that, and runs it: a primary with roles and passwords as the Secret says,
-# or a replica that follows. It goes round again when the server has handed over, or has to follow another.
+# Determines this server's role, prepares its data, and runs it: as a primary with the roles and passwords from the Secret,
+# or as a replica. It loops after a switchover, or when the server has to follow another one.
 set -euo pipefail
 umask 077
 . /etc/postgresql/conf/servers.sh
@@ -9,7 +9,7 @@ stop() { echo "start: $*" >&2; exit 1; }
 parent=$(dirname "$PGDATA") child= signal= ending=
 stopping() { ending=yes; [ -n "$child" ] || exit 0; kill -"$signal" "$child" 2>/dev/null || true; }
 trap stopping TERM INT
-# Runs what takes long, so that it can be stopped.
+# Runs a slow command so that it can be interrupted.
 slow() {
   local code=0
   signal=TERM
@@ -20,7 +20,7 @@ slow() {
   return $code
 }
 
-# initdb and the single-user mode want a name for their own uid, and the platform may have given one that has none.
+# initdb and single-user mode need a passwd entry for their UID, and the platform may have assigned a UID without one.
 if ! getent passwd "$(id -u)" >/dev/null; then
   echo "postgres:x:$(id -u):$(id -g)::/tmp:/bin/false" >$socket/passwd
   echo "postgres:x:$(id -g):" >$socket/group
@@ -31,7 +31,7 @@ fi
 escaped() { sed 's/[\\:]/\\&/g' "$1"; }
 echo "*:*:*:replicator:$(escaped /etc/postgresql/auth/replication-password)" >"$PGPASSFILE"
 
-# Log that is kept for replicas: for each that is away up to a quarter of the volume, and a little for one that has no slot yet.
+# WAL retained for replicas: up to a quarter of the volume for each disconnected one, and a little for one that has no slot yet.
 size=$(df -Pm "$VOLUME" | tail -1 | tr -s ' ' | cut -d' ' -f2)
 printf "max_slot_wal_keep_size = '%dMB'\nwal_keep_size = '%dMB'\n" $((size / 4)) $((size / 40 < 1024 ? size / 40 : 1024)) >$socket/disk.conf
 touch $follows
@@ -49,7 +49,7 @@ control() { LC_ALL=C pg_controldata -D "${2:-$PGDATA}" | sed -n "s/^$1: *//p"; }
 # The timeline of the data here.
 history() { { control "Latest checkpoint's TimeLineID"; control "Min recovery ending loc's timeline"; } | sort -n | tail -1; }
 
-# The new directory takes the place of none, or of an empty one.
+# Moves the new directory into place; the target must be missing or empty.
 put_in_place() {
   [ ! -d "$PGDATA" ] || rmdir "$PGDATA"
   mv "$parent/partial" "$PGDATA"
@@ -57,19 +57,19 @@ put_in_place() {
 }
 
 make_database() {
-  echo "start: making a new database in $PGDATA"
+  echo "start: creating a new database in $PGDATA"
   rm -rf "$parent/partial"; mkdir -p "$parent"
   initdb --pgdata "$parent/partial" --username postgres --pwfile /etc/postgresql/auth/admin-password --encoding UTF8 --locale en_US.utf8 \
     --data-checksums --auth-local trust --auth-host scram-sha-256 --no-instructions
   put_in_place
 }
 
-# Lays a backup and brings it up to RESTORE_TIME, or to the end of the log, before anybody can connect.
+# Restores a base backup and recovers to RESTORE_TIME, or to the end of the WAL, before anybody can connect.
 restore_database() {
   local target=()
   echo "start: restoring from $RESTORE_PREFIX${RESTORE_TIME:+ as of $RESTORE_TIME}"
   rm -rf "$parent/partial"; mkdir -p "$parent/partial"
-  slow bash $settings/backup.sh restore "$parent/partial" || stop "the backup could not be laid"
+  slow bash $settings/backup.sh restore "$parent/partial" || stop "the backup could not be restored"
   touch "$parent/partial/recovery.signal"
   [ -z "$RESTORE_TIME" ] || target=(-c "recovery_target_time=$RESTORE_TIME" -c recovery_target_action=promote)
   options=()
@@ -78,18 +78,18 @@ restore_database() {
   postgres -D "$parent/partial" -c config_file=$settings/postgresql.conf -c hba_file=$settings/pg_hba.conf "${options[@]}" -c listen_addresses= \
     -c archive_mode=off -c synchronous_standby_names= -c "restore_command=bash $settings/backup.sh fetch %f %p" "${target[@]}" & child=$!
   until [ "$(own "SELECT pg_is_in_recovery()")" = f ]; do
-    kill -0 $child 2>/dev/null || { [ -z "$ending" ] || exit 0; stop "the backup could not be brought up to ${RESTORE_TIME:-the end of the log}; what PostgreSQL says is above. Install again with another restore.time"; }
+    kill -0 $child 2>/dev/null || { [ -z "$ending" ] || exit 0; stop "the backup could not be recovered to ${RESTORE_TIME:-the end of the WAL}; see the PostgreSQL log above. Install again with another restore.time"; }
     sleep 1
   done
   pg_ctl stop -D "$parent/partial" -m fast -t 3600 >/dev/null
   wait $child || true
   child=
   [ -z "$ending" ] || exit 0
-  # Where the history branched off must reach the object store, or a later restore would end here.
+  # The timeline history file must be archived, or a later restore would stop here.
   mkdir -p "$parent/partial/pg_wal/archive_status"
   for file in "$parent"/partial/pg_wal/*.history; do [ ! -e "$file" ] || touch "$parent/partial/pg_wal/archive_status/${file##*/}.ready"; done
   put_in_place
-  echo "start: the data are restored"
+  echo "start: the data is restored"
 }
 
 copy_from() {
@@ -101,17 +101,17 @@ copy_from() {
   put_in_place
 }
 
-# Makes data that went another way than those of the primary POD fit it: what it alone has is undone, or all is copied anew.
+# Resynchronizes data that diverged from the primary POD: rewinds it, or takes a new base backup.
 rejoin() {
   local its mine
   its=$(ask "$1" "SELECT system_identifier FROM pg_control_system()") || return 1
   mine=$(control 'Database system identifier') || mine=
-  [ -z "$mine" ] || [ "$its" = "$mine" ] || stop "the volume holds data of another database than that of $1." \
+  [ -z "$mine" ] || [ "$its" = "$mine" ] || stop "the volume holds data of a different database cluster than $1." \
     "To copy the data of $1, delete the claim data-$HOSTNAME and this pod."
   if [ ! -e "$VOLUME/copy-anew" ]; then
     echo "start: comparing with $1"
     ask "$1" CHECKPOINT || return 1
-    touch "$VOLUME/copy-anew"  # a run that is cut off leaves nothing that can be used
+    touch "$VOLUME/copy-anew"  # an interrupted run leaves unusable data
     if slow pg_rewind -D "$PGDATA" --source-server "$(at "$1")" --config-file "$settings/postgresql.conf"; then
       touch "$PGDATA/standby.signal"; sync "$PGDATA"
       rm "$VOLUME/copy-anew"
@@ -124,7 +124,7 @@ rejoin() {
   rm -f "$VOLUME/copy-anew"
 }
 
-# Whether no other server has data: for half a minute all are there and refuse, which one with data would not for so long.
+# Whether no other server has data: all are reachable and refuse connections for 30 seconds, longer than one with data would.
 alone_here() {
   local pod connect_error
   [ -n "$(others)" ] || return 0
@@ -137,7 +137,7 @@ alone_here() {
   done
 }
 
-# Ends when it is clear what this server is, and its data are ready for it.
+# Returns once this server's role is known and its data is ready for it.
 decide() {
   local wanted ahead mine last_message=
   tell() { [ "$last_message" = "$*" ] || say "$*"; last_message=$*; }
@@ -151,12 +151,12 @@ decide() {
         if [ -n "$leader" ]; then follow "$leader" primary; elif [ "$wanted" != "$HOSTNAME" ]; then follow "$wanted" replica; fi
         return
       elif [ -n "$leader" ]; then
-        # Two primaries: the one with the newer history stays; the other gives way, here or in watch.sh.
+        # Two primaries: the one on the later timeline stays; the other steps down, here or in watch.sh.
         mine=$(history)
         if [ "$leader_timeline" -lt "$mine" ] || { [ "$leader_timeline" = "$mine" ] && [ "$wanted" = "$HOSTNAME" ]; }; then return; fi
         if rejoin "$leader"; then follow "$leader" primary; return; fi
       elif [ "$wanted" != "$HOSTNAME" ]; then
-        say "$wanted is to be the primary. This server was, and follows now"
+        say "$wanted is the designated primary. This server was the primary and is now a replica"
         echo "$HOSTNAME" >"$last_primary"
         follow "$wanted" replica
         touch "$PGDATA/standby.signal"
@@ -165,24 +165,24 @@ decide() {
         # The others may know of a primary that came after this one.
         ahead=$(ahead_of "$(history)" 7FFFFFFF/FFFFFFFF)
         [ -n "$ahead" ] || return 0
-        tell "$ahead has followed a primary that came after this one, so this one must not be the primary. Set primary: ${ahead##*-}"
+        tell "$ahead has followed a newer primary, so this server must not be the primary. Set primary: ${ahead##*-}"
       fi
     elif [ -n "$leader" ]; then
       if [ -e "$VOLUME/copy-anew" ]; then rejoin "$leader" && return; else copy_from "$leader" && return; fi
     elif [ "$wanted" != "$HOSTNAME" ]; then tell "waiting for the primary, $wanted"
     elif [ ${#answered[@]} -gt 0 ]; then
       ahead=$(ahead_of 0 0/0)
-      tell "this server is to be the primary and has no data, but $ahead has. Set primary: ${ahead##*-}"
+      tell "this server is the designated primary and has no data, but $ahead has data. Set primary: ${ahead##*-}"
     elif alone_here; then
       if [ -n "$RESTORE_PREFIX" ]; then restore_database; else make_database; fi
       return
-    else tell "this server has no data. It waits until the others answer that they have none either"; fi
+    else tell "this server has no data. Waiting for the other servers to confirm that they have none either"; fi
     sleep 2
   done
   exit 0
 }
 
-# Statements for the single-user mode, one a line. They are read from a pipe: nothing secret is an argument, and nothing is logged.
+# Statements for the single-user mode, one per line. They are read from a pipe: nothing secret is an argument, and nothing is logged.
 text() { printf "'%s'" "${1//\'/\'\'}"; }
 name() { printf '"%s"' "${1//\"/\"\"}"; }
 alone() {
@@ -198,7 +198,7 @@ set_passwords() {
     role "$APP_USER" password ""
     role postgres admin-password ""
     role replicator replication-password REPLICATION
-    # What it needs to look at the others, to undo what one alone has, and to promote.
+    # The privileges it needs to monitor the others, run pg_rewind and promote.
     echo "GRANT pg_monitor, pg_checkpoint TO replicator;"
     echo "GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text)," \
       "pg_read_binary_file(text, bigint, bigint, boolean), pg_promote(boolean, integer) TO replicator;"
@@ -208,7 +208,7 @@ set_passwords() {
   } | alone postgres >/tmp/statements 2>/tmp/statements.errors || { cat /tmp/statements.errors >&2; stop "the passwords could not be set"; }
   if grep -q ERROR /tmp/statements.errors; then grep ERROR /tmp/statements.errors >&2; stop "the passwords could not be set"; fi
   if ! grep -q 'database is there' /tmp/statements; then
-    echo "start: making the database $APP_DATABASE"
+    echo "start: creating the database $APP_DATABASE"
     echo "CREATE DATABASE $(name "$APP_DATABASE") OWNER $(name "$APP_USER");" | alone postgres >/dev/null
   fi
   sed -n 's/.*= "sorted otherwise: \(.*\)"\t(typeid.*/\1/p' /tmp/statements >/tmp/sorted-otherwise
@@ -216,19 +216,19 @@ set_passwords() {
   rm -f /tmp/statements /tmp/statements.errors /tmp/sorted-otherwise
 }
 
-# An image on another release of Debian may sort text in another way than the one that made the indexes: they would miss rows.
+# An image based on another Debian release may collate text differently from the one that built the indexes, which would then miss rows.
 sort_anew() {
-  say "this image sorts text in another way than the one before: the indexes of text in $1 are made anew"
+  say "this image has a different collation version than the previous one: rebuilding the text indexes in $1"
   {
     echo "DO \$\$DECLARE one regclass; BEGIN FOR one IN SELECT indexrelid FROM pg_index WHERE EXISTS" \
       "(SELECT FROM unnest(indcollation) AS used WHERE used NOT IN (0, 'pg_catalog.\"C\"'::regcollation, 'pg_catalog.\"POSIX\"'::regcollation))" \
       "LOOP EXECUTE format('REINDEX INDEX %s', one); END LOOP; END\$\$;"
     echo "ALTER DATABASE $(name "$1") REFRESH COLLATION VERSION;"
-  } | alone "$1" >/dev/null 2>/tmp/sorted.errors || { cat /tmp/sorted.errors >&2; stop "the indexes of $1 could not be made anew"; }
-  if grep -q ERROR /tmp/sorted.errors; then grep ERROR /tmp/sorted.errors >&2; stop "the indexes of $1 could not be made anew"; fi
+  } | alone "$1" >/dev/null 2>/tmp/sorted.errors || { cat /tmp/sorted.errors >&2; stop "the indexes of $1 could not be rebuilt"; }
+  if grep -q ERROR /tmp/sorted.errors; then grep ERROR /tmp/sorted.errors >&2; stop "the indexes of $1 could not be rebuilt"; fi
 }
 
-# A replica does not start with less room than its primary had, nor does a backup. Takes the folder.
+# A replica or a restored backup does not start with lower limits than its primary had. Takes the data directory.
 room() {
   local setting least
   for setting in max_connections max_worker_processes max_wal_senders max_prepared_xacts max_locks_per_xact; do
@@ -242,7 +242,7 @@ again=
 while true; do
   touch /tmp/busy
   rm -f $socket/again
-  # The lock of a server that was killed: it names a process of a container that is gone.
+  # A stale lock file from a killed server: its PID belongs to a container that no longer exists.
   rm -f "$PGDATA/postmaster.pid"
   decide "$again"
   options=(-D "$PGDATA" -c config_file=$settings/postgresql.conf -c hba_file=$settings/pg_hba.conf -c "cluster_name=$HOSTNAME")

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Carries files between this pod and the object store, for the scripts that have no curl. A request is a file ID.ask in /exchange with
-# the words PUT|GET|DELETE KEY, or LIST PREFIX AFTER; the answer is a file ID.said with the status (000: no answer), and ID.data has what
-# is carried.
+# Transfers files between this pod and the object store, for the scripts that have no curl. A request is a file ID.ask in /exchange with
+# the words PUT|GET|DELETE KEY, or LIST PREFIX AFTER; the response is a file ID.said with the status (000: no response), and ID.data holds
+# the body.
 set -u
 umask 007
 bound=/bindings/object-store

@@ -14,7 +14,7 @@
 - {name: RESTORE_TIME, value: {{ .Values.restore.time | quote }}}
 {{- end }}
 
-{{/* The container that speaks to the object store. It begins before the others and ends after them. */}}
+{{/* The sidecar that accesses the object store. It starts before the other containers and stops after them. */}}
 {{- define "postgresql.store" -}}
 - name: store
   restartPolicy: Always

@@ -2,7 +2,7 @@
 {{- regexFind "^[0-9]+" .Values.serverVersion -}}
 {{- end }}
 
-{{/* Where the volume is mounted and where the data lie, as in the official image of that version. */}}
+{{/* Where the volume is mounted and where the data directory is, as in the official image of that version. */}}
 {{- define "postgresql.volume" -}}
 {{- if ge (include "postgresql.major" . | int) 18 }}/var/lib/postgresql{{ else }}/var/lib/postgresql/data{{ end -}}
 {{- end }}
@@ -21,7 +21,7 @@
 {{- include "common.secretValue" (dict "context" . "key" "replication-password" "given" .Values.auth.replicationPassword) -}}
 {{- end }}
 
-{{/* Who counts as a copy: every server there may be, so that a change of their number changes nothing here. */}}
+{{/* The synchronous standby names: every possible server, so that scaling changes nothing here. */}}
 {{- define "postgresql.synchronous" -}}
 {{- if gt (int .Values.synchronous.replicas) 0 -}}
 {{- $names := list -}}
@@ -63,7 +63,7 @@
   "archive_timeout" (int .Values.backup.archiveTimeout)
 ) -}}
 {{- end -}}
-{{- /* What the scripts write: how much log may be kept on this disk, and which server this one follows. */}}
+{{- /* Written by the scripts: how much WAL may be retained on this disk, and which server this one follows. */}}
 include_if_exists = '/var/run/postgresql/disk.conf'
 include_if_exists = '/var/run/postgresql/follows.conf'
 {{- range $name, $value := merge (dict) .Values.settings.extra $own }}
@@ -77,23 +77,23 @@ include_if_exists = '/var/run/postgresql/follows.conf'
 {{- $oldMajor := regexFind "^[0-9]+" $old -}}
 {{- $major := include "postgresql.major" . -}}
 {{- if and $oldMajor (ne $oldMajor $major) -}}
-{{- fail (printf "\n\nPostgreSQL %s cannot read the data of PostgreSQL %s: a major version is never changed in place. Install %s under another name, copy the data with pg_dump and pg_restore, then remove this one.\n" $major $oldMajor $major) -}}
+{{- fail (printf "\n\nPostgreSQL %s cannot read the data of PostgreSQL %s: a major version cannot be changed in place. Install %s under another name, copy the data with pg_dump and pg_restore, then remove this one.\n" $major $oldMajor $major) -}}
 {{- end -}}
 {{- range $name, $_ := .Values.settings.extra -}}
 {{- if or (has $name (list "listen_addresses" "port" "unix_socket_directories" "max_connections" "shared_buffers" "data_directory" "hba_file" "config_file" "password_encryption" "synchronous_standby_names" "cluster_name" "hot_standby" "wal_log_hints" "archive_mode" "archive_command" "archive_library" "restore_command")) (hasPrefix "primary_" $name) (hasPrefix "recovery_" $name) -}}
-{{- fail (printf "\n\nsettings.extra must not hold %s: the chart sets it itself or does not support it.\n" $name) -}}
+{{- fail (printf "\n\nsettings.extra must not contain %s: the chart manages it or does not support it.\n" $name) -}}
 {{- end -}}
 {{- end -}}
 {{- include "common.refuseResize" . -}}
-{{- include "common.refuseChange" (dict "context" . "key" "database" "before" (include "common.bound" (dict "context" . "key" "database")) "value" .Values.auth.database "path" "auth.database" "why" "the tables would stay in the former database. Leave it, and make another database with SQL.") -}}
-{{- include "common.refuseChange" (dict "context" . "key" "username" "before" (include "common.bound" (dict "context" . "key" "username")) "value" .Values.auth.username "path" "auth.username" "why" "the data belong to the former user. Leave it, and make another user with SQL.") -}}
+{{- include "common.refuseChange" (dict "context" . "key" "database" "before" (include "common.bound" (dict "context" . "key" "database")) "value" .Values.auth.database "path" "auth.database" "why" "the tables would stay in the previous database. Keep the value, and create another database with SQL.") -}}
+{{- include "common.refuseChange" (dict "context" . "key" "username" "before" (include "common.bound" (dict "context" . "key" "username")) "value" .Values.auth.username "path" "auth.username" "why" "the data belongs to the previous user. Keep the value, and create another user with SQL.") -}}
 {{- include "postgresql.refuseDowngrade" . -}}
 {{- include "common.refuseBindings" (dict "context" . "types" (dict "objectStore" "s3")) -}}
 {{- if and (include "postgresql.stores" .) (not .Values.bindings.objectStore) -}}
 {{- fail (printf "\n\n%s needs an object store: name its binding Secret as bindings.objectStore.\n" (ternary "backup.enabled" "restore.prefix" .Values.backup.enabled)) -}}
 {{- end -}}
 {{- if and .Values.restore.time (not .Values.restore.prefix) -}}
-{{- fail "\n\nrestore.time says until when, and restore.prefix says from which backups. Give restore.prefix too.\n" -}}
+{{- fail "\n\nrestore.time sets the recovery target, and restore.prefix selects the backups. Set restore.prefix too.\n" -}}
 {{- end -}}
 {{- include "postgresql.refusePrimary" . -}}
 {{- end }}
@@ -101,7 +101,7 @@ include_if_exists = '/var/run/postgresql/follows.conf'
 {{- define "postgresql.refuseDowngrade" -}}
 {{- $old := include "common.dataVersion" . -}}
 {{- if and $old (semverCompare (printf "< %s" $old) .Values.serverVersion) -}}
-{{- fail (printf "\n\nThe data were used by PostgreSQL %s, and %s is older: PostgreSQL advises against going back. Stay with %s, or restore a backup under another name.\n" $old .Values.serverVersion $old) -}}
+{{- fail (printf "\n\nThe data was used by PostgreSQL %s, and %s is older: PostgreSQL advises against downgrading. Stay with %s, or restore a backup under another name.\n" $old .Values.serverVersion $old) -}}
 {{- end -}}
 {{- end }}
 
@@ -113,31 +113,31 @@ include_if_exists = '/var/run/postgresql/follows.conf'
 {{- $now := dig "spec" "replicas" 0 (include "common.live" . | fromJson) | int -}}
 {{- if ge $primary $replicas -}}
 {{- if eq $replicas 1 -}}
-{{- fail (printf "\n\nprimary is %d, but the one server has the number 0. Set primary to 0, or replicas to more.\n" $primary) -}}
+{{- fail (printf "\n\nprimary is %d, but the only server has ordinal 0. Set primary to 0, or increase replicas.\n" $primary) -}}
 {{- end -}}
-{{- fail (printf "\n\nprimary is %d, but %d servers have the numbers 0 to %d. Choose one of these.\n" $primary $replicas (sub $replicas 1)) -}}
+{{- fail (printf "\n\nprimary is %d, but %d servers have the ordinals 0 to %d. Choose one of these.\n" $primary $replicas (sub $replicas 1)) -}}
 {{- end -}}
 {{- if ge (int .Values.synchronous.replicas) $replicas -}}
-{{- fail (printf "\n\nsynchronous.replicas is %d, and %d servers have %d replicas. Ask for more servers, or for fewer copies: no write would ever be acknowledged.\n" (int .Values.synchronous.replicas) $replicas (sub $replicas 1)) -}}
+{{- fail (printf "\n\nsynchronous.replicas is %d, and %d servers have %d replicas. Add servers, or lower synchronous.replicas: no write would ever be acknowledged.\n" (int .Values.synchronous.replicas) $replicas (sub $replicas 1)) -}}
 {{- end -}}
 {{- $known := get (get (include "common.kept" . | fromJson) "data" | default dict) "replication-password" | default "" | b64dec -}}
 {{- if and (gt $now 0) (gt $replicas $now) (ne $known (include "postgresql.replicationPassword" .)) -}}
-{{- fail (printf "\n\nThe password of the replicas changes, so no server can be added in the same step: it could not log in. Upgrade with replicas: %d first, wait until all servers are ready, then go to %d.\n" $now $replicas) -}}
+{{- fail (printf "\n\nThe replication password is changing, so no server can be added in the same step: it could not log in. Upgrade with replicas: %d first, wait until all servers are ready, then scale to %d.\n" $now $replicas) -}}
 {{- end -}}
 {{- if and (gt $now 0) (ge $before $replicas) -}}
-{{- fail (printf "\n\nThe primary is %s-%d, which %d servers would not have. Set primary to one that stays, wait until it has taken over, then go down.\n" $name $before $replicas) -}}
+{{- fail (printf "\n\nThe primary is %s-%d, which %d servers would not include. Set primary to a remaining server, wait until it has taken over, then scale down.\n" $name $before $replicas) -}}
 {{- end -}}
 {{- if and (gt $now 0) (ne $before $primary) -}}
 {{- $pod := lookup "v1" "Pod" .Release.Namespace (printf "%s-%d" $name $primary) | default dict -}}
 {{- $ready := false -}}
 {{- range dig "status" "conditions" list $pod }}{{ if and (eq .type "Ready") (eq .status "True") }}{{ $ready = true }}{{ end }}{{ end -}}
 {{- if not $ready -}}
-{{- fail (printf "\n\n%s-%d is not ready, so it cannot become the primary. Choose a server that is.\n" $name $primary) -}}
+{{- fail (printf "\n\n%s-%d is not ready, so it cannot become the primary. Choose a ready server.\n" $name $primary) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
 
-{{/* The exporter beside a server, when metrics are on. */}}
+{{/* The metrics exporter sidecar, when metrics are enabled. */}}
 {{- define "postgresql.exporter" -}}
 {{- if .Values.metrics.enabled }}
 - name: metrics

@@ -59,7 +59,7 @@ spec:
             timeoutSeconds: 5
           livenessProbe:
             exec:
-              # 2 is no answer at all. 1 is a server that recovers: it is left alone, like one that is being made ready.
+              # 2 means no response. 1 means the server is in recovery: it is left alone, like one that is still being prepared.
               command: [bash, -c, "[ -e /tmp/busy ] || pg_isready --quiet --host=127.0.0.1 --username=postgres; [ $? -lt 2 ]"]
             periodSeconds: 15
             timeoutSeconds: 10

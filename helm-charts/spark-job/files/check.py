@@ -1,4 +1,4 @@
-"""Reads and writes with what the job is bound to, in one process and without executors."""
+"""Reads and writes using the job's bindings, in one process and without executors."""
 
 from pyspark.sql import SparkSession
 
@@ -10,5 +10,5 @@ if bucket:
     place = f"s3a://{bucket}/anywhere-test"
 numbers.write.mode("overwrite").parquet(place)
 assert spark.read.parquet(place).groupBy("rest").count().count() == 7
-print("Spark reads what it has written.")
+print("Spark passed the write and read test.")
 spark.stop()

@@ -1,4 +1,4 @@
-{{/* The pod of an executor, which the driver makes; Spark adds image, command and size. */}}
+{{/* The pod of an executor, which the driver creates; Spark adds image, command and size. */}}
 {{- define "job.executor" -}}
 apiVersion: v1
 kind: Pod
@@ -28,7 +28,7 @@ spec:
       {{- include "common.containerSecurity" . | nindent 6 }}
       workingDir: /scratch
       volumeMounts:
-        # By this name Spark knows it for its scratch space and adds none.
+        # Spark recognizes this name as scratch space and adds no volume of its own.
         - {name: spark-local-dir-1, mountPath: /scratch}
         {{- include "job.executorMounts" . | nindent 8 }}
   volumes:

@@ -2,7 +2,7 @@
 {{- regexFind "^[0-9]+[.][0-9]+" .Values.serverVersion -}}
 {{- end }}
 
-{{/* What of the memory of a pod is not heap, in MiB: for Java beside the heap and for Python. Takes the quantity. */}}
+{{/* The memory overhead of a pod in MiB: off-heap JVM memory and Python. Takes the quantity. */}}
 {{- define "job.overhead" -}}
 {{- $memory := include "common.mebibytes" . | int64 -}}
 {{- max 384 (div (mul $memory 3) 10) -}}
@@ -78,7 +78,7 @@ executor.yaml: |
   {{- include "job.executor" . | nindent 2 }}
 {{- end }}
 
-{{/* The pod of the driver, without what a Job and a Pod say differently. Takes (dict "context" $ "command" (list …)). */}}
+{{/* The pod of the driver, without the fields that differ between a Job and a Pod. Takes (dict "context" $ "command" (list …)). */}}
 {{- define "job.driver" -}}
 {{- $root := .context -}}
 terminationGracePeriodSeconds: {{ $root.Values.terminationGracePeriodSeconds }}
@@ -101,7 +101,7 @@ containers:
     {{- include "common.containerImage" (dict "context" $root) | nindent 4 }}
     terminationMessagePolicy: FallbackToLogsOnError
     {{- include "common.containerSecurity" $root | nindent 4 }}
-    # Kubernetes takes $(NAME) for a variable; an argument is meant as it stands.
+    # Kubernetes expands $(NAME) as a variable; arguments are meant literally.
     command: {{ concat (list "bash" "/etc/spark/settings/start.sh" "driver") .command | toJson | replace "$" "$$" }}
     workingDir: /scratch
     env:
@@ -145,7 +145,7 @@ volumes:
 {{- include "common.refuseBindings" (dict "context" . "types" (dict "kafka" "kafka" "cassandra" "cassandra" "objectStore" "s3")) -}}
 {{- $tag := regexFind "^[0-9]+[.][0-9]+[.][0-9]+" .Values.image.tag -}}
 {{- if and $tag (ne $tag .Values.serverVersion) -}}
-{{- fail (printf "\n\nimage.tag is %s and serverVersion is %s. The chart goes by serverVersion: set it to %s, or choose a tag that begins with %s.\n" .Values.image.tag .Values.serverVersion $tag .Values.serverVersion) -}}
+{{- fail (printf "\n\nimage.tag is %s and serverVersion is %s. The chart uses serverVersion: set it to %s, or choose a tag that begins with %s.\n" .Values.image.tag .Values.serverVersion $tag .Values.serverVersion) -}}
 {{- end -}}
 {{- range $part := list "driver" "executors" -}}
 {{- $memory := (get $.Values $part).resources.memory -}}
@@ -162,17 +162,17 @@ volumes:
 {{- fail (printf "\n\nmain.file is %s, but no object store is bound: name its binding Secret in bindings.objectStore.\n" .Values.main.file) -}}
 {{- end -}}
 {{- if and .Values.main.class (not (hasSuffix ".jar" .Values.main.file)) -}}
-{{- fail "\n\nmain.class belongs to a jar: name the jar in main.file, or leave main.class empty.\n" -}}
+{{- fail "\n\nmain.class applies only to a jar: name the jar in main.file, or leave main.class empty.\n" -}}
 {{- end -}}
 {{- if and .Values.history.folder (not .Values.bindings.objectStore) -}}
-{{- fail "\n\nhistory.folder lies in an object store, and none is bound: name its binding Secret in bindings.objectStore.\n" -}}
+{{- fail "\n\nhistory.folder is in an object store, and none is bound: name its binding Secret in bindings.objectStore.\n" -}}
 {{- end -}}
 {{- range $name, $_ := .Values.settings.extra -}}
 {{- if or (has $name (list "spark.master" "spark.app.name" "spark.submit.deployMode" "spark.jars" "spark.blockManager.port" "spark.executor.instances" "spark.executor.cores" "spark.executor.memory" "spark.executor.memoryOverhead" "spark.executor.extraJavaOptions" "spark.metrics.namespace" "spark.ui.port")) (hasPrefix "spark.driver." $name) (hasPrefix "spark.authenticate" $name) (hasPrefix "spark.network." $name) (hasPrefix "spark.kubernetes." $name) (hasPrefix "spark.eventLog." $name) -}}
-{{- fail (printf "\n\nsettings.extra must not hold %s: the chart sets it itself.\n" $name) -}}
+{{- fail (printf "\n\nsettings.extra must not contain %s: the chart manages it.\n" $name) -}}
 {{- end -}}
 {{- if regexMatch "(?i)secret|password|token|access[.]?key" $name -}}
-{{- fail (printf "\n\nsettings.extra must not hold %s: what is written there can be read in a ConfigMap. Bind a service instead, so that its credentials stay in a Secret.\n" $name) -}}
+{{- fail (printf "\n\nsettings.extra must not contain %s: these settings are readable in a ConfigMap. Bind a service instead, so that its credentials stay in a Secret.\n" $name) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}

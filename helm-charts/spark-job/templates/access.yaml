@@ -1,4 +1,4 @@
-# The driver makes and removes its executors: pods, in this namespace, and nothing else.
+# The driver creates and deletes its executors: pods, in this namespace, and nothing else.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

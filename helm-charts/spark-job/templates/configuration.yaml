@@ -4,7 +4,7 @@ metadata:
   {{- include "common.metadata" . | nindent 2 }}
 data:
   {{- include "job.configuration" . | nindent 2 }}
-  # On one line: a program may begin with blanks and hold any letter.
+  # On one line: a program may start with whitespace and contain any character.
   main.py: {{ .Values.main.text | toJson }}
   {{- range list "start.sh" "fetch.py" "check.py" }}
   {{ . }}: |

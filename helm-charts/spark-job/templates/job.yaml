@@ -3,7 +3,7 @@
 {{- $command := concat (ternary (list "--class" .Values.main.class) list (not (empty .Values.main.class))) (list (include "job.main" .)) .Values.arguments -}}
 {{- $pod := include "job.driver" (dict "context" . "command" $command) -}}
 {{- $what := cat $pod (include "job.configuration" .) .Values.main.text (.Files.Get "files/start.sh") .Values.run -}}
-# Its name holds a digest of what runs: a change makes a new job, and nothing else does.
+# Its name contains a hash of what runs, so only a change creates a new Job.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -38,7 +38,7 @@ spec:
       {{- $pod | nindent 6 }}
 {{- if .Values.networkPolicy.enabled }}
 ---
-# Executors reach the driver and one another at the ports where they exchange blocks; nobody else does.
+# Executors reach the driver and one another on the block transfer ports; nobody else does.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -10,7 +10,7 @@ public class Check {
     Dataset sums = spark.sql("SELECT count(*), sum(total) FROM (SELECT rest, sum(id) AS total FROM numbers GROUP BY rest)");
     Row row = (Row) ((Object[]) sums.collect())[0];
     if (row.getLong(0) != 7L || row.getLong(1) != 4999950000L) throw new IllegalStateException("a wrong result: " + row);
-    System.out.println("Spark Connect answers, and the workers compute what is asked.");
+    System.out.println("Spark Connect responds, and the workers computed the correct result.");
     System.exit(0);
   }
 }

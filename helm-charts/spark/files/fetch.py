@@ -21,7 +21,7 @@ def wanted(text, purposes):
 
 
 def fetch(repository, path, digest, folder):
-    """Fetch one jar; raises OSError when it does not come, ValueError when it is another one."""
+    """Fetch one jar; raises OSError when the download fails, ValueError when the digest does not match."""
     target = folder / path.rsplit("/", 1)[1]
     for left in reversed(range(TRIES)):
         try:
@@ -36,13 +36,13 @@ def fetch(repository, path, digest, folder):
                 raise
         time.sleep(2)
     if hashlib.sha256(content).hexdigest() != digest:
-        raise ValueError(f"{path} is not the file that was tested: its SHA-256 is another one")
+        raise ValueError(f"{path} is not the file that was tested: its SHA-256 does not match")
     target.write_bytes(content)
     target.chmod(0o644)
 
 
 def main(listing, repository, folder, *purposes):
-    """Fetch all; 0 when they are there, 1 with one sentence when not."""
+    """Fetch all jars; return 0 on success, or print the error and return 1."""
     jars = wanted(Path(listing).read_text(), purposes)
     with ThreadPoolExecutor(8) as pool:
         started = {path: pool.submit(fetch, repository, path, digest, Path(folder)) for path, digest in jars.items()}
@@ -51,7 +51,7 @@ def main(listing, repository, folder, *purposes):
         if error:
             print(f"cannot fetch {path} from {repository}: {error}", file=sys.stderr)
             print(
-                "Name a repository that pods reach (connectors.repository), or use an image that has the connectors"
+                "Name a repository that pods can reach (connectors.repository), or use an image that has the connectors"
                 " (connectors.source: image).",
                 file=sys.stderr,
             )

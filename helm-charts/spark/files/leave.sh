@@ -1,7 +1,7 @@
 #!/bin/bash
-# Before a worker stops: SIGPWR makes it take no more work and hand over what its executors hold; they end when that is done.
+# Before a worker stops, SIGPWR decommissions it: it accepts no more work, and its executors migrate their blocks and then exit.
 #
-#   leave.sh SECONDS      wait so long at most
+#   leave.sh SECONDS      maximum time to wait
 kill -s PWR 1
 sleep 2
 for _ in $(seq "$1"); do

@@ -1,4 +1,4 @@
-"""Prints in one word what a part is just now: role.py master | worker | connect."""
+"""Print the current state of a component: role.py master | worker | connect."""
 
 import json
 import sys

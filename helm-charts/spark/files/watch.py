@@ -1,8 +1,8 @@
-"""Ends Spark Connect when it waits for executors that the master will not start, so that it begins anew.
+"""Restart Spark Connect when it is waiting for executors that the master will not start.
 
-A master that comes back after its machine was lost starts none until it is told how many are wanted. Spark Connect says
-so only when that number changes: a query that ran by then would wait for ever while workers are free. Its client is
-told of the end, as of that of any server, and asks again.
+A master that recovers from the loss of its node starts none until it is told how many are wanted. Spark Connect sends
+that number only when it changes, so a running query would wait forever while workers are idle. Its client sees an
+ordinary server shutdown and retries.
 """
 
 import http.client
@@ -14,8 +14,8 @@ import time
 import urllib.request
 from pathlib import Path
 
-TIMEOUT = 60  # seconds; a master that works starts an executor within a few
-LONG_TIMEOUT = 600  # when it began anew within the last hour, and that may not have helped
+TIMEOUT = 60  # seconds; a healthy master starts an executor within a few
+LONG_TIMEOUT = 600  # after a restart within the last hour, which may not have helped
 BEGUN = Path("/run/spark/began-anew")
 EVERY = 10
 PAGES = "http://localhost:4040/api/v1/applications"
@@ -23,7 +23,7 @@ MASTER = f"http://{os.environ.get('MASTER_HOST', 'localhost')}:8080/json/"
 
 
 def waits(state, app, stages, cores=1):
-    """Whether an application has no core though a worker has room for an executor, and stages of which no task runs."""
+    """Return whether an application has no cores although a worker has capacity, and stages with no running task."""
     own = next((each for each in state.get("activeapps", []) if each["id"] == app), None)
     if state.get("status") != "ALIVE" or own is None or own["cores"]:
         return False
@@ -51,7 +51,7 @@ def current_timeout():
 
 
 def main():
-    """Look again and again."""
+    """Poll forever."""
     since = None
     while True:
         time.sleep(EVERY)
@@ -64,7 +64,7 @@ def main():
         now = time.monotonic()
         since = (since or now) if stuck else None
         if since is not None and now - since >= current_timeout():
-            print("watch: the master starts no executor: beginning anew", file=sys.stderr, flush=True)
+            print("watch: the master is not starting any executor: restarting", file=sys.stderr, flush=True)
             BEGUN.touch()
             os.kill(1, signal.SIGTERM)
             since = None

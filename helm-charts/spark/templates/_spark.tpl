@@ -5,7 +5,7 @@
 {{- include "common.secretValue" (dict "context" . "key" "secret" "given" .Values.auth.secret "length" 40) -}}
 {{- end }}
 
-{{/* major.minor: master, workers and drivers of different ones do not understand each other. */}}
+{{/* major.minor: master, workers and drivers of different series are incompatible. */}}
 {{- define "spark.series" -}}
 {{- regexFind "^[0-9]+[.][0-9]+" .Values.serverVersion -}}
 {{- end }}
@@ -14,13 +14,13 @@
 {{- include "common.host" (dict "context" . "component" "master") -}}
 {{- end }}
 
-{{/* What a worker offers to its executor, in MiB: three quarters of what the worker itself leaves; the rest is for what Java and Python take beside the heap. */}}
+{{/* The memory a worker offers its executor, in MiB: three quarters of what the worker process leaves; the rest is for off-heap JVM memory and Python. */}}
 {{- define "spark.executorMemory" -}}
 {{- $memory := include "common.mebibytes" .Values.workers.resources.memory | int64 -}}
 {{- div (mul (sub $memory 320) 3) 4 -}}
 {{- end }}
 
-{{/* Half of the memory, for a part that keeps little. Takes the quantity. */}}
+{{/* Half of the memory, for a component that holds little state. Takes the quantity. */}}
 {{- define "spark.daemonHeap" -}}
 {{- min 2048 (div (include "common.mebibytes" . | int64) 2) }}m
 {{- end }}
@@ -29,12 +29,12 @@
 -XX:+ExitOnOutOfMemoryError -Djava.io.tmpdir=/tmp
 {{- end }}
 
-{{/* Where the history lies: s3a, a path, or nothing. */}}
+{{/* Where the event logs are stored: s3a, a path, or nothing. */}}
 {{- define "spark.events" -}}
 {{- if .Values.history.enabled }}{{ ternary "/events" "s3a" (not (empty .Values.history.claim)) }}{{ end -}}
 {{- end }}
 
-{{/* What of the connectors a part must fetch before it starts. Takes (dict "context" $ "bindings" (list "kafka")). */}}
+{{/* The connectors that a component must fetch before it starts. Takes (dict "context" $ "bindings" (list "kafka")). */}}
 {{- define "spark.fetched" -}}
 {{- $found := list -}}
 {{- if eq .context.Values.connectors.source "download" -}}
@@ -43,7 +43,7 @@
 {{- toJson $found -}}
 {{- end }}
 
-{{/* Settings of all parts: traffic is signed and encrypted with the secret between them. */}}
+{{/* Settings for all components: traffic between them is authenticated and encrypted with the shared secret. */}}
 {{- define "spark.common" -}}
 spark.authenticate true
 spark.network.crypto.enabled true
@@ -56,7 +56,7 @@ spark.ui.reverseProxy true
 master.conf: |
   {{- include "spark.common" . | nindent 2 }}
   spark.deploy.recoveryMode ROCKSDB
-  # Of each series a folder of its own: one does not read what another has written.
+  # One folder per series: one series cannot read what another has written.
   spark.deploy.recoveryDirectory /data/{{ include "spark.series" . }}
   spark.deploy.recoveryTimeout 30s
   spark.worker.timeout 30
@@ -116,7 +116,7 @@ metrics.properties: |
   *.source.jvm.class=org.apache.spark.metrics.source.JvmSource
 {{- end }}
 
-{{/* What makes a part restart: its settings and its scripts. Takes (dict "context" $ "part" "master"). */}}
+{{/* Checksums that restart a component: its settings and its scripts. Takes (dict "context" $ "part" "master"). */}}
 {{- define "spark.annotations" -}}
 {{- $settings := include "spark.configuration" .context | fromYaml -}}
 {{- $scripts := list (.context.Files.Get "files/start.sh") (ternary (.context.Files.Get "files/leave.sh") "" (eq .part "worker")) (ternary (.context.Files.Get "files/watch.py") "" (eq .part "connect")) -}}
@@ -156,7 +156,7 @@ checksum/secrets: {{ include "common.checksum" (cat (include "spark.secret" .con
   emptyDir: {sizeLimit: 512Mi}
 {{- end }}
 
-{{/* Fetches the connectors before the part starts. Takes (dict "context" $ "bindings" (list "kafka")). */}}
+{{/* Fetches the connectors before the component starts. Takes (dict "context" $ "bindings" (list "kafka")). */}}
 {{- define "spark.connectors" -}}
 {{- with include "spark.fetched" . | fromJsonArray }}
 initContainers:
@@ -177,13 +177,13 @@ initContainers:
 {{- define "spark.refuse" -}}
 {{- include "common.refuseMove" . -}}
 {{- $before := dict "context" . "component" "master" "title" "Spark" -}}
-{{- include "common.refuseDowngrade" (merge (dict "why" "checkpoints of streams and logs that the later Spark has written may not be read by an earlier one." "way" "Stay with this series, or install the earlier one under another name.") $before) -}}
+{{- include "common.refuseDowngrade" (merge (dict "why" "an earlier Spark may not be able to read the streaming checkpoints and logs that a later one has written." "way" "Stay with this series, or install the earlier one under another name.") $before) -}}
 {{- include "common.refuseSkip" $before -}}
 {{- include "common.refuseBindings" (dict "context" . "types" (dict "kafka" "kafka" "cassandra" "cassandra" "objectStore" "s3")) -}}
 {{- include "common.refuseResize" (dict "context" . "component" "master" "values" .Values.master "path" "master") -}}
 {{- $tag := regexFind "^[0-9]+[.][0-9]+[.][0-9]+" .Values.image.tag -}}
 {{- if and $tag (ne $tag .Values.serverVersion) -}}
-{{- fail (printf "\n\nimage.tag is %s and serverVersion is %s. Master, workers and Spark Connect must be of one version, and the chart goes by serverVersion: set serverVersion to %s, or choose a tag that begins with %s.\n" .Values.image.tag .Values.serverVersion $tag .Values.serverVersion) -}}
+{{- fail (printf "\n\nimage.tag is %s and serverVersion is %s. Master, workers and Spark Connect must run the same version, and the chart uses serverVersion: set serverVersion to %s, or choose a tag that begins with %s.\n" .Values.image.tag .Values.serverVersion $tag .Values.serverVersion) -}}
 {{- end -}}
 {{- range $part, $least := dict "workers" 1024 "connect" 1024 "master" 384 "history" 512 -}}
 {{- $memory := (get $.Values $part).resources.memory -}}
@@ -209,10 +209,10 @@ initContainers:
 {{- end -}}
 {{- range $name, $_ := .Values.settings.extra -}}
 {{- if or (has $name (list "spark.master" "spark.app.name" "spark.driver.host" "spark.driver.port" "spark.driver.bindAddress" "spark.blockManager.port" "spark.ui.port" "spark.ui.enabled" "spark.jars" "spark.driver.extraJavaOptions" "spark.executor.extraJavaOptions" "spark.driver.memory" "spark.metrics.namespace" "spark.eventLog.dir" "spark.eventLog.enabled")) (hasPrefix "spark.authenticate" $name) (hasPrefix "spark.network." $name) (hasPrefix "spark.connect.grpc.binding." $name) (hasPrefix "spark.connect.authenticate." $name) -}}
-{{- fail (printf "\n\nsettings.extra must not hold %s: the chart sets it itself.\n" $name) -}}
+{{- fail (printf "\n\nsettings.extra must not contain %s: the chart manages it.\n" $name) -}}
 {{- end -}}
 {{- if regexMatch "(?i)secret|password|token|access[.]?key" $name -}}
-{{- fail (printf "\n\nsettings.extra must not hold %s: what is written there can be read in a ConfigMap. Bind a service instead, so that its credentials stay in a Secret.\n" $name) -}}
+{{- fail (printf "\n\nsettings.extra must not contain %s: these settings are readable in a ConfigMap. Bind a service instead, so that its credentials stay in a Secret.\n" $name) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}

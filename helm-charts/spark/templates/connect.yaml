@@ -6,7 +6,7 @@ metadata:
   {{- include "common.componentMetadata" $part | nindent 2 }}
 spec:
   replicas: 1
-  # The new server first: sessions live in the memory of the old one and end with it.
+  # Start the new server first: sessions live in the memory of the old one and end with it.
   strategy:
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   selector:
@@ -51,7 +51,7 @@ spec:
             tcpSocket: {port: connect}
             periodSeconds: 5
             timeoutSeconds: 3
-          # The pages close when the application has ended, and then Spark Connect is of no use any more.
+          # The web UI closes when the application has ended, and Spark Connect is then unusable.
           livenessProbe:
             tcpSocket: {port: metrics}
             periodSeconds: 10
@@ -80,5 +80,5 @@ spec:
 ---
 {{ include "common.clientService" (merge (dict "name" "connect" "port" 15002) $part) }}
 ---
-# Its pages ask for no password, so they never get an address outside of the cluster.
+# Its web UI has no authentication, so it is never exposed outside the cluster.
 {{ include "common.clientService" (merge (dict "suffix" "pages" "service" dict "ports" (list (dict "name" "http" "port" 4040 "target" "metrics"))) $part) }}

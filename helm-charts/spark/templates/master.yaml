@@ -20,7 +20,7 @@ spec:
       {{- include "common.pod" (dict "context" . "uid" 185) | nindent 6 }}
       {{- include "common.spread" $part | nindent 6 }}
       terminationGracePeriodSeconds: 30
-      # The master listens at every address under the name of its Service: an address that stays, so nobody looks for the pod before this one.
+      # The master listens on all addresses under its Service name, which is stable, so nobody tries to reach the previous pod.
       hostAliases:
         - {ip: 0.0.0.0, hostnames: [{{ include "spark.masterHost" . }}]}
       containers:
@@ -59,7 +59,7 @@ spec:
 ---
 {{ include "common.headlessService" (merge (dict "ports" (dict "spark" 7077)) $part) }}
 ---
-# Also while the master is not ready: it asks the workers that it remembers, and they answer here.
+# Also while the master is not ready: during recovery it contacts the workers it knew, and they reply here.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,6 +1,6 @@
 {{- if .Values.networkPolicy.enabled }}
-# Master, workers, executors and drivers talk at ports of their choice, so the pods of the release may reach each other at all of them.
-# Clients reach Spark Connect and the history alone.
+# Master, workers, executors and drivers use arbitrary ports, so the pods of the release may reach each other on all of them.
+# Clients can reach only Spark Connect and the history server.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -29,7 +29,7 @@ spec:
         - namespaceSelector: {}
       {{- end }}
     {{- if or .Values.metrics.enabled .Values.ingress.enabled }}
-    # The numbers are where the pages are, which ask for no password. What leads a domain there may run in any namespace.
+    # Metrics share a port with the web UI, which has no authentication. The ingress controller or gateway may run in any namespace.
     - ports:
         - port: metrics
       from:

@@ -8,7 +8,7 @@ spec:
   {{- if not .Values.workers.autoscaling.enabled }}
   replicas: {{ .Values.workers.replicas }}
   {{- end }}
-  # One at a time. Of several, the old one goes first, so that no room is needed beside them; a single one waits for the new one.
+  # One at a time. With several workers the old one stops first, so no spare capacity is needed; a single one waits for its replacement.
   strategy:
     rollingUpdate: {{ ternary "{maxSurge: 1, maxUnavailable: 0}" "{maxSurge: 0, maxUnavailable: 1}" (and (eq (int .Values.workers.replicas) 1) (not .Values.workers.autoscaling.enabled)) }}
   minReadySeconds: 3

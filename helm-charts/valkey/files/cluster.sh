@@ -1,16 +1,16 @@
 #!/bin/sh
-# Servers that share the keys: cluster.sh watch | begin SERVERS | arrange [SERVERS] | leave SERVERS | forget SERVERS | switch | stop SECONDS
+# Cluster mode: cluster.sh watch | begin SERVERS | arrange [SERVERS] | leave SERVERS | forget SERVERS | switch | stop SECONDS
 #
-# Each key belongs to one of 16384 slots, each slot to one primary, and each primary has COPIES replicas. The servers choose another
-# primary by themselves. What is done here: bring servers together, share out the slots, and give every primary its replicas.
+# Each key belongs to one of 16384 slots, each slot to one primary, and each primary has COPIES replicas. The servers elect a new
+# primary themselves. This script joins the servers, assigns the slots, and gives every primary its replicas.
 set -eu
 . /settings/lib.sh
 ALL=16384
 PATIENTLY=3000 # seconds for moving slots; the steps of package.yaml wait a little longer
 server() { echo "${NAME:-${HOSTNAME%-*}}-$1.$DOMAIN"; }
 
-# What a server knows of all: ID HOST FLAGS PRIMARY LINK SLOTS OPEN ADDRESS, a line each. "-" stands for nothing; OPEN is how many slots
-# move.
+# A server's view of the cluster: ID HOST FLAGS PRIMARY LINK SLOTS OPEN ADDRESS, one per line. "-" means none; OPEN is how many slots
+# are migrating.
 table() {
   local node_list
   node_list=$(ask "$1" CLUSTER NODES) || return 1
@@ -18,29 +18,29 @@ table() {
     host = split($2, part, ",") > 1 && part[2] != "" ? part[2] : "-"
     slots = open = 0
     for (i = 9; i <= NF; i++) if ($i ~ /^\[/) open++; else slots += split($i, range, "-") == 2 ? range[2] - range[1] + 1 : 1
-    gsub(/,?nofailover/, "", $3) # no failure, as other flags with these letters are
+    gsub(/,?nofailover/, "", $3) # unlike the other flags that contain "fail", this is not a failure
     address = $2; sub(/@.*/, "", address); sub(/:[0-9]+$/, "", address)
     print $1, host, $3, $4, $8, slots, open, address == "" ? "-" : address
   }'
 }
 
-# meet SERVER ADDRESS: introduces a server to the one at the address. One that is known already is only told where it is. The address of
-# a pod that is gone may have become that of another service's pod, which does not take this service's password.
+# meet SERVER ADDRESS: introduces a server to the one at the address. For a known server this only updates the address. The address of
+# a deleted pod may now belong to another service's pod, which does not accept this service's password.
 meet() {
   [ "$(ask "$2" PING)" != PONG ] || ask "$1" CLUSTER MEET "$2" 6379 "$BUS" >/dev/null || true
 }
 address() { getent ahosts "$1" | awk 'NR == 1 {print $1}'; }
 
-# How many servers: so many that each primary has its replicas, and that the loss of one leaves most of the primaries.
+# Validates the number of servers: each primary needs its replicas, and a majority of primaries must survive the loss of one.
 number() {
-  case ${1:-} in "" | *[!0-9]*) say "How many servers?"; exit 2 ;; esac
+  case ${1:-} in "" | *[!0-9]*) say "The number of servers is required."; exit 2 ;; esac
   if [ $(($1 % (COPIES + 1))) != 0 ] || [ $(($1 / (COPIES + 1))) -lt 3 ]; then
-    say "$1 servers cannot be shared out: three shards or more, each a primary with $COPIES replicas."
+    say "$1 servers cannot be divided into shards: a cluster needs three shards or more, each a primary with $COPIES replicas."
     exit 2
   fi
 }
 
-# Of the servers 0 … N-1: NUMBER ID SLOTS PRIMARY PLACE, a line each. The place is the machine.
+# For the servers 0 … N-1: NUMBER ID SLOTS PRIMARY PLACE, one per line. PLACE is the Kubernetes node.
 survey() {
   local known number=0 place
   known=$(table "$(server 0)") || return 1
@@ -52,7 +52,7 @@ survey() {
   done
 }
 
-# Waits until each of so many servers knows all the others.
+# Waits until each of the first N servers knows all the others.
 gather() {
   local number known tries=0 missing
   while :; do
@@ -65,15 +65,15 @@ gather() {
       number=$((number + 1))
     done
     [ -n "$missing" ] || return 0
-    if [ $tries -ge 150 ]; then say "Not all servers know each other (who-whom):$missing. Look at the pods that are not ready."; exit 1; fi
-    # Not at every look: a server needs a moment to become known.
+    if [ $tries -ge 150 ]; then say "Not all servers know each other (from-to):$missing. Check the pods that are not ready."; exit 1; fi
+    # Not on every poll: a server needs a moment to become known.
     if [ $((tries % 5)) = 0 ]; then for number in $(seq 1 $(($1 - 1))); do meet "$(server 0)" "$(address "$(server "$number")")"; done; fi
     tries=$((tries + 1))
     sleep 1
   done
 }
 
-# A replica becomes the primary of its shard; the primary waits with writes until it has all of them.
+# Promotes a replica to primary of its shard; the primary pauses writes until the replica has caught up.
 take_over() {
   local tries=0
   until [ "$(ask "$1" INFO replication | fact role)" = master ]; do
@@ -85,14 +85,14 @@ take_over() {
   say "${1%%.*} is a primary"
 }
 
-# balance SERVERS [ID=0 …]: moves slots so that each primary has as many; those named give all of theirs away to others that have some.
+# balance SERVERS [ID=0 …]: spreads the slots evenly over the primaries; the named ones give all of theirs to others that have slots.
 balance() {
   local options=--cluster-use-empty-primaries count=$1 number open until
   shift
   [ $# = 0 ] || options="--cluster-weight $*"
   until=$(($(date +%s) + PATIENTLY))
-  # Right after a change the servers do not agree yet, and the tool refuses. One that was broken off leaves slots open, of which only the
-  # servers themselves know.
+  # Right after a change the servers do not agree yet, and the tool refuses. An interrupted run leaves open slots, which only the
+  # servers involved know about.
   while [ "$(date +%s)" -lt $until ]; do
     open=$(for number in $(seq 0 $((count - 1))); do table "$(server "$number")"; done | awk '{open += $7} END {print open + 0}')
     # shellcheck disable=SC2086
@@ -103,8 +103,8 @@ balance() {
   say "The slots could not be moved: $(tail -n 3 /tmp/cluster.output)"
   return 1
 }
-# Closes slots that are open on one side alone, which the tool does not: on a replica, or where no key has come yet. What is said to a
-# primary reaches its replicas.
+# Closes slots that are open on one side only, which the tool does not do: on a replica, or where no key has arrived yet. A command to a
+# primary propagates to its replicas.
 close_slots() {
   local number id slots primary place slot on
   survey "$1" >/tmp/servers
@@ -121,7 +121,7 @@ close_slots() {
     done
   done </tmp/servers
 }
-# The slots that a server itself has open: 7< comes to it, 7> goes.
+# The slots that a server itself has open: 7< is importing, 7> is migrating.
 open_on() {
   ask "$(server "$1")" CLUSTER NODES | awk '$3 ~ /myself/ {
     for (i = 9; i <= NF; i++) if ($i ~ /^\[/) {split(substr($i, 2), part, "-"); print part[1] (part[2] == "<" ? "<" : ">")}
@@ -137,8 +137,8 @@ cluster_tool() {
   return $status
 }
 
-# attach SERVERS ID…: every server that is none of these primaries becomes a replica of one, on another machine where that can be.
-# A replica stays where it is if its primary has not too many.
+# attach SERVERS ID…: every server that is not one of these primaries becomes a replica of one, on another machine if possible.
+# A replica stays where it is unless its primary has too many.
 attach() {
   local count=$1
   shift
@@ -178,7 +178,7 @@ follow() {
   say "${1%%.*} is a replica"
 }
 
-# choose SERVERS WANTED: so many servers without slots that are primaries, on machines with few primaries.
+# choose SERVERS WANTED: picks WANTED primaries without slots, on machines with few primaries.
 choose() {
   survey "$1" | awk -v wanted="$2" '
     $3 > 0 {used[$5]++; next}
@@ -192,15 +192,15 @@ choose() {
     }'
 }
 
-# Those among the servers that have slots, or are to have some: their ids.
+# Prints the IDs of the servers that have slots or are about to get some.
 primaries() { survey "$1" | awk -v also=" $2 " '$3 > 0 || index(also, " " $1 " ") {print $2}'; }
 
-# Waits until the replicas among so many servers have what their primaries have.
+# Waits until the replicas among the first N servers are in sync with their primaries.
 in_step() {
   local number facts tries=0
   for number in $(seq 0 $(($1 - 1))); do
     until facts=$(ask "$(server "$number")" INFO replication) && case $facts in *role:master* | *master_link_status:up*) ;; *) false ;; esac; do
-      if [ $tries -ge 900 ]; then say "server $number does not get the data of its primary: look at its log"; return 1; fi
+      if [ $tries -ge 900 ]; then say "server $number is not syncing with its primary: check its log"; return 1; fi
       tries=$((tries + 1))
       sleep 1
     done
@@ -215,20 +215,20 @@ everywhere() {
 
 assigned() { awk '{n += $6} END {print n + 0}'; }
 
-# A new service: the first slots are given out. One that was broken off begins anew: until all slots are given, no server takes a key.
+# Assigns the initial slots of a new service. An interrupted run starts over: no server accepts keys until all slots are assigned.
 create() {
   local number shard=0 chosen key_counts
   for number in $(seq 0 $(($1 - 1))); do
     key_counts=$(ask "$(server "$number")" INFO keyspace) || return 1
     if printf '%s\n' "$key_counts" | grep -q '^db'; then
-      say "Some slots belong to no server, and server $number has keys: a whole shard is away. Bring its pods and volumes back. If they are lost, give its slots to others by \`valkey-cli --cluster fix … --cluster-fix-with-unreachable-primaries\`: its keys are lost then."
+      say "Some slots are unassigned, and server $number has keys: a whole shard is unavailable. Bring its pods and volumes back. If they are lost, reassign its slots with \`valkey-cli --cluster fix … --cluster-fix-with-unreachable-primaries\`: its keys are lost then."
       exit 1
     fi
   done
   if survey "$1" | awk '$3 > 0 || $4 != "-" {n++} END {exit !n}'; then
     for number in $(seq 0 $(($1 - 1))); do ask "$(server "$number")" CLUSTER RESET HARD >/dev/null; done
     gather "$1"
-    forget_former "$1" # some hear of what they all were from others that were not asked yet
+    forget_former "$1" # some learn the old node IDs by gossip from servers that were not reset yet
   fi
   everywhere "$1" cluster-require-full-coverage yes
   chosen=$(choose "$1" $(($1 / (COPIES + 1))))
@@ -250,13 +250,13 @@ create() {
 begin() {
   local number known
   for number in $(seq 0 $(($1 - 1))); do
-    if known=$(table "$(server "$number")") && [ "$(printf '%s\n' "$known" | assigned)" = $ALL ]; then say "the slots are given out"; return; fi
+    if known=$(table "$(server "$number")") && [ "$(printf '%s\n' "$known" | assigned)" = $ALL ]; then say "the slots are already assigned"; return; fi
   done
   gather "$1"
   [ "$(table "$(server 0)" | assigned)" = $ALL ] || create "$1"
 }
 
-# Shares out the slots and the replicas among so many servers.
+# Distributes the slots and the replicas over N servers.
 arrange() {
   local shards now chosen spare
   shards=$(($1 / (COPIES + 1)))
@@ -265,7 +265,7 @@ arrange() {
     {pod = $2; sub(/[.].*/, "", pod); sub(/.*-/, "", pod)}
     $2 != "-" && pod + 0 >= most && ($6 > 0 || $3 !~ /fail|noaddr/) {n++}
     END {exit !n}'; then
-    say "There are more than $1 servers. Name all of them, or let some leave first."
+    say "There are more than $1 servers. Specify the full number, or remove some with leave first."
     exit 1
   fi
   forget_former "$1"
@@ -275,7 +275,7 @@ arrange() {
   chosen=$(choose "$1" $((shards > now ? shards - now : 0)) | tr '\n' ' ')
   # shellcheck disable=SC2046
   set -- "$1" $(primaries "$1" "$chosen")
-  # A replica that is one too many becomes a primary when no server without a task is left.
+  # A surplus replica becomes a primary when no unassigned server is left.
   while [ $# -le "$shards" ]; do
     spare=$(survey "$1" | awk -v copies="$COPIES" '$4 != "-" && ++has[$4] > copies {print $1; exit}')
     [ -n "$spare" ] || break
@@ -289,7 +289,7 @@ arrange() {
   say "$shards shards share the keys"
 }
 
-# Before the servers from this number on go: those that stay take over, and slots without a server that stays are moved to others.
+# Before the servers from this ordinal up are removed: fails over to remaining replicas, and migrates the slots of shards that have none.
 leave() {
   local shards ids number all now
   all=$(nodes)
@@ -302,10 +302,10 @@ leave() {
     END {for (id in goes) if (id in by) print by[id]}'); do
     take_over "$(server "$number")"
   done
-  # No server that leaves takes over again.
+  # Servers being removed must not be promoted again.
   for number in $(seq "$1" $((all - 1))); do ask "$(server "$number")" CONFIG SET cluster-replica-no-failover yes >/dev/null; done
   sleep 2
-  # Those that leave, and as many of the others as are too many, the last first.
+  # The primaries being removed, plus any surplus ones, highest ordinal first.
   ids=$(survey "$all" | sort -rn | awk -v stay="$1" -v shards="$shards" '
     $3 > 0 && $1 >= stay {print $2}
     $3 > 0 && $1 < stay {kept[++n] = $2}
@@ -316,7 +316,7 @@ leave() {
   fi
   now=$(survey "$all")
   if ! printf '%s\n' "$now" | awk -v stay="$1" -v all="$all" '$1 >= stay && $3 > 0 {n++} END {exit n > 0 || NR < all}'; then
-    say "A server that leaves still has slots, or does not answer."
+    say "A server being removed still has slots, or does not respond."
     exit 1
   fi
   # shellcheck disable=SC2046
@@ -325,7 +325,7 @@ leave() {
   say "$shards shards share the keys, on $1 servers"
 }
 
-# What servers were that came back without their volume, or begin anew, is forgotten by so many servers.
+# Makes the first N servers forget the old node IDs of servers that lost their volume or were reset.
 forget_former() {
   local number
   for number in $(seq 0 $(($1 - 1))); do
@@ -341,7 +341,7 @@ drop() {
   for number in $(seq 0 $(($1 - 1))); do ask "$(server "$number")" CLUSTER FORGET "$2" >/dev/null 2>&1 || true; done
 }
 
-# The first so many servers forget the others, once these are gone.
+# The first N servers forget the others, once these are gone.
 forget() {
   local host id tries=0
   table "$(server 0)" | awk -v most="$1" '{
@@ -356,10 +356,10 @@ forget() {
     done
     drop "$1" "$id"
   done </tmp/gone
-  say "the servers from number $1 on are forgotten"
+  say "the servers from ordinal $1 up were removed from the cluster"
 }
 
-# A server that has lost its volume takes the place of what it was: a replica where one is missing. Only the others know what it was.
+# A server that has lost its volume replaces its old node ID, as a replica where one is missing. Only the others know the old ID.
 inherit() {
   local other place
   other=$(printf '%s\n' "$1" | awk '
@@ -373,10 +373,10 @@ inherit() {
   sleep $((3 * ${HOSTNAME##*-}))
   place=$(inherited "$other")
   [ -n "$place" ] || return 0
-  say "this volume is empty: becoming a replica in place of what this server was"
+  say "this volume is empty: becoming a replica in place of the previous node ID of this server"
   if ask 127.0.0.1 CLUSTER REPLICATE "${place#* }" >/dev/null; then drop "$(nodes)" "${place% *}"; fi
 }
-# FORMER PRIMARY: the id of what this server was, as another one knows it, and of the primary with the fewest replicas.
+# FORMER PRIMARY: the old node ID of this server, as another one knows it, and of the primary with the fewest replicas.
 inherited() {
   table "$1" | awk -v host="$me" '
     $3 ~ /fail|noaddr/ && $2 == host && $6 == 0 {former = $1}
@@ -385,8 +385,8 @@ inherited() {
     END {for (id in is) if (best == "" || has[id] < has[best]) best = id; if (former != "" && best != "") print former, best}'
 }
 
-# Where a machine has two primaries more than the machine of a replica, the replica takes over: else the loss of one machine could take
-# most of the primaries along, and the rest could not choose others. One primary of a machine at a time does so.
+# If a machine has two more primaries than the machine of a replica, that replica is promoted: otherwise losing one machine could take
+# down a majority of the primaries, and the rest could not fail over. Only one primary per machine does this at a time.
 spread() {
   local servers number
   servers=$(survey "$(nodes)")
@@ -407,7 +407,7 @@ spread() {
   [ -z "$number" ] || take_over "$(server "$number")"
 }
 
-# Beside each server: a new one is introduced to all, and one that came back under another address to those that knew it.
+# Sidecar of each server: introduces a new server to all others, and one with a new address to those that knew it.
 watch() {
   local known address host round=0
   trap 'exit 0' TERM
@@ -437,10 +437,10 @@ watch() {
   done
 }
 
-# One run at a time: one whose caller has gone may still be at work.
+# One run at a time: one whose caller has gone may still be running.
 alone() {
   exec 9>/tmp/cluster.lock
-  flock -w 600 9 || { say "Keys are being moved by another run. Start again when it has come to its end."; exit 1; }
+  flock -w 600 9 || { say "Keys are being moved by another run. Retry when it has finished."; exit 1; }
 }
 
 case $1 in
@@ -458,7 +458,7 @@ case $1 in
     for number in $(survey "$(nodes)" | awk '$4 != "-" && !($4 in seen) {seen[$4] = 1; print $1}'); do take_over "$(server "$number")"; done
     ;;
 
-  # Before this server stops: a replica takes over, in as many seconds as there are at most.
+  # Before this server stops: fails over to a replica within the given number of seconds.
   stop)
     until=$(($(date +%s) + $2))
     while [ "$(date +%s)" -lt "$until" ]; do

@@ -1,9 +1,9 @@
-# What the other scripts share. Passwords are read from files and handed on in the environment, never as arguments.
+# Functions shared by the other scripts. Passwords are read from files and passed in the environment, never as arguments.
 say() { echo "$*" >&2; }
 me=$HOSTNAME.$DOMAIN
 nodes() { cat /settings/nodes; }
 
-# ask HOST COMMAND…: what a server answers.  sentinel HOST COMMAND…: what the sentinel of a pod answers. They fail when it is an error.
+# ask HOST COMMAND…: a server's reply.  sentinel HOST COMMAND…: the reply of a pod's sentinel. Both fail on an error reply.
 ask() { talk 6379 "$@"; }
 sentinel() { talk 26379 "$@"; }
 talk() {
@@ -14,15 +14,15 @@ talk() {
   return $status
 }
 
-# The value of a line NAME:VALUE among the facts on stdin.
+# The value of a line NAME:VALUE in the INFO output on stdin.
 fact() { sed -n "s/^$1://p" | head -n 1; }
 
 # The addresses of all pods, ready or not, and of all but this one.
 all() { getent ahosts "$DOMAIN" 2>/dev/null | awk '{print $1}' | sort -u; }
 others() { all | grep -vxF "$POD_IP" || true; }
 
-# What the sentinels at these addresses say, one a line: EPOCH PRIMARY. The highest epoch is the latest decision. The primary's address
-# is asked for by itself: while a sentinel carries out a decision, its facts still show the former one.
+# The view of the sentinels at these addresses, one per line: EPOCH PRIMARY. The highest epoch is the latest decision. The primary's address
+# is queried separately: during a failover, SENTINEL MASTER still shows the previous one.
 opinions() {
   local address
   for address in "$@"; do
@@ -33,7 +33,7 @@ opinions() {
 }
 primary_of() { opinions "$@" | sort -n | tail -n 1 | cut -d' ' -f2; }
 
-# Of the facts of a primary: how many replicas are in sync, and how many of these have not said yet that they have everything.
+# From a primary's INFO output: how many replicas are in sync, and how many of these have not yet acknowledged the latest offset.
 in_sync() { printf '%s\n' "$1" | grep -c '^slave[0-9]*:.*state=online' || true; }
 behind() {
   local end
@@ -41,8 +41,8 @@ behind() {
   printf '%s\n' "$1" | grep '^slave[0-9]*:.*state=online' | grep -vc "offset=$end," || true
 }
 
-# hand_over HOST SECONDS: another server becomes the primary in place of HOST. Writes wait meanwhile, so that none is lost: first the
-# replicas get all that was written, then one is chosen. Ends with 0 when HOST is no primary any more.
+# hand_over HOST SECONDS: fails over from HOST to another server. Writes are paused so that none is lost: the replicas
+# catch up first, then one is promoted. Returns 0 when HOST is no longer a primary.
 hand_over() {
   local from=$1 until facts tries chosen
   until=$(($(date +%s) + $2))
@@ -70,8 +70,8 @@ hand_over() {
   return 1
 }
 
-# choose HOST NUMBER: has a sentinel choose another primary than HOST, and prints its name once it is one. Only when the replicas that
-# may be chosen are those that are in sync, so many. Until the sentinel has come to its end, HOST takes no writes.
+# choose HOST NUMBER: has a sentinel fail over from HOST, and prints the new primary once it is promoted. Runs only if the eligible
+# replicas are exactly the NUMBER that are in sync. HOST accepts no writes until the failover has finished.
 choose() {
   local address new may old
   old=$(primary_of $(all))

@@ -1,13 +1,13 @@
 #!/bin/sh
-# names.sh begin: makes the file of names that server and sentinel have as /etc/hosts. names.sh: keeps the addresses of the others in it.
-# Both look a name up each time that they connect, and do nothing else until they have the answer. While the DNS does not answer, as it
-# may when a machine is lost, a sentinel would notice that it had stood still, and then choose nobody for half a minute (TILT).
+# names.sh begin: creates the file that server and sentinel mount as /etc/hosts. names.sh: keeps the other pods' addresses in it current.
+# Both resolve a name on every connection and block until they have the result. If DNS stops responding, as it may when a node is
+# lost, a sentinel would detect the stall and start no failover for 30 seconds (TILT mode).
 set -u
 . /settings/lib.sh
 file=/names/hosts
 own() { printf '127.0.0.1 localhost\n::1 localhost\n%s %s %s\n' "$POD_IP" "$me" "$HOSTNAME"; }
 asked() { getent -s dns ahosts "$1" | awk 'NR == 1 {print $1}'; }
-# An address that the DNS does not tell just now stays. One that it denies, while it answers to another question, does not.
+# An address is kept while DNS does not respond. It is dropped if the lookup fails while another lookup succeeds.
 found() {
   local address
   address=$(asked "$1")
@@ -26,7 +26,7 @@ while :; do
       [ "$name" = "$me" ] || found "$name"
     done
   )
-  # In its place, as another file of this name would not be seen by those that have it mounted, and always as long, so that nobody finds
+  # Written in place, since a replaced file would not be visible through the mount, and at a fixed length, so that no reader finds
   # it empty.
   [ "$now" = "$was" ] || printf '%-9000s\n' "$now" 1<>$file
   was=$now

@@ -1,5 +1,5 @@
 #!/bin/sh
-# What is done to a server while it runs: node.sh role | lag | switch | leave | stays PODS | settle NODES | backup
+# Operations on a running server: node.sh role | lag | switch | leave | stays PODS | settle NODES | backup
 set -eu
 . /settings/lib.sh
 PATIENCE=15
@@ -8,7 +8,7 @@ facts() { ask 127.0.0.1 INFO replication; }
 case $1 in
   role) case $(facts | fact role) in master) echo primary ;; *) echo replica ;; esac ;;
 
-  # Seconds since a replica heard from the primary; of one without a link, since it lost it.
+  # Seconds since a replica heard from the primary; if its link is down, since the link was lost.
   lag)
     now=$(facts)
     case $(printf '%s\n' "$now" | fact role) in
@@ -20,11 +20,11 @@ case $1 in
 
   switch)
     [ "$TOPOLOGY" != cluster ] || exec sh /settings/cluster.sh switch
-    if [ "$TOPOLOGY" != replication ]; then say "One server has no replica that could take over."; exit 1; fi
+    if [ "$TOPOLOGY" != replication ]; then say "A single server has no replica that could take over."; exit 1; fi
     hand_over "$(primary_of $(all))" 60
     ;;
 
-  # This server is never chosen as primary again, and hands over if it is the one. The sentinels look at it every ten seconds.
+  # Excludes this server from promotion, and fails over if it is the primary. The sentinels poll it every ten seconds.
   leave)
     ask 127.0.0.1 CONFIG SET replica-priority 0 >/dev/null
     sleep 12
@@ -35,12 +35,12 @@ case $1 in
   stays)
     primary=$(primary_of $(all))
     case ",$2," in *",${primary%%.*},"*)
-      say "${primary%%.*} is the primary and would leave. Start again: the step before hands over first."
+      say "${primary%%.*} is the primary and would be removed. Retry: the previous step performs a failover first."
       exit 1 ;;
     esac
     ;;
 
-  # The sentinel of this pod forgets the servers that left, and asks for the number of votes that fits.
+  # Makes this pod's sentinel forget the removed servers, and sets the matching quorum.
   settle)
     [ "$TOPOLOGY" = replication ] || exit 0
     known() {
@@ -49,7 +49,7 @@ case $1 in
     }
     wanted="$2 $2 $(($2 / 2 + 1))" tries=0
     until now=$(known) && [ "$now" = "$wanted" ]; do
-      if [ $tries -ge 60 ]; then say "the sentinel knows so many servers, sentinels and votes: $now, instead of $wanted"; exit 1; fi
+      if [ $tries -ge 60 ]; then say "the sentinel reports servers, sentinels and quorum as $now, expected $wanted"; exit 1; fi
       if [ $((tries % 20)) = 0 ]; then
         sentinel 127.0.0.1 SENTINEL SET valkey quorum $(($2 / 2 + 1)) >/dev/null || true
         case $now in "$2 $2 "*) ;; *) sentinel 127.0.0.1 SENTINEL RESET valkey >/dev/null || true ;; esac
@@ -59,13 +59,13 @@ case $1 in
     done
     ;;
 
-  # Writes all keys to a file on the volume, which stays when the server writes dump.rdb anew.
+  # Writes all keys to a file on the volume, which is kept when the server rewrites dump.rdb.
   backup)
     before=$(ask 127.0.0.1 LASTSAVE)
     sleep 1
     ask 127.0.0.1 BGSAVE SCHEDULE >/dev/null
     while [ "$(ask 127.0.0.1 LASTSAVE)" = "$before" ]; do
-      case $(ask 127.0.0.1 INFO persistence | fact rdb_last_bgsave_status) in ok) ;; *) say "The server could not write dump.rdb: look at its log and at the room on the volume."; exit 1 ;; esac
+      case $(ask 127.0.0.1 INFO persistence | fact rdb_last_bgsave_status) in ok) ;; *) say "The server could not write dump.rdb: check its log and the free space on the volume."; exit 1 ;; esac
       sleep 1
     done
     ln -f /data/dump.rdb /data/snapshot.rdb

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Whether clients may come: the server answers, in a cluster it reaches the others, and being a replica it has what the primary has. A list of users that has changed is read
-# on the way: the kubelet brings it about a minute after the change.
+# Readiness: the server responds, reaches the others in cluster mode, and is in sync if it is a replica. Also reloads a changed ACL
+# file, which the kubelet delivers about a minute after the change.
 set -eu
 . /settings/lib.sh
 now=$(sha256sum </auth/users.acl)

@@ -1,8 +1,8 @@
 #!/bin/sh
-# Writes the sentinel's settings anew around what it has learnt, then becomes the sentinel. Without anything learnt it asks the others;
+# Rewrites the sentinel's configuration, keeping its saved state, then execs the sentinel. Without saved state it asks the others;
 # when nobody knows, this is a new service, and the first server is the primary.
 set -eu
-# Files belong to the group of the volume too: a platform that gives user ids may give another one.
+# Keep files accessible to the volume's group: a platform that assigns user IDs may assign a different one later.
 umask 007
 . /settings/lib.sh
 folder=/data/sentinel
@@ -13,16 +13,16 @@ case $learnt in
   *)
     primary=$(PATIENCE=2 primary_of $(others))
     primary=${primary:-${HOSTNAME%-*}-0.$DOMAIN}
-    # One server that becomes three learns of the sentinels' user from a Job. A sentinel would not ask again once it was sent away.
-    while ask "$primary" PING | grep -qE "NOAUTH|WRONGPASS"; do say "waiting until $primary knows the sentinels"; sleep 2; done
+    # A single server scaled to three gets the sentinel user from a Job. A sentinel would not retry after an authentication failure.
+    while ask "$primary" PING | grep -qE "NOAUTH|WRONGPASS"; do say "waiting until $primary accepts the sentinel user"; sleep 2; done
     learnt="sentinel monitor valkey $primary 6379 2"
-    # No replica is told here, though the names are known: until the primary has named those that follow it, the sentinels must not choose
-    # one, for it may be empty. They ask it ten seconds after they began.
+    # No replica is configured here, although the names are known: until the primary has listed its replicas, the sentinels must not promote
+    # one, since it may be empty. They query the primary ten seconds after they start.
     ;;
 esac
 hash() { printf %s "$(cat "/auth/$1")" | sha256sum | cut -d' ' -f1; }
-# Two sentinels that vote for themselves at the same moment choose nobody. Each tries again after twice this time, and up to a second
-# more: from 6.0, 7.2, 8.4 s on, so that they do not do so again. A choice that began and does not end is given up after it as well.
+# Two sentinels that vote for themselves at the same moment elect nobody. Each retries after twice this timeout, plus up to a second:
+# after 6.0, 7.2, 8.4 s, so that they do not collide again. A failover that does not finish is also aborted after this timeout.
 retry=$((3000 + ${HOSTNAME##*-} % 5 * 600))
 quorum=$(($(nodes) / 2 + 1))
 {
@@ -52,6 +52,6 @@ sentinel deny-scripts-reconfig yes
 END
 } >$folder/sentinel.conf.new
 mv $folder/sentinel.conf.new $folder/sentinel.conf
-# Without it the addresses of the others would grow old: the sentinel ends with it, and begins anew.
+# Without names.sh the other pods' addresses would go stale, so the sentinel exits with it and is restarted.
 (sh /settings/names.sh || :; kill 1) &
 exec valkey-sentinel $folder/sentinel.conf

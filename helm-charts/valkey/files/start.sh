@@ -1,11 +1,11 @@
 #!/bin/sh
-# Finds out whether this server is the primary or a replica, then becomes the server.
+# Determines whether this server is the primary or a replica, then execs the server.
 #
-# The sentinels know who is primary; each remembers it on the volume of its pod. A server does what the latest decision of theirs says.
-# One that is named itself has been away: if a replica went on with what this server had sent, the sentinels choose a replica, and this
-# server waits for it. If all servers begin anew, the one that is named has the latest data.
+# The sentinels know the primary; each stores it on its pod's volume. A server follows their latest decision.
+# A server that is itself named primary has been down: if a replica has data replicated from it, the sentinels promote a replica, and this
+# server waits for that. If all servers restart, the named one has the latest data.
 set -eu
-# Files belong to the group of the volume too: a platform that gives user ids may give another one.
+# Keep files accessible to the volume's group: a platform that assigns user IDs may assign a different one later.
 umask 007
 . /settings/lib.sh
 
@@ -27,7 +27,7 @@ umask 007
 } >/tmp/valkey.conf
 sha256sum </auth/users.acl >/tmp/users.loaded
 
-# Servers of a cluster find out among themselves who is a primary. One that was a primary when it went down gives its replicas the time
+# Servers of a cluster elect their primaries themselves. One that was a primary when it went down gives its replicas the time
 # to take over: they may have writes that did not reach its disk.
 if [ "$TOPOLOGY" = cluster ] && [ -f /data/nodes.conf ]; then
   until=$(($(date +%s) + $(awk '$1 == "cluster-node-timeout" {print int($2 / 1000)}' /settings/valkey.conf) + 10))
@@ -51,7 +51,7 @@ if [ "$TOPOLOGY" = cluster ] && [ -f /data/nodes.conf ]; then
 fi
 [ "$TOPOLOGY" = replication ] || { rm -rf /data/sentinel; exec valkey-server /tmp/valkey.conf; }
 
-# The primary, once more than half of the sentinels have answered, or after a minute what those say that did.
+# Finds the primary once a majority of the sentinels has replied, or after a minute from those that have.
 ask_who() {
   sentinel_answers=$(opinions $(all))
   primary=$(printf '%s\n' "$sentinel_answers" | sort -n | tail -n 1 | cut -d' ' -f2)
@@ -72,9 +72,9 @@ while [ "$primary" = "$me" ]; do
   done
   if [ -n "$(ls /data/appendonlydir 2>/dev/null)" ]; then
     [ $went_on = 1 ] && [ $waited -lt 40 ] || break
-    why="a replica has what this server had sent: waiting until the sentinels choose one"
+    why="a replica has replicated data from this server: waiting until the sentinels promote a replica"
   elif [ $full = 1 ]; then
-    why="this volume is empty and another server has data: waiting until the sentinels choose that one"
+    why="this volume is empty and another server has data: waiting until the sentinels promote that one"
   else
     [ $seen -lt $(($(nodes) - 1)) ] || break
     why="this volume is empty: waiting for all other servers, which may have data"

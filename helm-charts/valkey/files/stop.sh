@@ -1,5 +1,5 @@
 #!/bin/sh
-# Before a server stops: a primary hands over to a replica first, in as many seconds as there are at most.
+# Before a server stops: a primary first fails over to a replica, within the given number of seconds.
 . /settings/lib.sh
 [ "$TOPOLOGY" != cluster ] || exec sh /settings/cluster.sh stop "$1"
 [ "$TOPOLOGY" = replication ] || exit 0

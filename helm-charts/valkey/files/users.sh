@@ -1,13 +1,13 @@
 #!/bin/sh
-# Makes the list of users known to the servers that run. One that starts reads it from the file. It may run any number of times.
+# Applies the ACL users to the running servers. A starting server reads them from the file. Idempotent.
 set -eu
 . /settings/lib.sh
 umask 077
 
-# as USER FILE-OF-ITS-PASSWORD …: what the server answers to the user.
+# as USER FILE-OF-ITS-PASSWORD …: runs a command as the user.
 as() { local user=$1 password=$2; shift 2; REDISCLI_AUTH=$(cat "/auth/$password") timeout 10 valkey-cli -e -h "$server" --user "$user" --no-auth-warning "$@" 2>/dev/null | tr -d '\r'; }
 
-# Finds a login: the servers' own user, or, where a server does not know it yet, that of the applications.
+# Finds a login: the internal user or, if a server does not have it yet, the application user.
 enter() {
   for login in "anywhere-node node-password" "$APP_USER password"; do
     # shellcheck disable=SC2086
@@ -27,8 +27,8 @@ while [ $number -lt "$(nodes)" ]; do
   cat /tmp/set /tmp/delete >/tmp/commands
   # shellcheck disable=SC2086
   as $login </tmp/commands >/tmp/replies || true
-  # One answer to each command: a connection that broke off gives fewer.
-  if [ "$(grep -cxE 'OK|[01]' /tmp/replies)" != "$(wc -l </tmp/commands)" ]; then say "$server did not take the whole list"; exit 1; fi
-  say "$server knows the users"
+  # One reply per command: a broken connection yields fewer.
+  if [ "$(grep -cxE 'OK|[01]' /tmp/replies)" != "$(wc -l </tmp/commands)" ]; then say "$server did not accept the complete user list"; exit 1; fi
+  say "$server has loaded the users"
   number=$((number + 1))
 done

@@ -1,4 +1,4 @@
-{{/* Makes the file of names that server and sentinel look into before they ask the DNS. */}}
+{{/* Creates the hosts file that server and sentinel consult before DNS. */}}
 {{- define "valkey.names" -}}
 {{- if include "valkey.replicated" . }}
 initContainers:
@@ -16,7 +16,7 @@ initContainers:
 {{- end }}
 {{- end }}
 
-{{/* The sentinel beside a server, when there is more than one. */}}
+{{/* The sentinel sidecar, when there is more than one server. */}}
 {{- define "valkey.sentinel" -}}
 {{- if include "valkey.replicated" . }}
 - name: sentinel
@@ -47,7 +47,7 @@ initContainers:
 {{- end }}
 {{- end }}
 
-{{/* What keeps the servers of a cluster known to each other, beside each of them. */}}
+{{/* The sidecar that keeps the servers of a cluster connected to each other. */}}
 {{- define "valkey.watch" -}}
 {{- if .Values.cluster.enabled }}
 - name: watch
@@ -64,7 +64,7 @@ initContainers:
 {{- end }}
 {{- end }}
 
-{{/* The exporter beside a server, when metrics are on. */}}
+{{/* The metrics exporter sidecar, when metrics are enabled. */}}
 {{- define "valkey.exporter" -}}
 {{- if .Values.metrics.enabled }}
 - name: metrics

@@ -1,4 +1,4 @@
-{{/* The pod of a Job that speaks to all servers. Takes context, "script" with its arguments, and "checksum": another one makes another Job. */}}
+{{/* The pod of a Job that connects to all servers. Takes context, "script" with its arguments, and "checksum": a new one creates a new Job. */}}
 {{- define "valkey.jobPod" -}}
 {{ include "common.pod" (dict "context" .context "uid" 999) }}
 containers:
@@ -32,7 +32,7 @@ volumes:
 {{ include "valkey.jobPod" (dict "context" . "script" (list "/settings/users.sh") "checksum" (cat (include "valkey.users" .) (.Files.Get "files/users.sh"))) }}
 {{- end }}
 
-{{/* The first slots are given out once: later the verbs of package.yaml do it, so that no upgrade moves data by itself. */}}
+{{/* The initial slots are assigned once; later the commands in package.yaml move them, so that no upgrade moves data by itself. */}}
 {{- define "valkey.clusterPod" -}}
 {{ include "valkey.jobPod" (dict "context" . "script" (list "/settings/cluster.sh" "begin" (toString .Values.replicas)) "checksum" "begin") }}
 {{- end }}

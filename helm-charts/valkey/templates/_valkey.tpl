@@ -8,12 +8,12 @@
 {{- if eq (include "valkey.topology" .) "replication" }}true{{ end -}}
 {{- end }}
 
-{{/* Where the servers of a cluster speak to each other. Another one for each release: the address of a pod that is gone may soon be that of another release's. */}}
+{{/* The cluster bus port. It differs per release, since a deleted pod's address may soon be reused by another release. */}}
 {{- define "valkey.busPort" -}}
 {{- add 21000 (mod (printf "%s/%s" .Release.Namespace (include "common.fullname" .) | adler32sum | int64) 9000) -}}
 {{- end }}
 
-{{/* How many replicas a primary needs to take a write. In a cluster one may be away. */}}
+{{/* How many replicas a primary needs to accept a write. In a cluster one may be down. */}}
 {{- define "valkey.replicasToWrite" -}}
 {{- $wanted := int .Values.settings.replicasToWrite -}}
 {{- if .Values.cluster.enabled }}{{ $wanted = min $wanted (sub (int .Values.cluster.copies) 1 | max 0) }}{{ end -}}
@@ -24,12 +24,12 @@
 {{- include "common.secretValue" (dict "context" . "key" "password" "given" .Values.auth.password) -}}
 {{- end }}
 
-{{/* From this one the other passwords are made that nobody gave. Running servers know no other. */}}
+{{/* Passwords that were not set are derived from this one. Running servers know no other. */}}
 {{- define "valkey.internalPassword" -}}
 {{- include "common.secretValue" (dict "context" . "key" "internal-password" "given" .Values.auth.internalPassword "fixed" "auth.internalPassword") -}}
 {{- end }}
 
-{{/* The password of the servers' own users: of "node" or "watch", and of the clients of the "sentinel". Takes context and "of". */}}
+{{/* The password of the internal users: "node" or "watch", and of the clients of the "sentinel". Takes context and "of". */}}
 {{- define "valkey.ownPassword" -}}
 {{- $made := printf "%s of %s" .of (include "valkey.internalPassword" .context) | sha256sum | trunc 32 -}}
 {{- include "common.secretValue" (dict "context" .context "key" (printf "%s-password" .of) "given" "" "new" $made) -}}
@@ -46,14 +46,14 @@
 {{- $found := lookup "v1" "Secret" $.context.Release.Namespace . | default dict -}}
 {{- $given = dig "data" "password" "" $found | b64dec -}}
 {{- if and (not $given) (include "common.reached" $.context.Release.Namespace) -}}
-{{- fail (printf "\n\nThe user %s gets its password from the Secret %s, which is not in the namespace %s or has no key \"password\". Make it first.\n" $.user.name . $.context.Release.Namespace) -}}
+{{- fail (printf "\n\nThe user %s gets its password from the Secret %s, which is not in the namespace %s or has no key \"password\". Create it first.\n" $.user.name . $.context.Release.Namespace) -}}
 {{- end -}}
 {{- end -}}
 {{- $made := printf "user %s of %s" .user.name (include "valkey.internalPassword" .context) | sha256sum | trunc 32 -}}
 {{- include "common.secretValue" (dict "context" .context "key" (printf "user-%s" .user.name) "given" $given "new" $made) -}}
 {{- end }}
 
-{{/* What a user may do, as rules: read, write and admin stand for the usual ones. */}}
+{{/* A user's permissions as ACL rules: read, write and admin expand to the usual ones. */}}
 {{- define "valkey.commands" -}}
 {{- $known := dict
   "read" "+@read +@connection +@pubsub -@dangerous"
@@ -62,14 +62,14 @@
 {{- get $known . | default . -}}
 {{- end }}
 
-{{/* What each client of a cluster asks before its first key: which server has it. */}}
+{{/* The commands that every cluster client needs to find the server of a key. */}}
 {{- define "valkey.clusterCommands" -}}
 +info +cluster|slots +cluster|shards +cluster|nodes
 {{- end }}
 
 {{/*
-The users. Only the hashes of passwords stand here. The servers and sentinels speak to each other as anywhere-node; anywhere-watch asks
-for facts and reads no key.
+The ACL users, with password hashes only. The servers and sentinels connect to each other as anywhere-node; anywhere-watch reads
+status information and no keys.
 */}}
 {{- define "valkey.users" -}}
 {{- $root := . -}}
@@ -91,7 +91,7 @@ user {{ $user.name }} on #{{ include "valkey.userPassword" (dict "context" $root
 {{- default (printf "%dmb" (div (mul $memory 3) 4)) .Values.settings.maxMemory -}}
 {{- end }}
 
-{{/* valkey.conf but for what the start script adds. Nothing here may depend on the number of servers, but on whether there are more than one. */}}
+{{/* valkey.conf without what the start script adds. Nothing here may depend on the number of servers, only on whether there are more than one. */}}
 {{- define "valkey.configuration" -}}
 {{- $own := dict
   "bind" "* -::*"

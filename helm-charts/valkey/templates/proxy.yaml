@@ -1,7 +1,7 @@
 {{- if include "valkey.replicated" . }}
 {{- $proxy := dict "context" . "component" "proxy" "values" .Values.proxy -}}
 {{- $named := printf "name: %s\n" (include "common.componentName" $proxy) -}}
-{{/* The Service with the release's own name leads to the proxy, NAME-read to its port for reads, NAME-sentinel to the sentinels. */}}
+{{/* The Service with the release's own name routes to the proxy, NAME-read to its port for reads, NAME-sentinel to the sentinels. */}}
 {{ include "common.clientService" (merge (dict "ports" (list (dict "name" "valkey" "port" 6379))) $proxy) | replace $named (printf "name: %s\n" (include "common.fullname" .)) }}
 ---
 {{ include "common.clientService" (merge (dict "ports" (list (dict "name" "read" "port" 6379)) "service" dict) $proxy) | replace $named (printf "name: %s\n" (include "common.componentName" (dict "context" . "component" "read"))) }}
@@ -73,7 +73,7 @@ spec:
           lifecycle:
             preStop:
               exec:
-                # Until nobody sends new clients here any more.
+                # Wait until no new clients are routed here.
                 command: [sleep, "5"]
           {{- include "common.resources" $proxy | nindent 10 }}
           volumeMounts:

@@ -8,10 +8,10 @@ spec:
   serviceName: {{ include "common.headless" . }}
   replicas: {{ .Values.replicas }}
   # The servers of a new service find each other, and a pod that never became ready is replaced at the next change, too. Nothing in the
-  # pod depends on the number of servers, so that a change of it restarts none.
+  # pod depends on the number of servers, so scaling restarts no pod.
   podManagementPolicy: Parallel
   {{- if $several }}
-  # The others learn a little later than Kubernetes that a server is back.
+  # The other servers notice that a server is back slightly later than Kubernetes does.
   minReadySeconds: 5
   {{- end }}
   selector:
@@ -24,7 +24,7 @@ spec:
         {{- include "common.selector" $server | nindent 8 }}
       annotations:
         checksum/configuration: {{ include "common.checksum" (cat (include "valkey.configuration" .) (.Files.Get "files/start.sh") (.Files.Get "files/sentinel.sh") (.Files.Get "files/names.sh") (.Values.cluster.enabled | ternary (.Files.Get "files/cluster.sh") "")) }}
-        # The passwords of the servers' own users; with one server also that of the applications, which a Job tells to several.
+        # The passwords of the internal users; with one server also the application password, which a Job applies when there are several.
         checksum/passwords: {{ include "common.checksum" ($several | ternary (include "valkey.ownPasswords" .) (cat (include "valkey.ownPasswords" .) .Values.auth.username (include "valkey.password" .))) }}
         {{- include "common.metricsAnnotations" (dict "context" . "port" 9121) | nindent 8 }}
     spec:
@@ -58,7 +58,7 @@ spec:
             timeoutSeconds: 10
           livenessProbe:
             exec:
-              # A server that loads its data, or runs a long script, answers and is left alone.
+              # A server that is loading its data or running a long script replies and is left alone.
               command: [sh, /settings/alive.sh, "PONG|LOADING|BUSY|MASTERDOWN|NOAUTH|WRONGPASS"]
             periodSeconds: 15
             timeoutSeconds: 10

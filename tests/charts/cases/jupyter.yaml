@@ -15,13 +15,13 @@ refused:
   - {case: a folder above the bucket, values: {backup: {folder: ../other}}, words: /backup/folder}
   - {case: a short token, values: {auth: {token: short}}, words: /auth/token}
   - {case: a token with a space, values: {auth: {token: sixteen or more letters}}, words: /auth/token}
-  - {case: a repository and an archive, values: {source: {git: {url: "https://example.org/a.git"}, archive: {url: "https://example.org/a.zip"}}}, words: source.git.url and source.archive.url are both given}
+  - {case: a repository and an archive, values: {source: {git: {url: "https://example.org/a.git"}, archive: {url: "https://example.org/a.zip"}}}, words: source.git.url and source.archive.url are both set}
   - {case: a password in the address, values: {source: {git: {url: "https://me:secret@example.org/a.git"}}}, words: /source/git/url}
   - {case: a repository over ssh, values: {source: {git: {url: "git@example.org:a.git"}}}, words: /source/git/url}
   - {case: a folder outside of the home folder, values: {source: {directory: ../etc}}, words: /source/directory}
   - {case: a folder from the root, values: {source: {directory: /etc}}, words: /source/directory}
   - {case: an option as a branch, values: {source: {git: {url: "https://example.org/a.git", ref: --upload-pack=x}}}, words: /source/git/ref}
-  - {case: a login without a repository, values: {source: {git: {secret: login}}}, words: source.git.secret is given but source.git.url is not}
+  - {case: a login without a repository, values: {source: {git: {secret: login}}}, words: source.git.secret is set but source.git.url is not}
   - {case: an archive of no size, values: {source: {archive: {url: "https://example.org/a.zip", maxMegabytes: 0}}}, words: /source/archive/maxMegabytes}
   - {case: two servers, values: {replicas: 2}, words: 'must be one of 0, 1'}
   - {case: one Secret for two services, values: {bindings: {spark: same, objectStore: same}}, words: name the same Secret same}

@@ -9,7 +9,7 @@ restarts:
 quiet:
   - {networkPolicy: {clients: anywhere}}
 refused:
-  - {case: two nodes that are controllers too, values: {replicas: 2}, words: "come as 1 or 3, not as 2"}
+  - {case: two nodes that are controllers too, values: {replicas: 2}, words: "replicas must be 1 or 3, not 2"}
   - {case: five nodes that are controllers too, values: {replicas: 5}, words: Set controllers to 3 or 5}
   - {case: no node, values: {replicas: 0}, words: "minimum: got 0, want 1"}
   - {case: four controllers, values: {controllers: 4, replicas: 3}, words: "must be one of 0, 3, 5"}
@@ -18,17 +18,17 @@ refused:
   - {case: an unknown mechanism, values: {auth: {mechanism: GSSAPI}}, words: "must be one of"}
   - {case: a cluster id of the wrong length, values: {clusterId: abc}, words: /clusterId}
   - {case: a heap without a unit, values: {settings: {heap: '512'}}, words: /settings/heap}
-  - {case: a setting of the chart, values: {settings: {extra: {node.id: 7}}}, words: settings.extra must not hold node.id}
-  - {case: a list of voters, values: {settings: {extra: {controller.quorum.voters: 1@a:9093}}}, words: settings.extra must not hold controller.quorum.voters}
-  - {case: a rack of one's own, values: {settings: {extra: {broker.rack: a}}}, words: settings.extra must not hold broker.rack}
-  - {case: a listener of one's own, values: {settings: {extra: {listener.name.client.ssl.key: x}}}, words: settings.extra must not hold listener.name}
+  - {case: a setting of the chart, values: {settings: {extra: {node.id: 7}}}, words: settings.extra must not contain node.id}
+  - {case: a list of voters, values: {settings: {extra: {controller.quorum.voters: 1@a:9093}}}, words: settings.extra must not contain controller.quorum.voters}
+  - {case: a rack of one's own, values: {settings: {extra: {broker.rack: a}}}, words: settings.extra must not contain broker.rack}
+  - {case: a listener of one's own, values: {settings: {extra: {listener.name.client.ssl.key: x}}}, words: settings.extra must not contain listener.name}
   - {case: no partition, values: {topics: {partitions: 0}}, words: 'minimum: got 0, want 1'}
   - {case: a port out of range, values: {external: {firstNodePort: 65535}}, words: /external/firstNodePort}
   - {case: the last port out of range, values: {replicas: 9, controllers: 3, external: {enabled: true, firstNodePort: 65530}}, words: the last port would be above 65535}
   - {case: a topic with more replicas than nodes, values: {topics: {declared: [{name: orders, replicas: 3}]}}, words: "asks for 3 replicas, but there are 1 brokers"}
   - {case: a topic declared twice, values: {topics: {declared: [{name: orders}, {name: orders}]}}, words: names orders twice}
   - {case: a topic with a space, values: {topics: {declared: [{name: my orders}]}}, words: /topics/declared/0/name}
-  - {case: a user declared twice, values: {users: [{name: shop, topics: [a], may: [read]}, {name: shop, topics: [b], may: [read]}]}, words: "users names shop, which is there already"}
-  - {case: a user with the name of the first one, values: {users: [{name: app, topics: [a], may: [read]}]}, words: "users names app, which is there already"}
+  - {case: a user declared twice, values: {users: [{name: shop, topics: [a], may: [read]}, {name: shop, topics: [b], may: [read]}]}, words: "users names shop, which already exists"}
+  - {case: a user with the name of the first one, values: {users: [{name: app, topics: [a], may: [read]}]}, words: "users names app, which already exists"}
   - {case: a user who may do something unknown, values: {users: [{name: shop, topics: [a], may: [own]}]}, words: /users/0/may/0}
   - {case: encryption without a certificate, values: {tls: {enabled: true}}, words: tls.enabled needs tls.secret}

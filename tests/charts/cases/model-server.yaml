@@ -19,15 +19,15 @@ refused:
   - {case: no model, values: {models: []}, words: models is empty. Name at least one version}
   - {case: a version named as a service of another, values: {models: [{version: 1-headless, weight: 100, claim: c}]}, words: ends with -headless}
   - {case: a version named twice, values: {models: [{version: a, weight: 50, claim: c}, {version: a, weight: 50, claim: c}]}, words: models names the version a twice}
-  - {case: weights below 100, values: {models: [{version: a, weight: 50, claim: c}, {version: b, weight: 40, claim: c}]}, words: The weights of models are 90 together}
-  - {case: weights above 100, values: {models: [{version: a, weight: 90, claim: c}, {version: b, weight: 20, claim: c}]}, words: The weights of models are 110 together}
+  - {case: weights below 100, values: {models: [{version: a, weight: 50, claim: c}, {version: b, weight: 40, claim: c}]}, words: The weights of models add up to 90}
+  - {case: weights above 100, values: {models: [{version: a, weight: 90, claim: c}, {version: b, weight: 20, claim: c}]}, words: The weights of models add up to 110}
   - {case: a weight below nothing, values: {models: [{version: a, weight: -1, claim: c}]}, words: /models/0/weight}
   - {case: a weight in words, values: {models: [{version: a, weight: "100", claim: c}]}, words: 'got string, want integer'}
   - {case: no weight, values: {models: [{version: a, claim: c}]}, words: 'missing property ''weight'''}
   - {case: two places, values: {models: [{version: a, weight: 100, claim: c, uri: "https://example.org/m.joblib"}]}, words: has both a uri and a claim}
-  - {case: no place, values: {models: [{version: a, weight: 100}]}, words: does not say where it is}
+  - {case: no place, values: {models: [{version: a, weight: 100}]}, words: has no location}
   - {case: a path of an address, values: {models: [{version: a, weight: 100, uri: "https://example.org/m.joblib", path: m}]}, words: has both a uri and a path}
-  - {case: a path from the root of a claim, values: {models: [{version: a, weight: 100, claim: c, path: /m}]}, words: as seen from the top of the claim}
+  - {case: a path from the root of a claim, values: {models: [{version: a, weight: 100, claim: c, path: /m}]}, words: relative to the root of the claim}
   - {case: a path out of the claim, values: {models: [{version: a, weight: 100, claim: c, path: ../m}]}, words: /models/0/path}
   - {case: an image without a path, values: {models: [{version: a, weight: 100, image: {repository: mine/model, tag: "1"}}]}, words: is inside an image}
   - {case: the latest image, values: {models: [{version: a, weight: 100, image: {repository: mine/model, tag: latest}, path: /m}]}, words: The tag of the image mine/model is latest}
@@ -35,12 +35,12 @@ refused:
   - {case: another kind of store, values: {models: [{version: a, weight: 100, uri: "gs://models/m.joblib"}]}, words: /models/0/uri}
   - {case: a password in the address, values: {models: [{version: a, weight: 100, uri: "https://me:secret@example.org/m"}]}, words: /models/0/uri}
   - {case: a signature in the address, values: {models: [{version: a, weight: 100, uri: "https://example.org/m?X-Amz-Signature=abc"}]}, words: /models/0/uri}
-  - {case: a way up in the address, values: {models: [{version: a, weight: 100, uri: "https://example.org/../m"}]}, words: 'has . or .. for a folder'}
+  - {case: a way up in the address, values: {models: [{version: a, weight: 100, uri: "https://example.org/../m"}]}, words: 'has . or .. as a path segment'}
   - {case: a copy of no size, values: {models: [{version: a, weight: 100, claim: c, memory: null}]}, words: 'got null, want string'}
-  - {case: a digest of a claim, values: {models: [{version: a, weight: 100, claim: c, sha256: 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef}]}, words: belongs to a uri of one file}
+  - {case: a digest of a claim, values: {models: [{version: a, weight: 100, claim: c, sha256: 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef}]}, words: applies only to the uri of a single file}
   - {case: a version with a dot, values: {models: [{version: "1.0", weight: 100, claim: c}]}, words: /models/0/version}
-  - {case: requests without a copy, values: {models: [{version: a, weight: 100, claim: c, replicas: 0}]}, words: gets 100 % of the requests and has no copy}
-  - {case: too little memory, values: {resources: {memory: 128Mi}}, words: 'needs 256Mi beside the model'}
+  - {case: requests without a copy, values: {models: [{version: a, weight: 100, claim: c, replicas: 0}]}, words: gets 100 % of the requests and has no replicas}
+  - {case: too little memory, values: {resources: {memory: 128Mi}}, words: 'needs 256Mi in addition to the model'}
   - {case: too little memory for the workers, values: {parallelWorkers: 4}, words: 'with 4 worker processes needs 768Mi'}
   - {case: a runtime that is no class, values: {models: [{version: a, weight: 100, claim: c, implementation: sklearn}]}, words: /models/0/implementation}
   - {case: a header with a space, values: {router: {stickyHeader: X User}}, words: /router/stickyHeader}

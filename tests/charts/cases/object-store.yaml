@@ -19,7 +19,7 @@ refused:
   - {case: a user of a bucket that is not there, values: {users: [{name: app, buckets: [photos]}]}, words: 'The user app names the bucket photos, which is not in buckets'}
   - {case: two users of one name, values: {users: [{name: app, buckets: [data]}, {name: app, buckets: [data]}]}, words: users has app twice}
   - {case: two users with one key, values: {users: [{name: app, buckets: [data], accessKeyId: SAMEKEY0001}, {name: web, buckets: [data], accessKeyId: SAMEKEY0001}]}, words: The users app and web have the same accessKeyId}
-  - {case: the administrator as user, values: {users: [{name: admin, buckets: [data]}]}, words: No user can be called admin}
+  - {case: the administrator as user, values: {users: [{name: admin, buckets: [data]}]}, words: The user name admin is reserved}
   - {case: an unknown action, values: {users: [{name: app, buckets: [data], actions: [Everything]}]}, words: /users/0/actions/0}
   - {case: a short secret key, values: {users: [{name: app, buckets: [data], secretAccessKey: short}]}, words: /users/0/secretAccessKey}
   - {case: nobody, values: {users: []}, words: 'minItems: got 0, want 1'}
@@ -37,7 +37,7 @@ refused:
   - {case: two masters, values: {volume: {replicas: 3}, filer: {replicas: 1}, master: {replicas: 2}}, words: /master/replicas}
   - {case: four copies, values: {copies: 4}, words: /copies}
   - {case: copies in other racks, values: {apart: racks}, words: /apart}
-  - {case: too little memory, values: {resources: {memory: 64Mi}}, words: 'resources.memory is 64Mi, with which SeaweedFS does not come up'}
+  - {case: too little memory, values: {resources: {memory: 64Mi}}, words: 'resources.memory is 64Mi, too little for SeaweedFS to start'}
   - {case: too little memory for a volume server, values: {copies: 1, volume: {replicas: 1, resources: {memory: 64Mi}}, filer: {replicas: 1}, master: {replicas: 1}}, words: volume.resources.memory is 64Mi}
   - {case: no room on the disk, values: {persistence: {size: 100Mi}}, words: 'persistence.size is 100Mi, too little'}
   - {case: no room on the disk of a volume server, values: {volume: {replicas: 1, persistence: {size: 100Mi}}, filer: {replicas: 1}, master: {replicas: 1}}, words: 'volume.persistence.size is 100Mi, too little'}

@@ -18,21 +18,21 @@ refused:
   - {case: the template as database, values: {auth: {database: template1}}, words: /auth/database}
   - {case: too many connections, values: {settings: {maxConnections: 100000}}, words: 'maximum: got 100,000, want 2,000'}
   - {case: shared buffers in percent, values: {settings: {sharedBuffers: 25%}}, words: /settings/sharedBuffers}
-  - {case: a setting of the chart, values: {settings: {extra: {port: 1}}}, words: settings.extra must not hold port}
+  - {case: a setting of the chart, values: {settings: {extra: {port: 1}}}, words: settings.extra must not contain port}
   - {case: an unknown type of service, values: {service: {type: ExternalName}}, words: must be one of}
   - {case: no server, values: {replicas: 0}, words: 'minimum: got 0, want 1'}
   - {case: more servers than names for copies, values: {replicas: 11}, words: 'maximum: got 11, want 10'}
-  - {case: a primary beyond the one server, values: {replicas: 1, primary: 2}, words: 'primary is 2, but the one server has the number 0'}
-  - {case: a primary that is not there, values: {replicas: 2, primary: 2}, words: 'primary is 2, but 2 servers have the numbers 0 to 1'}
+  - {case: a primary beyond the one server, values: {replicas: 1, primary: 2}, words: 'primary is 2, but the only server has ordinal 0'}
+  - {case: a primary that is not there, values: {replicas: 2, primary: 2}, words: 'primary is 2, but 2 servers have the ordinals 0 to 1'}
   - {case: more copies than replicas, values: {replicas: 2, synchronous: {replicas: 2}}, words: synchronous.replicas is 2}
   - {case: copies without a replica, values: {synchronous: {replicas: 1}}, words: no write would ever be acknowledged}
   - {case: the user of the replicas as user, values: {auth: {username: replicator}}, words: /auth/username}
-  - {case: copies of one's own, values: {settings: {extra: {synchronous_standby_names: '*'}}}, words: settings.extra must not hold synchronous_standby_names}
-  - {case: another primary to follow, values: {settings: {extra: {primary_conninfo: host=elsewhere}}}, words: settings.extra must not hold primary_conninfo}
-  - {case: a command for the archive, values: {settings: {extra: {archive_command: /bin/true}}}, words: settings.extra must not hold archive_command}
+  - {case: copies of one's own, values: {settings: {extra: {synchronous_standby_names: '*'}}}, words: settings.extra must not contain synchronous_standby_names}
+  - {case: another primary to follow, values: {settings: {extra: {primary_conninfo: host=elsewhere}}}, words: settings.extra must not contain primary_conninfo}
+  - {case: a command for the archive, values: {settings: {extra: {archive_command: /bin/true}}}, words: settings.extra must not contain archive_command}
   - {case: backups without a place, values: {backup: {enabled: true}}, words: backup.enabled needs an object store}
   - {case: a restore without a place, values: {restore: {prefix: shop/orders}}, words: restore.prefix needs an object store}
-  - {case: a moment of no backup, values: {restore: {time: '2026-11-27 04:30:00Z'}}, words: restore.time says until when}
+  - {case: a moment of no backup, values: {restore: {time: '2026-11-27 04:30:00Z'}}, words: restore.time sets the recovery target}
   - {case: a moment without a zone, values: {bindings: {objectStore: x}, restore: {prefix: shop/orders, time: '2026-11-27 04:30:00'}}, words: /restore/time}
   - {case: a moment in words, values: {bindings: {objectStore: x}, restore: {prefix: shop/orders, time: yesterday}}, words: /restore/time}
   - {case: a schedule in words, values: {backup: {schedule: daily}}, words: /backup/schedule}

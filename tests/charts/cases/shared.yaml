@@ -26,8 +26,8 @@ refused:
   - {case: no size, values: {resources: {memory: null}}, words: missing property 'memory'}
   - {case: memory beyond all measure, values: {resources: {memory: 999999999999999999Gi}}, words: /resources/memory}
   - {case: no CPU at all, values: {resources: {cpu: '0'}}, words: resources.cpu is 0}
-  - {case: less CPU at most than kept free, values: {resources: {cpu: '2', cpuLimit: 500m}}, words: Make cpuLimit 2 or more}
+  - {case: less CPU at most than kept free, values: {resources: {cpu: '2', cpuLimit: 500m}}, words: Set cpuLimit to 2 or more}
   - {case: a switch as text, values: {global: {openshift: 'true'}}, words: 'got string, want boolean'}
   - {case: a pull secret that is no name, values: {global: {imagePullSecrets: [My Secret]}}, words: /global/imagePullSecrets/0}
-  - {case: a name that no Service can have, values: {fullnameOverride: 'null'}, words: No Service can be called null}
+  - {case: a name that no Service can have, values: {fullnameOverride: 'null'}, words: null is not a valid Service name}
   - {case: the latest image, values: {image: {tag: latest}}, words: is latest}

@@ -32,6 +32,6 @@ refused:
   - {case: one Secret for two services, values: {bindings: {kafka: one-binding, cassandra: one-binding}}, words: name the same Secret one-binding}
   - {case: its own Secret, values: {bindings: {objectStore: shop-binding}}, words: this service's own Secret}
   - {case: a repository that is no address, values: {connectors: {repository: maven}}, words: /connectors/repository}
-  - {case: a setting of the chart, values: {settings: {extra: {spark.master: local}}}, words: settings.extra must not hold spark.master}
+  - {case: a setting of the chart, values: {settings: {extra: {spark.master: local}}}, words: settings.extra must not contain spark.master}
   - {case: a secret among the settings, values: {settings: {extra: {spark.hadoop.fs.s3a.secret.key: abc}}}, words: so that its credentials stay in a Secret}
   - {case: a setting of another program, values: {settings: {extra: {heap: 1g}}}, words: the name of a setting of Spark}

@@ -16,17 +16,17 @@ refused:
   - {case: an unknown eviction policy, values: {settings: {evictionPolicy: oldest}}, words: must be one of}
   - {case: memory for data in MiB, values: {settings: {maxMemory: 100Mi}}, words: /settings/maxMemory}
   - {case: no database, values: {settings: {databases: 0}}, words: 'minimum: got 0, want 1'}
-  - {case: a setting of the chart, values: {settings: {extra: {requirepass: x}}}, words: settings.extra must not hold requirepass}
-  - {case: a module, values: {settings: {extra: {loadmodule: /tmp/x.so}}}, words: settings.extra must not hold loadmodule}
+  - {case: a setting of the chart, values: {settings: {extra: {requirepass: x}}}, words: settings.extra must not contain requirepass}
+  - {case: a module, values: {settings: {extra: {loadmodule: /tmp/x.so}}}, words: settings.extra must not contain loadmodule}
   - {case: a node port out of range, values: {service: {nodePort: 70000}}, words: /service/nodePort}
   - {case: two servers, values: {replicas: 2}, words: 'must be one of 1, 3, 5, 7'}
   - {case: four servers, values: {replicas: 4}, words: 'must be one of 1, 3, 5, 7'}
   - {case: too little memory, values: {resources: {memory: 32Mi}}, words: a server needs at least 64Mi}
   - {case: all memory for data, values: {resources: {memory: 128Mi}, settings: {maxMemory: 128mb}}, words: leaves too little of resources.memory}
-  - {case: as many replicas to a write as there are, values: {replicas: 3, settings: {replicasToWrite: 2}}, words: no write would be taken while one of them is unavailable}
+  - {case: as many replicas to a write as there are, values: {replicas: 3, settings: {replicasToWrite: 2}}, words: no write would be accepted while one of them is unavailable}
   - {case: a server down in no time, values: {settings: {downAfter: 10}}, words: /settings/downAfter}
-  - {case: a primary of one's own, values: {settings: {extra: {replicaof: other 6379}}}, words: settings.extra must not hold replicaof}
-  - {case: the password of the primary in the open, values: {settings: {extra: {primaryauth: x}}}, words: settings.extra must not hold primaryauth}
+  - {case: a primary of one's own, values: {settings: {extra: {replicaof: other 6379}}}, words: settings.extra must not contain replicaof}
+  - {case: the password of the primary in the open, values: {settings: {extra: {primaryauth: x}}}, words: settings.extra must not contain primaryauth}
   - {case: a user of the chart, values: {users: [{name: anywhere-node}]}, words: /users/0/name}
   - {case: the user of auth once more, values: {auth: {username: shop}, users: [{name: shop}]}, words: The user shop is declared twice}
   - {case: two users of one name, values: {users: [{name: web}, {name: web}]}, words: The user web is declared twice}
@@ -39,5 +39,5 @@ refused:
   - {case: a cluster of one server, values: {cluster: {enabled: true}}, words: 'choose 6, 8, 10 and so on'}
   - {case: a shard without its replicas, values: {cluster: {enabled: true, copies: 2}, replicas: 10}, words: 'choose 9, 12, 15 and so on'}
   - {case: a negative number of copies, values: {cluster: {copies: -1}}, words: /cluster/copies}
-  - {case: a node timeout of one's own, values: {settings: {extra: {cluster-node-timeout: 1}}}, words: settings.extra must not hold cluster-node-timeout}
+  - {case: a node timeout of one's own, values: {settings: {extra: {cluster-node-timeout: 1}}}, words: settings.extra must not contain cluster-node-timeout}
   - {case: no proxy, values: {replicas: 3, proxy: {replicas: 0}}, words: /proxy/replicas}

@@ -56,7 +56,7 @@ def test_the_superuser_has_its_password_in_the_kept_secret(rows: Release) -> Non
 
 
 def test_helm_test_writes_and_reads(rows: Release) -> None:
-    assert "Cassandra keeps what is written to it." in rows.test()
+    assert "Cassandra passed the write and read test." in rows.test()
 
 
 def test_a_node_says_that_it_is_up_and_normal(rows: Release) -> None:
@@ -73,15 +73,18 @@ def test_a_killed_pod_comes_back_with_its_data(rows: Release) -> None:
 
 def test_growing_by_two_nodes_at_once_is_refused(rows: Release) -> None:
     message = rows.refused({**NAMED, "replicas": 3})
-    assert "one comes at a time, so that it gets its copies: go from 1 to 2 first" in message
+    assert "add one server at a time so that it receives its replicas: scale from 1 to 2 first" in message
 
 
 @pytest.mark.parametrize(
     ("change", "words"),
     [
-        ({"auth": {"username": "other"}}, "auth.username was select when the data were made and cannot become other"),
-        ({"keyspace": "rows"}, "keyspace was order when the data were made and cannot become rows"),
-        ({"persistence": {"size": "1Gi", "storageClass": "fast"}}, "a volume stays where it is"),
+        (
+            {"auth": {"username": "other"}},
+            "auth.username was select when the data was created and cannot be changed to other",
+        ),
+        ({"keyspace": "rows"}, "keyspace was order when the data was created and cannot be changed to rows"),
+        ({"persistence": {"size": "1Gi", "storageClass": "fast"}}, "a volume cannot move to another storage class"),
     ],
 )
 def test_what_the_data_were_made_with_does_not_change(rows: Release, change: dict, words: str) -> None:
@@ -92,8 +95,11 @@ def test_what_the_data_were_made_with_does_not_change(rows: Release, change: dic
 @pytest.mark.parametrize(
     ("version", "words"),
     [
-        ("3.11.19", "Cassandra goes from 3 to 5 one major version at a time. Upgrade to a version of 4 first"),
-        ("5.1.0", "Cassandra 5.0.9 cannot read the data that Cassandra 5.1.0 wrote"),
+        (
+            "3.11.19",
+            "Cassandra must be upgraded from 3 to 5 one major version at a time. Upgrade to major version 4 first",
+        ),
+        ("5.1.0", "Cassandra 5.0.9 cannot read data written by Cassandra 5.1.0"),
     ],
 )
 def test_a_leap_over_a_series_and_an_older_one_are_refused(rows: Release, version: str, words: str) -> None:
@@ -103,7 +109,7 @@ def test_a_leap_over_a_series_and_an_older_one_are_refused(rows: Release, versio
 
 def test_another_datacenter_is_refused_before_a_node_would_not_start(rows: Release) -> None:
     message = rows.refused({**NAMED, "datacenter": "dc2"})
-    assert "datacenter was dc1 when the data were made and cannot become dc2" in message
+    assert "datacenter was dc1 when the data was created and cannot be changed to dc2" in message
 
 
 def test_uninstalled_and_installed_again_it_has_its_data_and_another_password_works(rows: Release) -> None:

@@ -84,7 +84,7 @@ def test_a_new_version_rolls_through_while_a_client_writes(ring: Release, ledger
     check(ring, ledger, "rolling upgrade 5.0.8 to 5.0.9", seconds)
     assert {ring.execute(f"ring-{n}", "nodetool", "version") for n in range(3)} == {"ReleaseVersion: 5.0.9\n"}
     answer = ring.apply({**RING, "serverVersion": "5.0.9", "racks": 1}, plan="standard")
-    assert answer.returncode != 0 and "racks was 3 when the data were made" in answer.stderr
+    assert answer.returncode != 0 and "racks was 3 when the data was created" in answer.stderr
 
 
 def test_a_node_is_killed_while_a_client_writes(ring: Release, ledger: Ledger) -> None:
@@ -101,7 +101,7 @@ def test_a_node_that_lost_its_disk_takes_its_own_place_while_a_client_writes(
         ring.api.delete_namespaced_persistent_volume_claim(f"data-ring-{number}", ring.namespace)
         seconds = ring.delete_pod(number, grace=0, seconds=SECONDS)
     check(ring, ledger, f"node {number} lost its disk", seconds)
-    assert "taking the place of the node that was at" in ring.log(number)
+    assert "replacing the node that was at" in ring.log(number)
     eventually(lambda: all_up(ring, 3), "three nodes, none of them down", 300)
     with connected(ring) as session:
         everything = set(numbers(session))
@@ -121,7 +121,7 @@ def test_a_fourth_node_joins_while_a_client_writes(ring: Release, ledger: Ledger
 
 def test_the_fourth_node_leaves_while_a_client_writes(ring: Release, ledger: Ledger) -> None:
     answer = ring.apply(RING, plan="standard")
-    assert answer.returncode != 0 and "cannot go down to 3 like this" in answer.stderr
+    assert answer.returncode != 0 and "cannot scale down to 3 directly" in answer.stderr
     with ledger.running():
         began = time.monotonic()
         ring.steps("beforeIn", 4, 3)
@@ -137,7 +137,7 @@ def test_the_fourth_node_leaves_while_a_client_writes(ring: Release, ledger: Led
 def test_fewer_nodes_than_copies_are_refused_by_the_chart_and_by_the_node(ring: Release) -> None:
     answer = ring.apply({**FOUR, "replicas": 2, "racks": 1, "scaleIn": {"confirmed": True}}, plan="standard")
     assert answer.returncode != 0
-    with pytest.raises(AssertionError, match="has 3 copies, and 2 nodes cannot hold them"):
+    with pytest.raises(AssertionError, match="has 3 replicas, and 2 nodes cannot hold them"):
         ring.execute("ring-2", "bash", "/settings/ring.sh", "leave", "2")
     assert all_up(ring, 3)
 
@@ -163,7 +163,7 @@ def test_installed_again_the_ring_has_its_data_and_its_passwords(ring: Release) 
     assert ring.claims() == {"data-ring-0", "data-ring-1", "data-ring-2"}
     seconds = ring.bring_up(RING, plan="standard", seconds=SECONDS)
     assert ring.binding()["password"] == password
-    assert "Cassandra keeps what is written to it." in ring.test()
+    assert "Cassandra passed the write and read test." in ring.test()
     with connected(ring) as session:
         report = found_again("cassandra, 3 nodes: installed again", before, numbers(session), seconds, keyed=True)
     assert report.lost == 0

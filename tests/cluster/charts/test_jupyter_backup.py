@@ -46,12 +46,12 @@ def test_a_copy_is_stored_and_brought_back_beside_what_is_there(ada: Release, la
     assert key in output and key.startswith(f"{ada.namespace}/ada/")
     ada.execute("ada-0", "sh", "-c", f"echo later >{HOME}/work/deep/notes.txt; rm {HOME}/work/large")
     output = ada.procedure("restore")
-    back = output.split(" is in ")[1].split(":")[0]
+    back = output.split(" was restored to ")[1].split(":")[0]
     assert ada.execute("ada-0", "cat", f"{back}/work/deep/link") == "hello\n"
     assert ada.execute("ada-0", "sh", "-c", f"sha256sum <{back}/work/large").split()[0] == digest
     assert ada.execute("ada-0", "cat", f"{HOME}/work/deep/notes.txt") == "later\n"
     assert "thrown-away" not in ada.execute("ada-0", "find", back)
-    assert "there already" in refused(ada, "restore")
+    assert "already exists" in refused(ada, "restore")
 
 
 def refused(made: Release, verb: str) -> str:
@@ -79,7 +79,7 @@ def test_another_notebook_brings_it_back(ada: Release, lake: Release, release: C
     made.bring_up({**BOUND, "backup": {"enabled": True, "from": f"{ada.namespace}/ada"}})
     output = made.procedure("restore")
     assert newest in output
-    back = output.split(" is in ")[1].split(":")[0]
+    back = output.split(" was restored to ")[1].split(":")[0]
     assert made.execute("bea-0", "cat", f"{back}/work/deep/notes.txt") == "later\n"
     made.uninstall()
 
@@ -88,7 +88,7 @@ def test_without_the_store_nothing_is_half_stored_and_the_answer_says_why(ada: R
     before, secret = keys(lake), lake.binding()["secret-access-key"]
     lake.uninstall()
     output = refused(ada, "store")
-    assert "the object store does not answer" in output and secret not in output
+    assert "the object store does not respond" in output and secret not in output
     lake.bring_up()
     assert keys(lake) == before
 

@@ -116,7 +116,7 @@ def test_a_cell_runs_over_a_websocket_and_its_output_is_there_after_a_reload_and
 
 
 def test_helm_test_writes_and_reads(notebook: Release) -> None:
-    assert "JupyterLab keeps what is written to it" in notebook.test()
+    assert "JupyterLab passed the write and read test" in notebook.test()
 
 
 def test_a_kernel_that_does_nothing_is_stopped(notebook: Release) -> None:
@@ -143,7 +143,7 @@ def test_stopped_and_started_and_installed_again_it_has_its_files_and_its_token(
 def test_bindings_that_are_not_there_or_of_another_kind_are_refused(notebook: Release) -> None:
     for secret, words in (
         ("nothing-binding", "which is not in the namespace"),
-        ("spark-binding", 'of the type "spark"'),
+        ("spark-binding", 'of type "spark"'),
     ):
         answer = notebook.apply({**notebook.external, "bindings": {"objectStore": secret}})
         assert answer.returncode != 0

@@ -95,4 +95,4 @@ def test_what_was_saved_is_there_when_its_machine_lost_power_and_came_back(
         saving.wait_for(1, 120)
     report = saving.report("jupyter, its machine off and on", since(notebook, saving), seconds)
     assert report.lost == 0
-    assert "JupyterLab keeps what is written to it" in notebook.test()
+    assert "JupyterLab passed the write and read test" in notebook.test()

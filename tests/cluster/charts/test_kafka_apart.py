@@ -60,7 +60,7 @@ def test_declared_topics_and_users_are_there(apart: Release) -> None:
     assert len(partitions) == PARTITIONS
     assert {len(partition.replicas) for partition in partitions.values()} == {3}
     assert seen_by(apart, "shop") == {TOPIC}, "a user sees the topics it has a right to"
-    assert "Kafka keeps what is written to it." in apart.test()
+    assert "Kafka passed the write and read test." in apart.test()
 
 
 def test_each_node_says_what_it_is_and_how_far_it_is_behind(apart: Release) -> None:
@@ -177,12 +177,18 @@ def nodes_of(release: Release) -> set[int]:
 @pytest.mark.parametrize(
     ("values", "words"),
     [
-        ({"replicas": 3, "controllers": 0}, "controllers was 3 when the data were made and cannot become 0"),
-        ({"replicas": 4, "controllers": 0}, "Brokers that are controllers too come as 1 or 3, not as 4"),
-        ({"controller": {"persistence": {"size": "2Gi"}}}, "controller.persistence.size is 1Gi and cannot become 2Gi"),
+        ({"replicas": 3, "controllers": 0}, "controllers was 3 when the data was created and cannot be changed to 0"),
+        (
+            {"replicas": 4, "controllers": 0},
+            "With combined broker and controller roles, replicas must be 1 or 3, not 4",
+        ),
+        (
+            {"controller": {"persistence": {"size": "2Gi"}}},
+            "controller.persistence.size is 1Gi and cannot be changed to 2Gi",
+        ),
         ({"controller": {"persistence": {"storageClass": "other"}}}, 'controller.persistence.storageClass was ""'),
         ({"serverVersion": "6.0.0"}, "a version that this chart supports"),
-        ({"replicas": 2, "controllers": 5}, "With 5 controllers of their own, replicas is 2 but must be at least 3"),
+        ({"replicas": 2, "controllers": 5}, "With 5 dedicated controllers, replicas is 2 but must be at least 3"),
     ],
 )
 def test_what_would_lose_records_is_refused_in_its_own_words(apart: Release, values: dict, words: str) -> None:
@@ -200,7 +206,7 @@ def test_a_fourth_node_takes_its_share_and_leaves_again_while_a_client_writes(ap
         assert 103 in nodes_of(apart)
         in_three_zones(apart, {f"zoned-{number}" for number in range(12)})
         answer = apart.apply({**apart.external, "replicas": 3})
-        assert "Kafka has data on 4 pods and cannot go down to 3 like this" in answer.stderr
+        assert "Kafka has data on 4 pods and cannot scale down to 3 directly" in answer.stderr
         apart.steps("beforeIn", 4, 3)
         assert nodes_of(apart) == {100, 101, 102}
         in_three_zones(apart, {f"zoned-{number}" for number in range(12)})
@@ -246,7 +252,7 @@ def test_three_controllers_become_five_while_a_client_writes(apart: Release, led
         assert make_topic(apart, "after-two-controllers") == 3, "three of five decide"
         wait_until_whole(apart, TOPIC)
     check(apart, ledger, "kafka, 3 + 3: three controllers to five, then two of them killed", seconds)
-    assert "cannot become 3: the quorum" in apart.refused({**apart.external, "controllers": 3})
+    assert "cannot be changed to 3: the quorum" in apart.refused({**apart.external, "controllers": 3})
 
 
 def test_uninstalled_and_installed_again_it_has_its_records(apart: Release) -> None:

@@ -52,11 +52,11 @@ def test_the_later_series_reads_the_data_and_going_back_is_refused(single: Relea
     assert single.pods()[0].spec.containers[0].image.endswith("kafka:4.3.1")
     assert len(read(single, "events", 100)) == 100
     message = single.refused({**single.external, "serverVersion": "4.2.1"})
-    assert "Kafka 4.2.1 cannot read the data that Kafka 4.3.1 wrote" in message
+    assert "Kafka 4.2.1 cannot read data written by Kafka 4.3.1" in message
 
 
 def test_helm_test_writes_and_reads(single: Release) -> None:
-    assert "Kafka keeps what is written to it." in single.test()
+    assert "Kafka passed the write and read test." in single.test()
 
 
 def test_a_killed_node_comes_back_with_its_records(single: Release) -> None:
@@ -70,7 +70,7 @@ def test_uninstalled_and_installed_again_it_has_its_records_and_its_password(sin
     assert single.claims() == {"data-single-0"}
     answer = single.apply({**single.external, "clusterId": "MkU3OEVBNTcwNTJENDM2Qg"})
     assert answer.returncode != 0
-    assert "clusterId cannot be another one than the data were made with" in answer.stderr
+    assert "clusterId cannot differ from the value that the data was created with" in answer.stderr
     seconds = single.bring_up(single.external)
     assert single.secret("auth") == kept
     report = found_again("kafka, one node: installed again", map(str, range(100)), read(single, "events", 100), seconds)
@@ -92,14 +92,14 @@ def test_no_acknowledged_record_is_lost_when_a_broker_is_killed(three: Release) 
 @pytest.mark.slow
 def test_three_nodes_are_not_made_one(three: Release) -> None:
     message = three.refused({**three.external, "replicas": 1})
-    assert "Kafka keeps replicas of its data on 3 brokers and cannot go down to 1" in message
+    assert "Kafka keeps replicas of its data on 3 brokers and cannot scale down to 1" in message
 
 
 @pytest.mark.slow
 def test_nodes_that_are_controllers_do_not_get_others(three: Release) -> None:
     answer = three.apply({**three.external, "controllers": 3})
     assert answer.returncode != 0
-    assert "controllers was 0 when the data were made and cannot become 3" in answer.stderr
+    assert "controllers was 0 when the data was created and cannot be changed to 3" in answer.stderr
 
 
 @pytest.mark.slow
@@ -112,7 +112,7 @@ def test_three_nodes_that_are_stopped_are_not_made_one(three: Release) -> None:
     answer = three.apply({**three.external, "replicas": 1})
     scale(3)
     assert answer.returncode != 0
-    assert "Kafka keeps replicas of its data on 3 brokers and cannot go down to 1" in answer.stderr
+    assert "Kafka keeps replicas of its data on 3 brokers and cannot scale down to 1" in answer.stderr
     three.wait(3)
 
 
@@ -122,7 +122,7 @@ def test_three_nodes_find_their_records_after_a_new_install(three: Release) -> N
     three.uninstall()
     assert three.claims() == {"data-three-0", "data-three-1", "data-three-2"}
     answer = three.apply({**three.external, "replicas": 1})
-    assert answer.returncode != 0 and "cannot go down to 1" in answer.stderr
+    assert answer.returncode != 0 and "cannot scale down to 1" in answer.stderr
     seconds = three.bring_up(three.external)
     after = read_all(three, "events")
     found_again("kafka, 3 nodes: installed again", chain(*before.values()), chain(*after.values()), seconds)

@@ -121,7 +121,7 @@ def test_a_user_is_refused_what_it_may_not(secure: Release) -> None:
 
 
 def test_a_client_in_the_cluster_writes_and_reads(secure: Release) -> None:
-    assert "Kafka keeps what is written to it." in secure.test()
+    assert "Kafka passed the write and read test." in secure.test()
 
 
 def test_the_exporter_answers_with_every_number_that_is_asked_for(secure: Release) -> None:
@@ -141,7 +141,7 @@ def test_the_log_of_the_job_holds_no_password(secure: Release) -> None:
     labels = "app.kubernetes.io/instance=secure,app.kubernetes.io/component=declare"
     (pod,) = secure.api.list_namespaced_pod(secure.namespace, label_selector=labels).items
     log = secure.api.read_namespaced_pod_log(pod.metadata.name, secure.namespace)
-    assert "all that is declared is there" in log and "user shop" in log
+    assert "all declarations are applied" in log and "user shop" in log
     assert secure.binding()["password"] not in log and secure.secret("binding-shop")["password"] not in log
 
 

@@ -112,14 +112,14 @@ def test_a_version_that_does_not_load_gets_no_request(models: Release, asked: Cl
         return next((state.message for state in states if state), "")
 
     message = str(eventually(why, "the model cannot be fetched", 240))
-    assert "Cannot fetch s3://models/plane/3/model.joblib: the answer is 404" in message
+    assert "Cannot fetch s3://models/plane/3/model.joblib: the server returned 404" in message
     secret = models.api.read_namespaced_secret("objects-binding", models.namespace)
     assert secret.data["secret-access-key"] not in message
     assert asked.share(40).keys() == {"1", "2"}, "the former router goes on with the former weights"
     assert stay(models, "12") == before
     answer = models.apply({**models.external, "models": [missing]})
     assert answer.returncode != 0
-    assert "The version 1 cannot be taken away now: not all routers have been replaced" in answer.stderr
+    assert "The version 1 cannot be removed now: not all routers have been replaced" in answer.stderr
 
 
 def test_a_class_of_ones_own_comes_with_its_folder_and_gets_its_share(models: Release, asked: Client) -> None:
@@ -145,9 +145,9 @@ def test_a_version_that_gets_requests_is_not_taken_away(models: Release, asked: 
     one, two = models.external["models"]
     answer = models.apply({**models.external, "models": [{**one, "weight": 100}]})
     assert answer.returncode != 0
-    assert "The version 2 gets 100 % of the requests now and cannot be taken away at once" in answer.stderr
+    assert "The version 2 gets 100 % of the requests now and cannot be removed in one step" in answer.stderr
     answer = models.apply({**models.external, "modelName": "other"})
-    assert "modelName is plane and cannot become other" in answer.stderr
+    assert "modelName is plane and cannot be changed to other" in answer.stderr
     models.bring_up({**models.external, "models": [{**one, "weight": 0, "replicas": 0}, {**two, "weight": 100}]})
     gone = lambda: asked.status(f"/v2/models/{MODEL}/versions/1/infer", REQUEST) == 503  # noqa: E731
     eventually(gone, "a version without a copy says so", 60)

@@ -124,7 +124,7 @@ def test_prometheus_finds_numbers_for_every_alert_and_panel(objects: Release) ->
 
 
 def test_helm_test_writes_and_reads(objects: Release) -> None:
-    assert "The object store keeps what is written to it" in objects.test()
+    assert "The object store passed the write and read test" in objects.test()
 
 
 def test_nothing_is_lost_when_the_pod_is_killed_and_when_a_new_version_comes(objects: Release) -> None:
@@ -146,7 +146,7 @@ def test_nothing_is_lost_when_the_pod_is_killed_and_when_a_new_version_comes(obj
         assert client.get_object(Bucket="data", Key="a/word")["Body"].read() == b"first"
     assert report.lost == 0
     message = objects.refused({**DECLARED, "serverVersion": "4.47"})
-    assert "SeaweedFS 4.47 cannot read the data that SeaweedFS 4.48 wrote" in message
+    assert "SeaweedFS 4.47 cannot read data written by SeaweedFS 4.48" in message
 
 
 def test_a_new_bucket_and_a_new_user_are_made_and_the_others_keep_their_keys(objects: Release) -> None:
@@ -161,7 +161,7 @@ def test_a_new_bucket_and_a_new_user_are_made_and_the_others_keep_their_keys(obj
 
 def test_one_server_does_not_become_several(objects: Release) -> None:
     message = objects.refused(DECLARED, plan="standard")
-    assert "This object store was made as one server and cannot become several servers" in message
+    assert "This object store was created as one server and cannot be changed to several servers" in message
 
 
 @pytest.mark.slow

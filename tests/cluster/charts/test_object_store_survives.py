@@ -106,7 +106,7 @@ def test_nothing_is_lost_when_a_pod_is_killed(objects: Release, component: str) 
 
 
 def test_helm_test_writes_and_reads_through_several_servers(objects: Release) -> None:
-    assert "The object store keeps what is written to it" in objects.test()
+    assert "The object store passed the write and read test" in objects.test()
 
 
 def test_s3_servers_come_and_leave_and_nothing_is_lost(objects: Release) -> None:
@@ -144,7 +144,7 @@ def test_a_volume_server_comes_and_leaves_and_nothing_is_lost(objects: Release) 
         assert int(objects.execute("many-volume-3", *files)) > 0, "the new server holds nothing"
         answer = objects.apply(objects.external, "standard")
         assert answer.returncode != 0
-        assert "has data on 4 pods and cannot go down to 3" in answer.stderr
+        assert "has data on 4 pods and cannot scale down to 3" in answer.stderr
         outputs = objects.steps("beforeIn", 4, 3, "volume")
         assert "nothing is left on many-volume-3" in outputs[-1]
         assert "nothing is left on many-volume-3" in objects.steps("beforeIn", 4, 3, "volume")[-1]
@@ -167,7 +167,7 @@ def test_a_lost_volume_of_the_filer_is_made_good_from_the_saved_names(objects: R
     saved = subprocess.run([objects.kubectl, *filer, "/etc/anywhere/save-names.sh"], check=True, capture_output=True)
     keep = ("sh", "/etc/anywhere/keep-names.sh")
     for pod in objects.pods("volume"):
-        assert "keeps the names of" in objects.execute(pod.metadata.name, *keep, "save")
+        assert "saved the filer metadata as of" in objects.execute(pod.metadata.name, *keep, "save")
     objects.api.delete_namespaced_persistent_volume_claim("names-many-filer-0", objects.namespace)
     kill(objects, "many-filer-0")
     with pytest.raises(Exception, match="NoSuchBucket|NoSuchKey"):
@@ -176,7 +176,7 @@ def test_a_lost_volume_of_the_filer_is_made_good_from_the_saved_names(objects: R
         names = ["/etc/anywhere/load-names.sh"]
         subprocess.run([objects.kubectl, *filer, *names], input=saved.stdout, check=True, capture_output=True)
     else:
-        assert "the filer has the names of" in objects.execute("many-volume-0", *keep, "load")
+        assert "the filer loaded the metadata saved at" in objects.execute("many-volume-0", *keep, "load")
 
     def found() -> bool:
         try:
@@ -219,14 +219,14 @@ def test_nothing_is_lost_when_a_machine_loses_power(
 @pytest.mark.parametrize(
     ("values", "words"),
     [
-        ({"volume": {"persistence": {"size": "1Gi"}}}, "volume.persistence.size is 2Gi and cannot become 1Gi"),
+        ({"volume": {"persistence": {"size": "1Gi"}}}, "volume.persistence.size is 2Gi and cannot be changed to 1Gi"),
         ({"volume": {"persistence": {"storageClass": "other"}}}, "volume.persistence.storageClass was"),
         ({"master": {"persistence": {"storageClass": "other"}}}, "master.persistence.storageClass was"),
-        ({"master": {"replicas": 1}}, "master.replicas was 3 when the masters chose their first leader"),
-        ({"copies": 1}, "copies was 2 when the data were made and cannot become 1"),
-        ({"apart": "zones"}, "apart was servers when the data were made and cannot become zones"),
+        ({"master": {"replicas": 1}}, "master.replicas was 3 when the masters elected their first leader"),
+        ({"copies": 1}, "copies was 2 when the data was created and cannot be changed to 1"),
+        ({"apart": "zones"}, "apart was servers when the data was created and cannot be changed to zones"),
         ({"serverVersion": "6.1"}, "a version that this chart supports"),
-        ({"serverVersion": "4.47"}, "SeaweedFS 4.47 cannot read the data"),
+        ({"serverVersion": "4.47"}, "SeaweedFS 4.47 cannot read data written by"),
     ],
 )
 def test_what_would_lose_objects_is_refused_in_its_own_words(objects: Release, values: dict, words: str) -> None:

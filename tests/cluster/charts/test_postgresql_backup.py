@@ -158,7 +158,7 @@ def test_another_database_does_not_write_into_the_folder_of_this_one(kept: Kept)
     def refused() -> str:  # once the machine of the pod, too, knows where the address leads
         answer = other.run(other.kubectl, *told)
         assert answer.returncode != 0
-        return "" if "the primary does not answer" in answer.stderr else answer.stderr
+        return "" if "the primary does not respond" in answer.stderr else answer.stderr
 
     assert "holds the backups of another database. Set backup.prefix to another folder" in eventually(
         refused, "it refuses", 60

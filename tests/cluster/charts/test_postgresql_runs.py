@@ -47,7 +47,7 @@ def test_a_wrong_password_is_refused_also_through_a_port_forward(orders: Release
 
 
 def test_helm_test_writes_and_reads(orders: Release) -> None:
-    assert "PostgreSQL keeps what is written to it." in orders.test()
+    assert "PostgreSQL passed the write and read test." in orders.test()
 
 
 def test_a_deleted_pod_comes_back_with_its_data(orders: Release) -> None:
@@ -71,7 +71,7 @@ def test_indexes_of_text_are_made_anew_by_an_image_that_sorts_otherwise(orders: 
     stale = "SELECT datname FROM pg_database WHERE datcollversion <> pg_database_collation_actual_version(oid)"
     assert query(orders, stale) == []
     assert query(orders, filenode) != before
-    assert "sorts text in another way" in orders.log()
+    assert "has a different collation version" in orders.log()
 
 
 def test_a_change_of_settings_and_password_takes_effect(orders: Release) -> None:
@@ -87,7 +87,7 @@ def test_another_major_version_is_refused_before_anything_is_touched(orders: Rel
 
 def test_another_size_is_refused_with_the_way_to_do_it(orders: Release) -> None:
     message = orders.refused({"persistence": {"size": "7Gi"}})
-    assert "persistence.size is 5Gi and cannot become 7Gi by an upgrade alone" in message
+    assert "persistence.size is 5Gi and cannot be changed to 7Gi by an upgrade alone" in message
 
 
 def test_uninstalled_and_installed_again_it_has_its_data_and_its_password(orders: Release) -> None:
@@ -130,7 +130,7 @@ def test_a_replica_answers_reads_and_takes_over_when_it_is_declared(release: Cal
     rows(pair, "INSERT INTO word VALUES ('second')")
     eventually(lambda: len(rows(pair, "SELECT * FROM word", "pair-0")) == 2, "the former primary follows", 60)
     refused = pair.apply({**values, "replicas": 1})
-    assert "The primary is pair-1, which 1 servers would not have" in refused.stderr
+    assert "The primary is pair-1, which 1 servers would not include" in refused.stderr
     pair.uninstall()
 
 

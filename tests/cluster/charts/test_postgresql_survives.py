@@ -106,7 +106,7 @@ def test_a_primary_whose_disk_is_lost_does_not_begin_anew_and_another_takes_its_
     before = sorted(numbers(release))
     release.api.delete_namespaced_persistent_volume_claim("data-shop-0", release.namespace)
     release.api.delete_namespaced_pod("shop-0", release.namespace, grace_period_seconds=0)
-    says = "this server is to be the primary and has no data, but shop-"
+    says = "this server is the designated primary and has no data, but shop-"
     eventually(lambda: says in release.log(0), "it does not begin a new database", 120)
     chosen = with_most(release, ["shop-1", "shop-2"])
     shop.values["primary"] = int(chosen[-1])
@@ -145,7 +145,7 @@ def test_servers_come_and_go_freely_but_not_the_primary(shop: Shop) -> None:
     shop.change(primary=2)
     eventually(lambda: primary(shop.release) == "shop-2", "the last is the primary", 120)
     refused = shop.release.apply({**shop.values, "primary": 0, "replicas": 2})
-    assert "The primary is shop-2, which 2 servers would not have" in refused.stderr
+    assert "The primary is shop-2, which 2 servers would not include" in refused.stderr
     assert "primary is 2, but 2 servers" in shop.release.apply({**shop.values, "replicas": 2}).stderr
     shop.change(primary=0)
     eventually(lambda: primary(shop.release) == "shop-0", "the first is the primary again", 120)
@@ -194,7 +194,7 @@ def test_a_later_minor_version_reaches_the_replicas_first(shop: Shop) -> None:
 
 def test_an_earlier_version_and_another_major_are_refused_with_the_way(shop: Shop) -> None:
     earlier = shop.release.apply({**shop.values, "serverVersion": "17.10"})
-    assert "The data were used by PostgreSQL 17.12, and 17.10 is older" in earlier.stderr
+    assert "The data was used by PostgreSQL 17.12, and 17.10 is older" in earlier.stderr
     later = shop.release.apply({**shop.values, "serverVersion": "18.6"})
     assert "Install 18 under another name, copy the data with pg_dump and pg_restore" in later.stderr
 

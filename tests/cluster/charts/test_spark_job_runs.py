@@ -134,7 +134,7 @@ def test_helm_test_reads_and_writes_with_what_the_job_is_bound_to(
     job = release("report", "spark-job")
     answer = job.run(job.helm, "test", job.name, "--namespace", job.namespace, "--logs", "--timeout", "5m")
     assert answer.returncode == 0, answer.stdout + answer.stderr
-    assert "Spark reads what it has written." in answer.stdout
+    assert "Spark passed the write and read test." in answer.stdout
 
 
 def test_a_program_that_fails_is_tried_again_and_then_given_up(release: Callable[[str, str], Release]) -> None:

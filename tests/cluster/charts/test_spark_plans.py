@@ -94,7 +94,7 @@ def test_the_machine_of_the_master_loses_power_and_it_remembers(
     anew = sum(state.restart_count for state in sums.pods("connect")[0].status.container_statuses)
     assert ({app["id"] for app in master(sums)["activeapps"]} == before) is not bool(anew)
     logs = sums.run(sums.kubectl, "-n", sums.namespace, "logs", pod, "--previous").stdout if anew else ""
-    assert not anew or "beginning anew" in logs
+    assert not anew or "is not starting any executor: restarting" in logs
     sums.wait_for_all(SLOW)
 
 

@@ -40,7 +40,7 @@ def test_nobody_gets_in_without_the_token(sums: Release, token: str, words: str)
 
 
 def test_helm_test_computes_through_spark_connect(sums: Release) -> None:
-    assert "Spark Connect answers, and the workers compute what is asked." in sums.test()
+    assert "Spark Connect responds, and the workers computed the correct result." in sums.test()
 
 
 def test_no_secret_stands_on_a_command_line_or_in_the_configuration(sums: Release) -> None:

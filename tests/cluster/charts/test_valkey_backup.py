@@ -74,7 +74,7 @@ def test_what_was_read_again_is_on_the_disk(single: Release) -> None:
 def test_a_damaged_snapshot_is_not_read(single: Release) -> None:
     single.execute("kept-0", "sh", "-c", "cp /data/snapshot.rdb /tmp/s && head -c 2000 /tmp/s >/data/snapshot.rdb")
     before = raw(single).dbsize()
-    with pytest.raises(AssertionError, match=r"/data/snapshot.rdb is damaged and was not read"):
+    with pytest.raises(AssertionError, match=r"/data/snapshot.rdb is corrupt and was not read"):
         single.procedure("restore")
     assert raw(single).dbsize() == before
 

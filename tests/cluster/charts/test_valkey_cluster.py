@@ -64,7 +64,7 @@ def places_of_primaries(release: Release, servers: int = 6, copies: int = 1) -> 
 
 def test_three_primaries_share_the_slots_and_replicas_are_on_other_machines(six: Release) -> None:
     assert sorted(shards(six).values()) == [5461, 5461, 5462]
-    assert "Valkey keeps what is written to it." in six.test()
+    assert "Valkey passed the write and read test." in six.test()
     place = {pod.status.pod_ip: pod.spec.node_name for pod in six.pods()}
     for number in shards(six):
         replica = direct(six, number).info("replication")["slave0"]["ip"]
@@ -135,7 +135,7 @@ def test_six_become_eight_and_six_again(six: Release) -> None:
         facts["seconds"] = time.monotonic() - started
     assert sorted(shards(six, 8).values()) == [4096] * 4
     answer = six.apply(SIX, plan="cluster")
-    assert answer.returncode != 0 and "cannot go down to 6 like this" in answer.stderr
+    assert answer.returncode != 0 and "cannot scale down to 6 directly" in answer.stderr
     with written(six, "8 to 6 servers") as facts:
         started = time.monotonic()
         six.steps("beforeIn", 8, 6)
@@ -189,7 +189,7 @@ def test_installed_again_it_has_its_data_and_its_passwords(six: Release) -> None
     six.uninstall()
     assert six.claims() == {f"data-six-{number}" for number in range(6)}
     seconds = six.bring_up(SIX, plan="cluster")
-    assert "Valkey keeps what is written to it." in six.test()
+    assert "Valkey passed the write and read test." in six.test()
     assert six.binding() == binding
     shards(six)
     after = sorted(numbers(by_cluster(six)))
@@ -199,10 +199,10 @@ def test_installed_again_it_has_its_data_and_its_passwords(six: Release) -> None
 
 def test_another_kind_is_refused_once_there_are_data(six: Release) -> None:
     answer = six.apply({**SIX, "cluster": {"enabled": False}, "replicas": 7}, plan="cluster")
-    assert answer.returncode != 0 and "was a cluster when the data were made" in answer.stderr
+    assert answer.returncode != 0 and "was a cluster when the data was created" in answer.stderr
     answer = six.apply({**SIX, "cluster": {"enabled": True, "copies": 0}}, plan="cluster")
     assert answer.returncode != 0 and "cluster.copies was 1" in answer.stderr
-    with pytest.raises(AssertionError, match="cannot be shared out"):
+    with pytest.raises(AssertionError, match="cannot be divided into shards"):
         six.execute("six-0", "sh", "/settings/cluster.sh", "leave", "4", container="valkey")
 
 

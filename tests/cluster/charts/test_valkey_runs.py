@@ -64,7 +64,7 @@ def test_the_later_series_reads_the_data_and_going_back_is_refused(sessions: Rel
         assert store.get("word") == "second"
         assert store.config_get("maxmemory-policy") == {"maxmemory-policy": "allkeys-lru"}
     message = sessions.refused({"serverVersion": "8.1.1"})
-    assert "Valkey 8.1.1 cannot read the data that Valkey 9.1.2 wrote" in message
+    assert "Valkey 8.1.1 cannot read data written by Valkey 9.1.2" in message
 
 
 @pytest.mark.slow
@@ -72,11 +72,14 @@ def test_a_leap_over_a_series_and_another_volume_are_refused(sessions: Release) 
     sessions.install()
     with sessions.written_by("7.2.11"):
         message = sessions.refused({})
-        assert "Valkey goes from 7 to 9 one major version at a time. Upgrade to a version of 8 first" in message
+        assert (
+            "Valkey must be upgraded from 7 to 9 one major version at a time. Upgrade to major version 8 first"
+            in message
+        )
     message = sessions.refused({"persistence": {"size": "2Gi"}})
-    assert "persistence.size is 1Gi and cannot become 2Gi by an upgrade alone" in message
+    assert "persistence.size is 1Gi and cannot be changed to 2Gi by an upgrade alone" in message
     message = sessions.refused({"persistence": {"storageClass": "fast"}})
-    assert 'persistence.storageClass was "" when the volumes were made and cannot become "fast"' in message
+    assert 'persistence.storageClass was "" when the volumes were created and cannot be changed to "fast"' in message
 
 
 @pytest.mark.slow
@@ -142,7 +145,7 @@ def test_numbers_for_prometheus_come_from_a_user_that_reads_no_key(sessions: Rel
 
 
 def test_helm_test_writes_and_reads(sessions: Release) -> None:
-    assert "Valkey keeps what is written to it." in sessions.test()
+    assert "Valkey passed the write and read test." in sessions.test()
 
 
 def test_uninstalled_and_installed_again_it_has_its_data_and_its_password(sessions: Release) -> None:

@@ -109,7 +109,7 @@ def test_a_new_version_rolls_through(three: Release) -> None:
         facts["seconds"] = three.bring_up(THREE, plan="standard")
     assert {pod.spec.containers[0].image for pod in three.pods()} == {"docker.io/valkey/valkey:9.1.2"}
     answer = three.apply({**THREE, "serverVersion": "8.1.1"}, plan="standard")
-    assert answer.returncode != 0 and "cannot read the data that Valkey 9.1.2 wrote" in answer.stderr
+    assert answer.returncode != 0 and "cannot read data written by Valkey 9.1.2" in answer.stderr
 
 
 def test_a_proxy_is_killed(three: Release) -> None:
@@ -140,9 +140,9 @@ def test_three_become_five_and_three_again(three: Release) -> None:
         three.steps("afterOut", 3, 5)
     assert known(three) == [("4", "4", "3")] * 5
     answer = three.apply(THREE, plan="standard")
-    assert answer.returncode != 0 and "cannot go down to 3 like this" in answer.stderr
+    assert answer.returncode != 0 and "cannot scale down to 3 directly" in answer.stderr
     make_primary(three, 4)
-    with pytest.raises(AssertionError, match="is the primary and would leave"):
+    with pytest.raises(AssertionError, match="is the primary and would be removed"):
         three.execute(f"{three.name}-0", "sh", "/settings/node.sh", "stays", f"{three.name}-4,{three.name}-3")
     with written(three, "5 to 3 servers") as facts:
         three.steps("beforeIn", 5, 3)
@@ -182,7 +182,7 @@ def test_installed_again_it_has_its_data_and_its_passwords(three: Release) -> No
     three.uninstall()
     assert three.claims() == {f"data-{three.name}-0", f"data-{three.name}-1", f"data-{three.name}-2"}
     seconds = three.bring_up(THREE, plan="standard")
-    assert "Valkey keeps what is written to it." in three.test()
+    assert "Valkey passed the write and read test." in three.test()
     assert three.binding() == binding
     primary(three)
     after = numbers(by_proxy(three))

@@ -13,6 +13,6 @@ DROP TABLE $keyspace.anywhere_test;
 END
 ask >/tmp/read
 grep -q "written and read" /tmp/read
-echo "Cassandra keeps what is written to it."
+echo "Cassandra passed the write and read test."
 ` -}}
 {{ include "common.testPod" (dict "context" . "uid" 999 "memory" "192Mi" "script" (trim $script)) }}

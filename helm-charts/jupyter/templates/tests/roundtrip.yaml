@@ -15,12 +15,12 @@ def ask(path, token, method="GET", body=None):
         return error.code, None
 
 file = "api/contents/anywhere-test.txt"
-assert ask("api/contents", "")[0] == 403, "a request without the token is answered"
-assert ask("api/contents", "wrong")[0] == 403, "a request with a wrong token is answered"
+assert ask("api/contents", "")[0] == 403, "a request without the token was accepted"
+assert ask("api/contents", "wrong")[0] == 403, "a request with a wrong token was accepted"
 assert ask(file, entries["token"], "PUT", {"type": "file", "format": "text", "content": "written and read"})[0] in (200, 201)
 assert ask(file, entries["token"])[1]["content"] == "written and read"
 assert ask(file, entries["token"], "DELETE")[0] == 204
-print("JupyterLab keeps what is written to it, and refuses a wrong token and none.")
+print("JupyterLab passed the write and read test, and rejects a wrong or missing token.")
 END
 python /tmp/ask.py
 ` -}}

@@ -18,6 +18,6 @@ echo "written and read" | $bin/kafka-console-producer.sh $at --command-config /t
 $bin/kafka-console-consumer.sh $at --command-config /tmp/client.properties --topic anywhere-test --from-beginning --max-messages 1 --timeout-ms 60000 >/tmp/read
 grep -qx "written and read" /tmp/read
 $bin/kafka-topics.sh $at --command-config /tmp/client.properties --delete --topic anywhere-test
-echo "Kafka keeps what is written to it."
+echo "Kafka passed the write and read test."
 ` -}}
 {{ include "common.testPod" (dict "context" . "uid" 1000 "memory" "384Mi" "script" (trim $script)) }}

@@ -19,13 +19,13 @@ def ask(path, body=None):
 assert ask(model + "/ready")[0] == 200, "the model is not ready"
 for version in json.loads(os.environ["VERSIONS"]):
     code, about = ask(f"{model}/versions/{version}")
-    assert (code, about["name"]) == (200, entries["model-name"]), f"the version {version} says nothing of itself"
+    assert (code, about["name"]) == (200, entries["model-name"]), f"the version {version} returns no metadata"
     assert ask(f"{model}/versions/{version}/ready")[0] == 200, f"the version {version} is not ready"
     if example:
         code, answer = ask(f"{model}/versions/{version}/infer", example)
         assert code == 200 and answer["outputs"], f"the version {version} answers the example with {code}"
         print(version, [output["data"] for output in answer["outputs"]])
-assert ask(f"{model}/versions/no-such-version/ready")[0] == 404, "a version that is not there answers"
+assert ask(f"{model}/versions/no-such-version/ready")[0] == 404, "a version that does not exist responds"
 assert ask("/v2/repository/index", {})[0] == 403, "clients may change the models"
 print("Each version of the model answers." if example else "Each version of the model is ready; give an example to see it answer.")
 END

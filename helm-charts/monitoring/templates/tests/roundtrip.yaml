@@ -1,15 +1,15 @@
 {{- $script := `
 uri=$(cat /binding/uri)
 test "$(promtool query instant "$uri" 'vector(7) * 6' | grep -c '=> 42 ')" = 1
-# Nodes are asked for the first time within scrape.seconds.
+# Nodes are first scraped within scrape.seconds.
 for _ in $(seq 45); do
   if promtool query instant "$uri" 'count(up{job="usage"} == 1)' | grep '=>'; then
-    echo "Prometheus answers, and collects the numbers of nodes."
+    echo "Prometheus responds and collects node metrics."
     exit 0
   fi
   sleep 3
 done
-echo "No node answers: has the account anywhere-metrics its rights?"
+echo "No node responds: does the service account anywhere-metrics have its permissions?"
 exit 1
 ` -}}
 {{ include "common.testPod" (dict "context" . "uid" 65534 "memory" "128Mi" "script" (trim $script)) }}

@@ -5,6 +5,6 @@ sql "CREATE TABLE IF NOT EXISTS anywhere_test (word text)"
 sql "INSERT INTO anywhere_test VALUES ('written and read')"
 [ "$(sql "SELECT DISTINCT word FROM anywhere_test")" = "written and read" ]
 sql "DROP TABLE anywhere_test"
-echo "PostgreSQL keeps what is written to it."
+echo "PostgreSQL passed the write and read test."
 ` -}}
 {{ include "common.testPod" (dict "context" . "uid" 999 "memory" "64Mi" "script" (trim $script)) }}

@@ -75,7 +75,7 @@ test('a refusal of the chart belongs to the field that it names first', () => {
     },
   }
   const at = (words: string) => Object.keys(refusalAtField(words, schema, { backup: { enabled: false } }))
-  expect(at('backup.enabled needs bindings.objectStore, the store that the copies go to.')).toEqual(['backup.enabled'])
+  expect(at('backup.enabled needs bindings.objectStore, the store that receives the backups.')).toEqual(['backup.enabled'])
   expect(at('backup.prefix lies in a store: name it in bindings.objectStore.')).toEqual(['bindings.objectStore'])
   expect(at('models is empty. Name at least one.')).toEqual(['models'])
   expect(at('Kafka keeps replicas of its data on 3 nodes.')).toEqual([])
