@@ -76,7 +76,7 @@ guards:
     way: Change it with ALTER ROLE, and in the Secret NAME-auth.
   - path: keyspace
     rule: no-change
-    reason: The tables would stay in the former keyspace.
+    reason: The tables would stay in the previous keyspace.
     way: Create another keyspace as the superuser.
   - path: persistence.size
     rule: no-decrease

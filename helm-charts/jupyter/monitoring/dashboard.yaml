@@ -9,6 +9,7 @@ panels:
     unit: count
     queries: [{label: terminals, expression: 'sum(terminal_currently_running_total{namespace="$namespace", pod=~"$release-[0-9]+"})'}]
   - title: Time since last activity
+    id: since-something-was-done
     kind: stat
     unit: seconds
     queries: [{label: idle, expression: 'time() - max(jupyter_server_last_activity_timestamp_seconds{namespace="$namespace", pod=~"$release-[0-9]+"})'}]
@@ -17,6 +18,7 @@ panels:
     unit: perSecond
     queries: [{label: "{{status_code}}", expression: 'sum by (status_code) (rate(http_request_duration_seconds_count{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}]
   - title: Server memory
+    id: memory-of-the-server
     kind: line
     unit: bytes
     help: Without its kernels.

@@ -11,17 +11,20 @@ panels:
       - {label: in, expression: 'sum(rate(kafka_broker_bytesin_total{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}[5m]))'}
       - {label: out, expression: 'sum(rate(kafka_broker_bytesout_total{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}[5m]))'}
   - title: Under-replicated partitions
+    id: partitions-behind
     kind: stat
     unit: count
     queries:
       - {label: behind, expression: 'sum(kafka_replica_manager_underreplicatedpartitions{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"})'}
   - title: Latency, 99th percentile
+    id: answers-99-of-100-within
     kind: line
     unit: seconds
     help: From request to response, measured on the broker.
     queries:
       - {label: "{{request}}", expression: 'max by (request) (kafka_request_p99_milliseconds{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}) / 1000'}
   - title: Retained data
+    id: kept-records
     kind: area
     unit: bytes
     queries:

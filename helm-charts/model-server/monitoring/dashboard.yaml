@@ -1,32 +1,39 @@
 panels:
   - title: Available replicas
+    id: copies-that-answer
     kind: stat
     unit: count
     queries: [{label: replicas, expression: 'sum(up{namespace="$namespace", pod=~"$release-version-.*"})'}]
   - title: Requests per replica
+    id: requests-of-each-copy
     kind: area
     unit: perSecond
     help: The name of a pod begins with that of its version.
     queries: [{label: "{{pod}}", expression: 'sum by (pod) (rate(rest_server_requests_total{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m]))'}]
   - title: Failures per replica
+    id: failures-of-each-copy
     kind: line
     unit: perSecond
     queries: [{label: "{{pod}} {{status_code}}", expression: 'sum by (pod, status_code) (rate(rest_server_requests_total{namespace="$namespace", pod=~"$release-version-.*", status_code=~"[45].."}[2m])) or on (pod) 0 * sum by (pod) (rate(rest_server_requests_total{namespace="$namespace", pod=~"$release-version-.*"}[2m]))'}]
   - title: Request latency
+    id: time-of-a-request
     kind: line
     unit: seconds
     queries:
       - {label: median, expression: 'histogram_quantile(0.5, sum by (le) (rate(rest_server_request_duration_seconds_bucket{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m])))'}
       - {label: 95th percentile, expression: 'histogram_quantile(0.95, sum by (le) (rate(rest_server_request_duration_seconds_bucket{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m])))'}
   - title: Requests in progress
+    id: requests-under-way
     kind: line
     unit: count
     queries: [{label: "{{pod}}", expression: 'sum by (pod) (rest_server_requests_in_progress{namespace="$namespace", pod=~"$release-version-.*", method="POST"})'}]
   - title: Memory per replica
+    id: memory-of-each-copy
     kind: line
     unit: bytes
     queries: [{label: "{{pod}}", expression: 'process_resident_memory_bytes{namespace="$namespace", pod=~"$release-version-.*"}'}]
   - title: CPU per replica
+    id: cpu-of-each-copy
     kind: line
     unit: count
     help: Cores in use.

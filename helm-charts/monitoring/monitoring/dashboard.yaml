@@ -6,6 +6,7 @@ panels:
     queries:
       - {label: series, expression: 'max(prometheus_tsdb_head_series{namespace="$namespace", pod=~"$release-[0-9]+"})'}
   - title: Samples ingested
+    id: values-collected
     kind: line
     unit: perSecond
     queries:
@@ -16,6 +17,7 @@ panels:
     queries:
       - {label: history, expression: 'max(prometheus_tsdb_storage_blocks_bytes{namespace="$namespace", pod=~"$release-[0-9]+"})'}
   - title: Query duration
+    id: time-of-a-query
     kind: line
     unit: seconds
     queries:

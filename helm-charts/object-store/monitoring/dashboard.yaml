@@ -10,6 +10,7 @@ panels:
     queries:
       - {label: "failed {{code}}", expression: 'sum by (code) (rate(SeaweedFS_s3_request_total{namespace="$namespace", pod=~"$release-([0-9]+|(master|volume|filer)-[0-9]+|[a-z0-9]+-[a-z0-9]{5})", code=~"5.."}[5m])) or on () 0 * sum(rate(SeaweedFS_s3_request_total{namespace="$namespace", pod=~"$release-([0-9]+|(master|volume|filer)-[0-9]+|[a-z0-9]+-[a-z0-9]{5})"}[5m]))'}
   - title: Response time
+    id: time-to-answer
     kind: line
     unit: seconds
     help: 95th percentile.
@@ -28,6 +29,7 @@ panels:
     queries:
       - {label: "{{collection}}", expression: 'sum by (collection) (SeaweedFS_volumeServer_total_disk_size{namespace="$namespace", pod=~"$release-([0-9]+|(master|volume|filer)-[0-9]+|[a-z0-9]+-[a-z0-9]{5})", type="normal"})'}
   - title: Free volume space
+    id: free-on-the-volumes
     kind: line
     unit: bytes
     queries:

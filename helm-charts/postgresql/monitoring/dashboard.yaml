@@ -5,6 +5,7 @@ panels:
     queries:
       - {label: "{{datname}}", expression: 'sum by (datname) (rate(pg_stat_database_xact_commit{namespace="$namespace", pod=~"$release-[0-9]+", datname!~"template.*"}[5m]))'}
   - title: Rollbacks
+    id: rolled-back
     kind: line
     unit: perSecond
     queries:
@@ -21,11 +22,13 @@ panels:
     queries:
       - {label: primaries, expression: 'sum(1 - pg_replication_is_replica{namespace="$namespace", pod=~"$release-[0-9]+"})'}
   - title: Replication lag
+    id: replicas-behind-the-primary
     kind: line
     unit: seconds
     queries:
       - {label: "{{pod}}", expression: 'pg_replication_lag_seconds{namespace="$namespace", pod=~"$release-[0-9]+"}'}
   - title: Cache hit ratio
+    id: pages-found-in-memory
     kind: line
     unit: percent
     queries:
@@ -36,6 +39,7 @@ panels:
     queries:
       - {label: "{{datname}}", expression: 'max by (datname) (pg_database_size_bytes{namespace="$namespace", pod=~"$release-[0-9]+", datname!~"template.*"})'}
   - title: WAL archived
+    id: log-stored-in-the-object-store
     kind: line
     unit: perSecond
     queries:

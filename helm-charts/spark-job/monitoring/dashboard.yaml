@@ -13,12 +13,14 @@ panels:
       - {label: waiting, expression: 'max(metrics_job_driver_DAGScheduler_stage_waitingStages_Value{namespace="$namespace", pod=~"$release-[0-9a-f]{10}-.*"})'}
       - {label: total failed, expression: 'max(metrics_job_driver_appStatus_stages_failedStages_Count{namespace="$namespace", pod=~"$release-[0-9a-f]{10}-.*"})'}
   - title: Finished tasks
+    id: tasks-that-ended
     kind: line
     unit: perSecond
     queries:
       - {label: done, expression: 'sum(rate(metrics_job_driver_appStatus_tasks_completedTasks_Count{namespace="$namespace", pod=~"$release-[0-9a-f]{10}-.*"}[5m]))'}
       - {label: failed, expression: 'sum(rate(metrics_job_driver_appStatus_tasks_failedTasks_Count{namespace="$namespace", pod=~"$release-[0-9a-f]{10}-.*"}[5m]))'}
   - title: Driver heap
+    id: heap-of-the-driver
     kind: line
     unit: bytes
     queries:

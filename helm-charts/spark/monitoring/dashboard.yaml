@@ -17,14 +17,17 @@ panels:
       - {label: in use, expression: 'sum(metrics_worker_coresUsed_Value{namespace="$namespace", pod=~"$release-worker-.*"})'}
       - {label: free, expression: 'sum(metrics_worker_coresFree_Value{namespace="$namespace", pod=~"$release-worker-.*"})'}
   - title: Executors per worker
+    id: executors-of-each-worker
     kind: line
     unit: count
     queries: [{label: "{{pod}}", expression: 'metrics_worker_executors_Value{namespace="$namespace", pod=~"$release-worker-.*"}'}]
   - title: Spark Connect jobs
+    id: jobs-of-spark-connect
     kind: line
     unit: count
     queries: [{label: running, expression: 'max(metrics_connect_driver_DAGScheduler_job_activeJobs_Value{namespace="$namespace", pod=~"$release-connect-.*"})'}]
   - title: Spark Connect stages
+    id: stages-of-spark-connect
     kind: line
     unit: count
     queries:
@@ -32,6 +35,7 @@ panels:
       - {label: waiting, expression: 'max(metrics_connect_driver_DAGScheduler_stage_waitingStages_Value{namespace="$namespace", pod=~"$release-connect-.*"})'}
       - {label: failed, expression: 'max(metrics_connect_driver_DAGScheduler_stage_failedStages_Value{namespace="$namespace", pod=~"$release-connect-.*"})'}
   - title: Spark Connect heap
+    id: heap-of-spark-connect
     kind: line
     unit: bytes
     queries:

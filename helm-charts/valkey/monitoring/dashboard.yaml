@@ -10,7 +10,8 @@ panels:
     unit: perSecond
     queries:
       - {label: "{{pod}}", expression: 'rate(redis_commands_processed_total{namespace="$namespace", pod=~"$release-[0-9]+"}[5m])'}
-  - title: Maximum data memory
+  - title: Data memory
+    id: memory-for-data
     kind: area
     unit: bytes
     queries:
@@ -22,6 +23,7 @@ panels:
     queries:
       - {label: "{{pod}}", expression: 'redis_connected_clients{namespace="$namespace", pod=~"$release-[0-9]+"}'}
   - title: Cache hit ratio
+    id: reads-that-found-a-key
     kind: line
     unit: percent
     queries:
@@ -34,6 +36,7 @@ panels:
       - {label: expired, expression: 'max(rate(redis_expired_keys_total{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
       - {label: evicted, expression: 'max(rate(redis_evicted_keys_total{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
   - title: Replication lag
+    id: replicas-behind
     kind: line
     unit: bytes
     queries:

@@ -75,11 +75,11 @@ def common_panels(namespace: str, members: Members, step: int) -> list[Panel]:
 
 
 def package_panels(panels: Sequence[Mapping[str, Any]], namespace: str, release: str) -> list[Panel]:
-    """Return the panels of a package for one release; their ids are made from the titles, each once."""
+    """Return the panels of a package for one release; ids are unique, and default to the title in lowercase."""
     found: list[Panel] = []
     taken = {"cpu", "memory", "restarts", "disk"}
     for panel in panels:
-        base = re.sub(r"[^a-z0-9]+", "-", panel["title"].lower()).strip("-") or "panel"
+        base = re.sub(r"[^a-z0-9]+", "-", panel.get("id", panel["title"]).lower()).strip("-") or "panel"
         name, number = base, 2
         while name in taken:
             name, number = f"{base}-{number}", number + 1

@@ -77,6 +77,11 @@ def test_panels_of_a_package_have_ids_of_their_own_and_the_names_of_the_release(
     assert panels[0].queries[0].expression == 'up{namespace="shop", pod=~"db-[0-9]+"}'
 
 
+def test_a_panel_keeps_its_id_whatever_its_title():
+    panel = {"id": "lag", "title": "Replication lag", "kind": "line", "unit": "bytes", "queries": []}
+    assert [one.id for one in package_panels([panel], "shop", "db")] == ["lag"]
+
+
 def test_a_series_is_called_by_its_labels():
     assert series_label("{{pod}} of {{ topic }}", {"pod": "db-0", "topic": "<b>"}) == "db-0 of <b>"
     assert series_label("{{pod}}", {}) == "value"
