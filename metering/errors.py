@@ -1,4 +1,4 @@
-"""Errors of metering: the code and title of each, and the functions that word their details."""
+"""Errors of metering: their codes and titles, and the functions that build their detail messages."""
 
 from __future__ import annotations
 
@@ -8,33 +8,33 @@ from anywhere.lib.errors import ConflictFault, UserFault
 
 
 def unknown_month(text: str) -> UserFault:
-    """Return the error of a month that is none."""
+    """Return the error for an invalid month."""
     return UserFault.of_field("month", f"{text[:20]!r} is not a valid month. Write it as 2026-12.")
 
 
 def unknown_plan(plan: str, known: list[str]) -> UserFault:
-    """Return the error of a plan that the package does not have."""
+    """Return the error for a plan that the package does not have."""
     return UserFault.of_field("plan", f"The package has no plan {plan}. It has: {', '.join(known) or 'none'}.")
 
 
 def price_in_the_past() -> UserFault:
-    """Return the error of a price that would change what was used already."""
+    """Return the error for a price that would apply to past usage."""
     return UserFault.of_field("since", "A price cannot take effect in the past. What was used already keeps its price.")
 
 
 def price_set_already(since: datetime) -> UserFault:
-    """Return the error of a second price from the same moment on."""
+    """Return the error for a second price with the same start time."""
     detail = f"A price already starts at {since:%Y-%m-%d %H:%M} {since.tzname()}. Remove it first."
     return UserFault.of_field("since", detail)
 
 
 class PriceHolds(ConflictFault):
-    """A price that is already in effect is not removed, because bills name it."""
+    """A price that is already in effect cannot be removed, because bills refer to it."""
 
     code = "price.holds"
     title = "This price is already in effect"
 
 
 def price_holds() -> PriceHolds:
-    """Return the error of a price that holds already."""
+    """Return the error for removing a price that is already in effect."""
     return PriceHolds("Set a new price from now on; what was used before keeps this one.")

@@ -1,4 +1,4 @@
-"""Metering: what services took of their clusters over time, and what publishers ask for it."""
+"""Metering models: the resource usage of services over time, and the prices that publishers charge for it."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from services.models import Service
 
 
 class UsageSpan(models.Model):
-    """What a service took, unchanged, from one moment to another; the open one has no end yet.
+    """A period in which a service's usage was constant; the open span has no end yet.
 
-    After an uninstall that kept data, one without a plan continues for the volumes.
+    After an uninstall that kept data, a span without a plan continues for the volumes.
     """
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="usage_spans")
@@ -42,7 +42,7 @@ class UsageSpan(models.Model):
 
 
 class Price(Row):
-    """What a publisher asks for a plan of a package from a moment on. It is never changed once it holds."""
+    """A publisher's price for a plan of a package from a given time on. It never changes once it is in effect."""
 
     package = models.ForeignKey(Package, on_delete=models.CASCADE, related_name="prices")
     plan = models.CharField(max_length=40, blank=True)  # empty: every plan that has no price of its own

@@ -16,13 +16,13 @@ from catalog.models import Package, Provider
 from metering.models import Price, UsageSpan
 from metering.rules import bill
 
-MAX_LINES = 500  # that an answer shows; the export has all
+MAX_LINES = 500  # per API response; the export has all lines
 KEPT_SECONDS = 24 * 3600
 NUMBERS = ("hours", "cpu_hours", "memory_gib_hours", "storage_gib_hours")
 
 
 class ServiceKey(NamedTuple):
-    """What tells the lines of an organization apart."""
+    """The grouping key of an organization's usage report."""
 
     service: str
     name: str
@@ -33,7 +33,7 @@ class ServiceKey(NamedTuple):
 
 
 class CustomerKey(NamedTuple):
-    """What tells the lines of a provider apart; it sees no names of services and clusters."""
+    """The grouping key of a provider's usage report; providers see no service or cluster names."""
 
     organization: str
     package: str
@@ -62,7 +62,7 @@ def export_provider(provider: Provider, month: str) -> str:
 
 
 def prices(package: Package) -> QuerySet[Price]:
-    """Return the prices of a package, the newest first of each plan."""
+    """Return the prices of a package, ordered by plan, then newest first."""
     return Price.objects.filter(package=package).order_by("plan", "-since")
 
 
@@ -123,7 +123,7 @@ def _answer(lines: dict[Any, bill.BillLine], first: datetime, month: str) -> dic
 
 
 def _first_usage(owner: Organization | Provider, rows: QuerySet[UsageSpan]) -> datetime:
-    """Return the start of the oldest row, looked for once a day, or this moment when there is none."""
+    """Return the start of the oldest span, cached for a day, or the current time if there is no span."""
     key = f"metering.first.{owner.pk}"
     first: datetime | None = cache.get(key)
     if first is None:
@@ -150,7 +150,7 @@ def _numbers(line: bill.BillLine) -> dict[str, Any]:
 
 
 def _table(names: tuple[str, ...], lines: dict[Any, bill.BillLine], month: str) -> str:
-    """Return a row for each line and currency, so that a column can be summed."""
+    """Return CSV with a row for each bill line and currency, so that a column can be summed."""
     rows = []
     for key, line in sorted(lines.items()):
         numbers = _numbers(line)

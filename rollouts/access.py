@@ -1,4 +1,4 @@
-"""The way from an id to a rollout."""
+"""Looks up a rollout by id and checks access to it."""
 
 from __future__ import annotations
 

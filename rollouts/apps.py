@@ -11,5 +11,5 @@ class RolloutsConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Register what alerts hear of rollouts."""
+        """Register the alert source for rollouts."""
         from rollouts import observations  # noqa: F401

@@ -20,29 +20,29 @@ class RolloutInProgress(ConflictFault):
 
 
 class RolloutEnded(ConflictFault):
-    """The rollout has ended or is not where this can be done."""
+    """The rollout has ended, or its state does not allow this action."""
 
     code = "rollout.ended"
     title = "The rollout's state does not allow this"
 
 
 def not_published_here(package: str) -> CannotRollOut:
-    """Return the error of a package that comes from a repository."""
+    """Return the error for a package that comes from a repository."""
     return CannotRollOut(f"{package} comes from a repository, whose index determines its newest version.")
 
 
 def is_stack(package: str) -> CannotRollOut:
-    """Return the error of a stack."""
+    """Return the error for a package that is a stack."""
     return CannotRollOut(f"{package} is a stack. Roll out the packages of its members.")
 
 
 def wrong_state(version: str, state: str) -> CannotRollOut:
-    """Return the error of a version that people cannot get."""
+    """Return the error for a version that is neither checked nor listed."""
     return CannotRollOut(f"{version} is {state}. Only a version that is checked or listed can be rolled out.")
 
 
 def offered_to_nobody(version: str) -> CannotRollOut:
-    """Return the error of a version that is not the newest, while no channel has it."""
+    """Return the error for a version that is not the newest and that no release channel points to."""
     detail = f"{version} is not the newest stable version, and no channel points to it, so nobody would be offered it."
     return CannotRollOut(detail)
 

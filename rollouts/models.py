@@ -12,7 +12,7 @@ from services.models import Service
 
 
 class RolloutState(models.TextChoices):
-    """Where a rollout is. Only a running one offers its version and begins upgrades."""
+    """The state of a rollout. Only a running rollout offers its version and begins upgrades."""
 
     RUNNING = "running"
     PAUSED = "paused"
@@ -32,7 +32,7 @@ ACTIVE = (RolloutState.RUNNING, RolloutState.PAUSED)
 
 
 class Rollout(Row):
-    """The way of one version to the services that have an older one, in stages of growing shares."""
+    """The staged release of one version to a growing share of the services that have an older version."""
 
     package = models.ForeignKey(Package, on_delete=models.CASCADE, related_name="rollouts")
     version = models.ForeignKey(Version, on_delete=models.CASCADE, related_name="rollouts")
@@ -45,7 +45,7 @@ class Rollout(Row):
     state = models.CharField(max_length=10, choices=RolloutState.choices, default=RolloutState.RUNNING)
     stop_reason = models.CharField(max_length=10, choices=StopReason.choices, blank=True)
     ended_at = models.DateTimeField(null=True, blank=True)
-    total = models.PositiveIntegerField(null=True, blank=True)  # services that it was for, written at its end
+    total = models.PositiveIntegerField(null=True, blank=True)  # number of targeted services, set when it ends
 
     class Meta:
         constraints = [
@@ -60,7 +60,7 @@ class Rollout(Row):
 
     @property
     def percent(self) -> int:
-        """Return the share of the present stage."""
+        """Return the percentage of services that the current stage covers."""
         return int(self.stages[self.stage])
 
     @property
@@ -70,7 +70,7 @@ class Rollout(Row):
 
 
 class OfferState(models.TextChoices):
-    """Where a service is that a rollout has come to; from `upgrading` on as `rules.outcomes` has it."""
+    """The state of a service in a rollout; from `upgrading` on, the states are those of `rules.outcomes`."""
 
     OFFERED = "offered"
     REFUSED = "refused"  # the package or the values do not allow the upgrade; nothing was touched
@@ -85,7 +85,7 @@ UNDER_WAY = (OfferState.UPGRADING, OfferState.WATCHED)
 
 
 class Offer(Row):
-    """A service that a rollout has come to, and what became of it there."""
+    """A service that a rollout has reached, and the outcome for that service."""
 
     rollout = models.ForeignKey(Rollout, on_delete=models.CASCADE, related_name="offers")
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="offers")
@@ -93,7 +93,7 @@ class Offer(Row):
     is_automatic = models.BooleanField(default=False)  # the portal began the upgrade automatically
     was_healthy = models.BooleanField(default=False)  # before the upgrade
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
-    cause = models.CharField(max_length=60, blank=True)  # the code of why it failed or was refused
+    cause = models.CharField(max_length=60, blank=True)  # the error code, if it failed or was refused
     rollback = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
     changed_at = models.DateTimeField(auto_now=True)
 
@@ -108,7 +108,7 @@ class Offer(Row):
 class UpdateChoice(Row):
     """Whether the portal installs the updates of a service automatically. Without a row it only announces them.
 
-    It acts as the person who allowed it, and only as long as they may change the service.
+    The portal acts as the person who allowed it, and only as long as they may change the service.
     """
 
     service = models.OneToOneField(Service, on_delete=models.CASCADE, related_name="update_choice")

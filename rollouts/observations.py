@@ -16,7 +16,7 @@ ALERT_FOR = timedelta(days=7)
 
 @source
 def stopped_rollouts(known: Known, now: datetime) -> Iterator[Observation]:
-    """Return the rollouts that were stopped by failures, until the version is withdrawn or another rollout begins."""
+    """Yield the rollouts that were stopped by failures, until the version is withdrawn or another rollout begins."""
     rows = selectors.rollouts().filter(
         state=RolloutState.STOPPED,
         stop_reason=StopReason.FAILURES,

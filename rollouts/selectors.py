@@ -1,4 +1,4 @@
-"""Reads of rollouts: whom a version is for, and how its services do, without anything that is theirs alone."""
+"""Queries on rollouts: which services a version targets and their outcomes, without customers' private data."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ LARGE = ("definition", *LARGE_FIELDS)
 
 
 def rollouts(provider: Provider | None = None) -> QuerySet[Rollout]:
-    """Return the rollouts with what their documents show, of one provider if it is given."""
+    """Return the rollouts with the related rows that the API shows, optionally of one provider only."""
     rows = Rollout.objects.filter(package__provider=provider) if provider else Rollout.objects.all()
     return rows.select_related("package__provider__organization", "version", "started_by").defer(
         "package__search_text", *(f"version__{name}" for name in LARGE)
@@ -57,13 +57,13 @@ def _is_meant(version: Version, for_everybody: bool) -> Q:
 
 @dataclass(frozen=True)
 class Tally:
-    """How the services of a rollout do: {state: number}, and [{state, cause_code, title, count}] in fixed words."""
+    """A rollout's outcomes: {state: number}, and causes as [{state, cause_code, title, count}] with fixed titles."""
 
     states: dict[str, int] = field(default_factory=lambda: {state.value: 0 for state in OfferState})
     causes: list[dict[str, Any]] = field(default_factory=list)
 
     def counts(self, awaited: int = 0) -> RolloutCounts:
-        """Return the states as the rules count them."""
+        """Return the counts in the form that the progress rules use."""
         under_way = sum(self.states[state] for state in UNDER_WAY)
         offered = sum(self.states.values()) - self.states["left"]
         return RolloutCounts(offered, awaited, under_way, self.states["works"], self.states["failed"])
@@ -111,13 +111,13 @@ def in_reach(provider: Provider, known: Mapping[UUID, Tally]) -> dict[UUID, int]
 
 
 def revision_before(service: Service, version_id: Any) -> Revision | None:
-    """Return the last revision of a service that worked with another version."""
+    """Return the service's latest revision that has another version and did not fail."""
     rows = service.revisions.exclude(status="failed").exclude(version=version_id)
     return rows.select_related("version").order_by("-number").first()
 
 
 def updates(service: Service) -> dict[str, Any]:
-    """Return how a service gets its updates, and what became of the last one that a rollout offered."""
+    """Return a service's update settings, and the outcome of the last update that a rollout offered."""
     choice = UpdateChoice.objects.select_related("allowed_by").filter(service=service).first()
     allowed_by = choice.allowed_by if choice else None
     is_allowed = choice is None or may_change(allowed_by, service.organization_id)

@@ -1,4 +1,4 @@
-"""What beat sends for rollouts."""
+"""Periodic tasks for rollouts."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ logger = logging.getLogger(__name__)
 
 @shared_task(name="rollouts.advance", ignore_result=True, expires=10)
 def advance_rollouts() -> None:
-    """Bring every rollout up to date; one that cannot be holds up no other."""
+    """Advance every unfinished rollout; an error in one rollout does not block the others."""
     for id_ in advance.unfinished():
         try:
             advance.advance(id_, timezone.now())

@@ -1,4 +1,4 @@
-"""The ways to a support request: one for the organization of the service, one for the provider."""
+"""Access to support requests: for the service's organization, and for the provider."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.models import Service
 from services.selectors.service_details import with_related
 from support.models import SupportMessage, SupportRequest, SupportView
 
-MAX_SHOWN = 200  # messages of a request, and looks at its service
+MAX_SHOWN = 200  # messages per request, and views of its service
 
 
 def _newest(what: str, rows: type[Row], person: str) -> Prefetch[Any]:
@@ -25,7 +25,7 @@ def _newest(what: str, rows: type[Row], person: str) -> Prefetch[Any]:
 
 
 def requests() -> QuerySet[SupportRequest]:
-    """Return all requests with what their documents show."""
+    """Return all requests with the related rows that the API shows."""
     rows = SupportRequest.objects.select_related(
         "organization", "provider__organization", "service__package", "service__version", "created_by"
     )
@@ -38,15 +38,15 @@ def requests() -> QuerySet[SupportRequest]:
 
 
 def get_own(user: User | None, id: Any, *, to: access.To = "change") -> SupportRequest:
-    """Return the request of one of the person's organizations."""
+    """Return the request if it belongs to one of the person's organizations."""
     return access.get_row(requests(), user, id, to=to)
 
 
 def get_for_provider(provider: Provider, id: Any) -> SupportRequest:
-    """Return the request that asks this provider."""
+    """Return the request if it is addressed to this provider."""
     return access.found(requests().filter(provider=provider, pk=id))
 
 
 def shown_service(request: SupportRequest) -> Service:
-    """Return the service with all that its documents show."""
+    """Return the request's service with the related rows that the API shows."""
     return with_related(Service.objects.all()).get(pk=request.service_id)

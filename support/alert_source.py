@@ -1,4 +1,4 @@
-"""Support requests as alerts of the provider's organization, so that its channels tell of them."""
+"""The alert source for support requests: the provider's organization is notified through its channels."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ PREFIX = "support:"
 
 @source
 def support_requests(known: Known, now: datetime) -> Iterator[Observation]:
-    """Return the open requests that the provider has not answered; the others are well."""
+    """Yield the open requests that the provider has not answered as failing, and other known requests as recovered."""
     answers = SupportMessage.objects.filter(request=OuterRef("pk"), is_from_provider=True)
     waiting = SupportRequest.objects.filter(~Exists(answers), ended_at=None, expires_at__gt=now)
     there = set()

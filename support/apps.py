@@ -13,5 +13,5 @@ class SupportConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Register what alerts hear of this app."""
+        """Register the alert source for support requests."""
         import_module("support.alert_source")

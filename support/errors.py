@@ -1,4 +1,4 @@
-"""Errors of support requests: the code and title of each, and the functions that word their details."""
+"""Errors of support requests: their codes and titles, and the functions that build their detail messages."""
 
 from __future__ import annotations
 
@@ -6,14 +6,14 @@ from anywhere.lib.errors import ConflictFault, UserFault
 
 
 class RequestOpen(ConflictFault):
-    """The service is shown to its provider already."""
+    """The service already has an open support request."""
 
     code = "support.open"
     title = "Support was already requested"
 
 
 def request_open(service: str) -> RequestOpen:
-    """Return the error of a second request for a service."""
+    """Return the error for a second request for a service."""
     return RequestOpen(f"{service} is shown to its provider already. Write a message there, or end it first.")
 
 
@@ -25,12 +25,12 @@ class RequestEnded(ConflictFault):
 
 
 def request_ended() -> RequestEnded:
-    """Return the error of a request that has ended or expired."""
+    """Return the error for a request that has ended or expired."""
     return RequestEnded("The service is not shown any more. Its organization can ask for support again.")
 
 
 class LogsNotShown(UserFault):
-    """The organization shows status and events, and no logs."""
+    """The organization shares the service's status and events, but not its logs."""
 
     code = "support.no_logs"
     http_status = 403
@@ -38,19 +38,19 @@ class LogsNotShown(UserFault):
 
 
 def logs_not_shown() -> LogsNotShown:
-    """Return the error of logs that the organization keeps to itself."""
+    """Return the error for logs that the organization has not shared."""
     return LogsNotShown("The organization shows status and events only. Ask it for the lines that you need.")
 
 
 class NoProvider(ConflictFault):
-    """Nobody handles requests for this package here."""
+    """Nobody on this portal handles support requests for this package."""
 
     code = "support.nobody"
     title = "Nobody here supports this package"
 
 
 def nobody(package: str, provider: str) -> NoProvider:
-    """Return the error of a package that comes from elsewhere."""
+    """Return the error for a package that comes from a repository."""
     return NoProvider(
         f"{package} comes from the repository {provider}, whose maintainers have no account on this portal."
     )

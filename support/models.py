@@ -1,4 +1,4 @@
-"""Support requests: a consumer shows the provider one service for a limited time, and sees each look at it."""
+"""Support requests: a customer shows one service to its provider for a limited time, and sees each access."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.models import Service
 
 
 class SupportRequest(Row):
-    """A service that its organization shows to the provider of its package until a moment, or until it ends that."""
+    """Shows a service to the provider of its package until the request expires or the organization ends it."""
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="support_requests")
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="support_requests")
@@ -39,7 +39,7 @@ class SupportRequest(Row):
 
 
 class SupportMessage(Row):
-    """What one side wrote to the other."""
+    """A message from one side of a support request to the other."""
 
     request = models.ForeignKey(SupportRequest, on_delete=models.CASCADE, related_name="messages")
     author = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
@@ -51,7 +51,7 @@ class SupportMessage(Row):
 
 
 class SupportView(Row):
-    """A look of the provider at the service."""
+    """A record of the provider viewing the service."""
 
     request = models.ForeignKey(SupportRequest, on_delete=models.CASCADE, related_name="views")
     viewer = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")

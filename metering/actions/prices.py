@@ -1,4 +1,4 @@
-"""Prices: a publisher sets one from now on or later; what was used already keeps its price."""
+"""Actions on prices: a publisher sets a price from now or a later time; past usage keeps its price."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from catalog.models import Package
 from metering import errors
 from metering.models import Price
 
-CLOCKS = timedelta(minutes=5)  # by which the clock of who sends a time may be behind
+CLOCKS = timedelta(minutes=5)  # tolerance for a client whose clock is behind
 
 
 def set_price(package: Package, user: User, plan: str, since: datetime | None, **amounts: Any) -> Price:
-    """Return the new price of a plan, or of all plans without one of their own.
+    """Create and return a price for a plan, or for all plans without a price of their own.
 
-    Raise UserFault for a plan that the newest version does not have, and for a time in the past or with a price.
+    Raise UserFault if the newest version has no such plan, or if the start time is in the past or already has a price.
     """
     known = [one["name"] for one in package.latest.plans] if package.latest else []
     if plan and plan not in known:
@@ -40,7 +40,7 @@ def set_price(package: Package, user: User, plan: str, since: datetime | None, *
 
 
 def remove_price(price: Price, user: User) -> None:
-    """Remove a price that is not in effect yet; raise PriceHolds for others."""
+    """Remove a price that is not in effect yet; raise PriceHolds if it already is."""
     with transaction.atomic():
         found = Price.objects.select_for_update().get(pk=price.pk)
         if found.since <= timezone.now():

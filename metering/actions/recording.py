@@ -1,4 +1,4 @@
-"""Recording what services take, a new span wherever something changed since the last look, and deleting old usage."""
+"""Records the usage of services, opening a new span whenever it changes, and deletes old usage."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ LOCK = "metering.record"  # two recorders at once would both open spans
 
 
 class CurrentUsage(NamedTuple):
-    """What a service takes now."""
+    """The plan and resources that a service uses now."""
 
     organization: UUID
     package: UUID
@@ -35,7 +35,7 @@ class CurrentUsage(NamedTuple):
 
 
 def record(now: datetime) -> int:
-    """Bring the open spans in line with what services take now; return how many services changed."""
+    """Update the open spans to match current usage; return the number of spans closed or opened."""
     with transaction.atomic():
         if not try_lock_until_commit(LOCK):
             return 0
@@ -53,7 +53,7 @@ def record(now: datetime) -> int:
 
 
 def delete_old_usage(now: datetime) -> int:
-    """Return how many spans were deleted that ended before what is kept; 0 days keep everything."""
+    """Delete spans that ended before the retention period and return their number; 0 days keeps everything."""
     if not settings.KEEP_USAGE_DAYS:
         return 0
     return sum(delete_in_batches(UsageSpan.objects.filter(end__lt=now - timedelta(days=settings.KEEP_USAGE_DAYS))))
@@ -71,7 +71,7 @@ def _columns(one: CurrentUsage) -> dict[str, Any]:
 
 
 def _taken() -> dict[UUID, CurrentUsage]:
-    """Return what each installed service takes, and each uninstalled one whose volumes were kept."""
+    """Return the current usage of each installed service, and of each uninstalled service with kept volumes."""
     is_installed = ~Q(release=ReleaseState.NONE) | Q(applied_generation__gt=0)
     rows = Service.objects.filter(is_installed, state=ServiceState.PRESENT)
     found = {
@@ -80,7 +80,8 @@ def _taken() -> dict[UUID, CurrentUsage]:
             "pk", "organization_id", "package_id", "plan", "objects_seen__requested"
         )
     }
-    there = unused_volumes().exclude(cluster__state=ClusterState.REMOVED)  # of others nobody can delete them here
+    # Volumes on a removed cluster are not metered, because nobody can delete them through the portal.
+    there = unused_volumes().exclude(cluster__state=ClusterState.REMOVED)
     kept = there.values_list("service_id", "organization_id", "service__package_id", "size")
     for key, organization, package, size in kept.order_by():
         row = found.get(key, CurrentUsage(organization, package, False, "", 0.0, 0, 0))

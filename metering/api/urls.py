@@ -1,4 +1,4 @@
-"""The addresses of metering."""
+"""URL routes of the metering API."""
 
 from django.urls import path
 

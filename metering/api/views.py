@@ -1,4 +1,4 @@
-"""The addresses of usage and prices."""
+"""API views for usage and prices."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class MoneyOut(Out):
 
 
 class UsedAmountsOut(Out):
-    """What was used, and what it costs by currency."""
+    """Amounts used, and their cost by currency."""
 
     hours = serializers.FloatField(help_text="Hours of the plan.")
     cpu_hours = serializers.FloatField(help_text="Requested cores × hours.")
@@ -44,7 +44,7 @@ class UsedAmountsOut(Out):
 
 
 class ServiceUsageOut(UsedAmountsOut):
-    """A service with one of the plans that it had; kept data has none."""
+    """The usage of a service under one plan; data kept after an uninstall has no plan."""
 
     service = serializers.UUIDField()
     name = serializers.CharField()
@@ -55,7 +55,7 @@ class ServiceUsageOut(UsedAmountsOut):
 
 
 class CustomerUsageOut(UsedAmountsOut):
-    """What an organization used of a plan of a package."""
+    """An organization's usage of one plan of a package."""
 
     organization = serializers.CharField()
     package = serializers.CharField()
@@ -79,7 +79,7 @@ class ProviderMonthUsageOut(MonthUsageOut):
 
 
 class PriceOut(Out):
-    """What a plan costs from a moment on."""
+    """The price of a plan from a given time on."""
 
     id = serializers.UUIDField()
     plan = serializers.CharField(help_text="Empty: every plan that has no price of its own.")
@@ -92,7 +92,7 @@ class PriceOut(Out):
 
 
 class SetPriceIn(In):
-    """What a plan is to cost; what is left out costs nothing."""
+    """A new price for a plan; omitted amounts are zero."""
 
     plan = serializers.CharField(max_length=40, allow_blank=True, required=False, default="")
     currency = serializers.CharField(max_length=3)
@@ -103,7 +103,7 @@ class SetPriceIn(In):
     since = serializers.DateTimeField(required=False, allow_null=True, default=None)
 
     def validate_currency(self, value: str) -> str:
-        """Return the code in capitals."""
+        """Return the currency code in uppercase."""
         if not re.fullmatch(r"[A-Za-z]{3}", value):
             raise serializers.ValidationError("Enter a three-letter currency code, such as EUR.")
         return value.upper()
@@ -123,13 +123,13 @@ class MonthlyUsage(ApiView):
 
     @extend_schema(operation_id="usage_show", parameters=[MONTH], responses=MonthUsageOut)
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return hours of plans, CPU, memory and storage by service, with their costs; the dearest first."""
+        """Return plan hours, CPU, memory and storage by service, with their costs; the most expensive first."""
         organization = organizations.get_organization(request.user, org)
         return self.show(MonthUsageOut, selectors.of_organization(organization, _month(request)))
 
 
 class UsageExport(ApiView):
-    """The usage as a table."""
+    """An organization's usage as CSV."""
 
     has_etag = False
 
@@ -141,7 +141,7 @@ class UsageExport(ApiView):
 
 
 class ProviderUsage(ApiView):
-    """What others used of a provider's packages in a month."""
+    """The usage of a provider's packages in a month."""
 
     is_compressed = True
 
@@ -153,7 +153,7 @@ class ProviderUsage(ApiView):
 
 
 class ProviderUsageExport(ApiView):
-    """The usage of a provider's packages as a table."""
+    """The usage of a provider's packages as CSV."""
 
     has_etag = False
 
@@ -172,14 +172,14 @@ class Prices(ApiView):
 
     @extend_schema(operation_id="prices_list", responses=page_of(PriceOut))
     def get(self, request: ApiRequest, provider: str, name: str) -> Response:
-        """Return a page of prices by plan: those to come, the one that holds, and those before."""
+        """Return a page of prices by plan: future, current and past."""
         return self.page(selectors.prices(catalog.get_package(request.user, f"{provider}/{name}")), PriceOut)
 
     @extend_schema(operation_id="prices_set", request=SetPriceIn, responses={201: PriceOut})
     def post(self, request: ApiRequest, provider: str, name: str) -> Response:
-        """Set the price of a plan from now on or later; an owner of the provider's organization does it.
+        """Set the price of a plan from now or a later time. Requires an owner of the provider's organization.
 
-        For packages of a repository for everybody, it is an administrator of the portal.
+        For packages from a repository shared with everybody, it requires an administrator of the portal.
         """
         package = catalog.get_priced_package(request.user, f"{provider}/{name}")
         body: dict[str, Any] = self.read(SetPriceIn)
@@ -197,7 +197,7 @@ class OnePrice(ApiView):
 
     @extend_schema(operation_id="prices_remove", responses={204: None})
     def delete(self, request: ApiRequest, provider: str, name: str, id: UUID) -> Response:
-        """Remove a price that is not in effect yet; who may set one does it."""
+        """Remove a price that is not in effect yet. Requires the same permission as setting a price."""
         package = catalog.get_priced_package(request.user, f"{provider}/{name}")
         found = Price.objects.select_related("package__provider__organization").filter(package=package, pk=id)
         prices.remove_price(organizations.found(found), request.user)

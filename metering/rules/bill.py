@@ -1,4 +1,4 @@
-"""What was used in a month and what it costs: spans of usage and prices that change in between. Pure."""
+"""Computes a month's usage and cost from usage spans and prices that change over time. Pure."""
 
 from __future__ import annotations
 
@@ -9,15 +9,15 @@ from decimal import ROUND_HALF_UP, Decimal
 from itertools import pairwise
 
 GIB = 2**30
-MONTH_HOURS = 730  # of a price for a month
+MONTH_HOURS = 730  # hours that a monthly price covers
 CENT = Decimal("0.01")
 
 
 @dataclass(frozen=True)
 class Span:
-    """What somebody took, unchanged, from `start` to `end`; `is_free` where nothing is asked for it."""
+    """Constant usage from `start` to `end`; `is_free` marks usage that is not charged."""
 
-    key: Hashable  # the line of the bill
+    key: Hashable  # the grouping key of the bill line
     start: datetime
     end: datetime
     package: Hashable
@@ -45,7 +45,7 @@ class Tariff:
 
 @dataclass
 class BillLine:
-    """What was used in all, and what it costs by currency."""
+    """Total usage, and its cost by currency."""
 
     hours: float = 0.0
     cpu_hours: float = 0.0
@@ -55,20 +55,20 @@ class BillLine:
 
 
 def month_of(text: str) -> tuple[datetime, datetime]:
-    """Return the first moment of a month such as "2026-12" and that of the next one, in UTC; ValueError for others."""
+    """Return the start of a month such as "2026-12" and of the next month, in UTC; raise ValueError if invalid."""
     start = datetime.strptime(text, "%Y-%m").replace(tzinfo=UTC)
     return start, next_month(start)
 
 
 def next_month(start: datetime) -> datetime:
-    """Return the first moment of the month after the one that begins here."""
+    """Return the start of the month after the month that begins at `start`."""
     return start.replace(year=start.year + start.month // 12, month=start.month % 12 + 1)
 
 
 def make_lines(
     spans: Iterable[Span], tariffs: Sequence[Tariff], start: datetime, end: datetime
 ) -> dict[Hashable, BillLine]:
-    """Return the lines of a bill by their keys, for what lies between `start` and `end`. Costs are whole cents."""
+    """Return the bill lines by key for the usage between `start` and `end`. Costs are rounded to whole cents."""
     of_plan: dict[tuple[Hashable, str], list[Tariff]] = {}
     for tariff in sorted(tariffs, key=lambda one: one.since):
         of_plan.setdefault((tariff.package, tariff.plan), []).append(tariff)
@@ -84,7 +84,7 @@ def make_lines(
 
 
 def total(lines: Iterable[BillLine]) -> BillLine:
-    """Return the sum of lines, which is that of their rounded costs."""
+    """Return the sum of the lines; the total cost is the sum of their rounded costs."""
     found = BillLine()
     for line in lines:
         found.hours += line.hours
@@ -113,12 +113,12 @@ def _add(line: BillLine, span: Span, first: datetime, last: datetime, known: tup
 
 
 def _at(tariffs: Sequence[Tariff], moment: datetime) -> Tariff | None:
-    """Return the price that holds at a moment, of those sorted by their beginning."""
+    """Return the price in effect at `moment`; `tariffs` are sorted by start time."""
     return next((one for one in reversed(tariffs) if one.since <= moment), None)
 
 
 def _hourly(span: Span, tariff: Tariff) -> Decimal:
-    """Return what an hour of this costs."""
+    """Return the cost of one hour of the span."""
     return (
         (tariff.per_hour if span.is_installed else Decimal(0))
         + tariff.per_cpu_hour * Decimal(str(span.cpu))

@@ -1,4 +1,4 @@
-"""What a publisher does with a rollout: start, pause, continue, stop it, and offer the version to everybody now."""
+"""A publisher's actions on a rollout: start, pause, continue, stop, and offer the version to everybody now."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ ALL = 100
 
 @transaction.atomic
 def start(version: Version, user: User, stages: Sequence[int], watch: timedelta, max_failures: int) -> Rollout:
-    """Return the new rollout; the version is listed with it if it was not yet.
+    """Start and return a rollout; also list the version if it is not listed yet.
 
     Raise CannotRollOut, which says why, or RolloutInProgress.
     """
@@ -32,7 +32,7 @@ def start(version: Version, user: User, stages: Sequence[int], watch: timedelta,
         pk=version.package_id
     )  # fmt: skip
     _check(package, version)
-    releases.set_staged(version, True)  # before it is listed: at no time is it offered to everybody
+    releases.set_staged(version, True)  # before listing it, so that it is never offered to everybody
     if version.state == VersionState.CHECKED:
         releases.describe_version(version, user, {"state": VersionState.LISTED})
     version = Version.objects.select_related("package__latest", "package__provider__organization").get(pk=version.pk)
@@ -79,7 +79,7 @@ def _locked(rollout: Rollout, *states: RolloutState) -> Rollout:
 
 @transaction.atomic
 def pause(rollout: Rollout, user: User) -> Rollout:
-    """Return the rollout, which offers its version to nobody until it continues. Upgrades under way are finished."""
+    """Pause and return the rollout: its version is offered to nobody until it continues. Running upgrades finish."""
     row = _locked(rollout, RolloutState.RUNNING)
     row.state = RolloutState.PAUSED
     row.save(update_fields=["state"])
@@ -90,7 +90,7 @@ def pause(rollout: Rollout, user: User) -> Rollout:
 
 @transaction.atomic
 def continue_rollout(rollout: Rollout, user: User) -> Rollout:
-    """Return the rollout, which continues with the same services."""
+    """Continue a paused rollout with the same services, and return it."""
     row = _locked(rollout, RolloutState.PAUSED)
     row.state = RolloutState.RUNNING
     row.save(update_fields=["state"])
@@ -102,7 +102,7 @@ def continue_rollout(rollout: Rollout, user: User) -> Rollout:
 
 @transaction.atomic
 def offer_to_everybody(rollout: Rollout, user: User) -> Rollout:
-    """Return the rollout in its last stage, which is for all services; failures still stop it."""
+    """Move the rollout to its last stage, which covers all services, and return it; failures still stop it."""
     row = _locked(rollout, *ACTIVE)
     if row.state == RolloutState.PAUSED:
         row = continue_rollout(row, user)
@@ -115,14 +115,14 @@ def offer_to_everybody(rollout: Rollout, user: User) -> Rollout:
 
 @transaction.atomic
 def stop(rollout: Rollout, user: User) -> Rollout:
-    """Return the rollout, which has ended: nobody is offered its version any more."""
+    """Stop and return the rollout: nobody is offered its version any more."""
     row = _locked(rollout, *ACTIVE)
     end(row, StopReason.PERSON, user)
     return row
 
 
 def end(rollout: Rollout, reason: StopReason, user: User | None = None) -> None:
-    """End a locked rollout, and take back the upgrades that no worker has begun. Others are watched to their end."""
+    """Stop a locked rollout and roll back the upgrades that no worker has begun; the others are still watched."""
     rollout.state, rollout.stop_reason, rollout.ended_at = RolloutState.STOPPED, reason, timezone.now()
     rollout.total = selectors.services_in_reach(rollout)
     rollout.save(update_fields=["state", "stop_reason", "ended_at", "total"])
@@ -139,7 +139,7 @@ def end(rollout: Rollout, reason: StopReason, user: User | None = None) -> None:
 
 
 def finish(rollout: Rollout) -> None:
-    """End a locked rollout well: from now on its version is the newest for everybody."""
+    """Mark a locked rollout as done: from now on its version is the newest for everybody."""
     rollout.state, rollout.ended_at = RolloutState.DONE, timezone.now()
     rollout.total = selectors.services_in_reach(rollout)
     rollout.save(update_fields=["state", "ended_at", "total"])

@@ -19,7 +19,7 @@ PERMISSIONS_LOST = "rollout.rights_lost"
 def begin(offer: Offer, rollout: Rollout) -> None:
     """Begin the upgrade of a service as the person who allowed it, or record why that was refused.
 
-    Nothing happens while something else is done with the service.
+    Do nothing while another operation on the service is active.
     """
     service = _locked(offer)
     choice = UpdateChoice.objects.select_related("allowed_by").filter(service=service).first()
@@ -49,7 +49,7 @@ def _refuse(offer: Offer, cause: str) -> None:
 def roll_back(offer: Offer, rollout: Rollout) -> None:
     """Roll back to the version before an automatic upgrade, when the package and the person's permissions allow it.
 
-    Nothing happens when somebody is working on the service: then it is theirs.
+    Do nothing if somebody has changed the service since the upgrade: it is then left to them.
     """
     service = _locked(offer)
     is_changed_by_customer = service.version_id != rollout.version_id or service.operation_id != offer.operation_id

@@ -1,4 +1,4 @@
-"""The shapes of rollouts and of the choice of updates."""
+"""Serializers for rollouts and for a service's update settings."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ MAX_STAGES, MAX_WATCH_MINUTES, MOST_FAILURES = 10, 14 * 24 * 60, 1000
 
 
 class StartRolloutIn(In):
-    """A version to roll out, and how carefully."""
+    """A version to roll out, with its stages, watch time and failure limit."""
 
     package = serializers.CharField(max_length=141, help_text="Its name, or `provider/name`.")
     version = serializers.CharField(max_length=60)
@@ -38,14 +38,14 @@ class StartRolloutIn(In):
     )  # fmt: skip
 
     def validate_stages(self, value: list[int]) -> list[int]:
-        """Return the shares when each is larger than the one before and the last is everybody."""
+        """Return the percentages if they are strictly increasing and end with 100."""
         if value != sorted(set(value)) or value[-1] != 100:
             raise serializers.ValidationError("Specify increasing percentages that end with 100, such as 5, 25, 100.")
         return value
 
 
 class RolloutServicesOut(Out):
-    """How many services are where."""
+    """The number of services in each state."""
 
     def get_fields(self) -> Any:
         """Return one number for each state."""
@@ -53,7 +53,7 @@ class RolloutServicesOut(Out):
 
 
 class RolloutCauseOut(Out):
-    """Why upgrades failed, or were refused before anything was touched, in fixed words."""
+    """A reason why upgrades failed, or were refused before any change, as predefined text."""
 
     state = serializers.ChoiceField(choices=["failed", "refused"])
     cause_code = serializers.CharField()
@@ -62,7 +62,7 @@ class RolloutCauseOut(Out):
 
 
 class RolloutOut(Out):
-    """A rollout as its publisher sees it: numbers and causes, no service of anybody."""
+    """A rollout as its publisher sees it: counts and causes, without identifying any service."""
 
     id = serializers.UUIDField()
     package = serializers.CharField(source="package.name")
@@ -83,12 +83,12 @@ class RolloutOut(Out):
     causes = serializers.SerializerMethodField()
 
     def _tally(self, row: Rollout) -> selectors.Tally:
-        """Return the tally that a list has read for all its rollouts at once, else that of this one."""
+        """Return the rollout's tally: prefetched by the list view if available, else queried now."""
         known: Mapping[Any, selectors.Tally] | None = self.context.get("tallies")
         return selectors.tally(row) if known is None else known.get(row.pk, selectors.Tally())
 
     def get_watch_minutes(self, row: Rollout) -> int:
-        """Return the time in minutes."""
+        """Return the watch time in minutes."""
         return row.watch_seconds // 60
 
     def get_total(self, row: Rollout) -> int:
@@ -108,10 +108,10 @@ class RolloutOut(Out):
 
 
 class UpdateWindowIn(HoursIn):
-    """Hours of the week."""
+    """The hours of the week in which updates may be installed."""
 
     def get_fields(self) -> Any:
-        """Return the fields; hours over midnight belong to the day on which they begin."""
+        """Return the fields; a window that spans midnight belongs to the day on which it begins."""
         days = serializers.ListField(child=serializers.ChoiceField(choices=DAYS), min_length=1, max_length=len(DAYS))
         return {"days": days, **super().get_fields()}
 
@@ -124,16 +124,16 @@ class ChooseUpdatesIn(In):
 
 
 class UpdateWindowOut(Out):
-    """Hours of the week."""
+    """The hours of the week in which updates may be installed."""
 
     def get_fields(self) -> Any:
-        """Return the fields; `from` is no name in Python."""
+        """Return the fields; "from" is a Python keyword, so they are added here."""
         text = {name: serializers.CharField() for name in ("from", "to", "time_zone")}
         return {"days": serializers.ListField(child=serializers.ChoiceField(choices=DAYS)), **text}
 
 
 class LastOfferOut(Out):
-    """What became of the version that a rollout offered to the service last."""
+    """The outcome of the latest version that a rollout offered to the service."""
 
     version = serializers.CharField()
     state = serializers.ChoiceField(choices=OfferState.choices)

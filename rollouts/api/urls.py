@@ -1,4 +1,4 @@
-"""The addresses of rollouts."""
+"""URL routes of the rollouts API."""
 
 from django.urls import path
 

@@ -1,4 +1,4 @@
-"""The addresses of rollouts, and of the choice of updates."""
+"""API views for rollouts and for a service's update settings."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ class Rollouts(ApiView):
 
     @extend_schema(operation_id="providers_start_rollout", request=StartRolloutIn, responses={201: RolloutOut})
     def post(self, request: ApiRequest, slug: str) -> Response:
-        """Offer a version to a growing share of the services; an owner does it. A version on hold is listed by it."""
+        """Offer a version to a growing share of the services, listing it if it is not listed yet. Requires an owner."""
         provider = catalog.get_provider(request.user, slug, to="own")
         body = self.read(StartRolloutIn)
         name = body["package"].rpartition("/")[2]
@@ -52,12 +52,12 @@ class OneRollout(ApiView):
 
     @extend_schema(operation_id="rollouts_show", responses=RolloutOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return how far it is, and why upgrades failed."""
+        """Return the rollout's progress, and why upgrades failed."""
         return self.show(RolloutOut, access.get_rollout(request.user, id))
 
 
 def _steer(verb: str, action: Callable[[Rollout, User], Rollout], description: str) -> type[ApiView]:
-    """Return the address by which an owner does one thing with a rollout."""
+    """Return a view that lets an owner apply one action to a rollout."""
 
     class Steer(ApiView):
         __doc__ = description
@@ -83,7 +83,7 @@ class ServiceUpdates(ApiView):
 
     @extend_schema(operation_id="services_updates", responses=UpdatesOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return whether updates are installed automatically, and what became of the last one that was rolled out."""
+        """Return whether updates are installed automatically, and the outcome of the last rolled-out update."""
         return self.show(UpdatesOut, selectors.updates(get_service(request.user, id)))
 
     @extend_schema(operation_id="services_choose_updates", request=ChooseUpdatesIn, responses=UpdatesOut)

@@ -1,7 +1,7 @@
-"""What beat does with rollouts: follow the upgrades, stop or continue, and begin the upgrades that were allowed.
+"""Advances rollouts periodically: tracks upgrades, stops or continues, and begins the allowed automatic upgrades.
 
-All of it is read from the database and written in one transaction for each rollout, under a lock that a second worker
-skips. So a lost worker leaves nothing half done, and none is counted twice.
+All state is read from the database and written in one transaction per rollout, under a lock that a second worker skips.
+So a lost worker leaves nothing half done, and nothing is counted twice.
 """
 
 from __future__ import annotations
@@ -64,7 +64,7 @@ def _advance(rollout: Rollout, now: datetime) -> None:
 
 
 def _follow(rollout: Rollout, now: datetime) -> None:
-    """Record what became of the upgrades, also of those that people began themselves."""
+    """Record the outcomes of the upgrades, including upgrades that people began themselves."""
     waiting = Q(state__in=(OfferState.OFFERED, OfferState.REFUSED))
     upgraded = Q(service__version=rollout.version_id)
     newer = Q(service__version__position__gt=rollout.version.position)
@@ -94,7 +94,7 @@ def _follow_one(offer: Offer, rollout: Rollout, now: datetime) -> None:
 
 
 def _seen(offer: Offer, rollout: Rollout) -> UpgradeObservation:
-    """Return what is known of the service. A newer operation takes the place of one that it stopped."""
+    """Return the observed state of the service. If the upgrade was stopped, track the service's newer operation."""
     service = offer.service
     has_version = service.state == ServiceState.PRESENT and service.version_id == rollout.version_id
     if has_version and (offer.operation is None or offer.operation.state in STOPPED):
@@ -114,9 +114,9 @@ def _seen(offer: Offer, rollout: Rollout) -> UpgradeObservation:
 
 
 def _reach_stage(rollout: Rollout) -> None:
-    """Offer the version to the services of the present stage that it has not come to yet.
+    """Offer the version to the services of the current stage that have no offer yet.
 
-    Others take the places of those that were left, which say nothing of the version.
+    Services in the state `left` say nothing about the version, so other services replace them.
     """
     states = dict(rollout.offers.values_list("service_id", "state"))
     left = {pk for pk, state in states.items() if state == OfferState.LEFT}
@@ -130,9 +130,10 @@ def _reach_stage(rollout: Rollout) -> None:
 
 
 def _begin_upgrades(rollout: Rollout, now: datetime) -> int:
-    """Begin as many of the automatic upgrades as may fail, and return how many the stage still waits for.
+    """Begin as many automatic upgrades as the failure limit allows, and return how many the stage still waits for.
 
-    Only services that work are upgraded automatically. One whose window is closed holds up the last stage alone.
+    Only healthy services are upgraded automatically. A service whose update window is closed delays only the last
+    stage.
     """
     rows = rollout.offers.filter(
         state=OfferState.OFFERED,

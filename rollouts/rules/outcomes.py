@@ -1,4 +1,4 @@
-"""What became of the upgrade of one service. Pure."""
+"""Assesses the outcome of one service's upgrade. Pure."""
 
 from __future__ import annotations
 
@@ -6,25 +6,25 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
-SICK_FOR = timedelta(seconds=20)  # pods that change places make a service degraded for a moment
+SICK_FOR = timedelta(seconds=20)  # replacing pods makes a service degraded for a moment
 SICK = ("failed", "degraded")
 WORKS = ("healthy", "suspended")
 STOPPED = ("cancelled", "superseded")
 
 
 class UpgradeOutcome(StrEnum):
-    """Where the upgrade of a service is."""
+    """The state of a service's upgrade."""
 
     UPGRADING = "upgrading"
     WATCHED = "watched"
     WORKS = "works"
     FAILED = "failed"
-    LEFT = "left"  # somebody chose another version, or nobody can say how it is
+    LEFT = "left"  # somebody chose another version, or the outcome cannot be determined
 
 
 @dataclass(frozen=True)
 class UpgradeObservation:
-    """What is known of a service that was upgraded. `error` and `cause` are codes."""
+    """The observed state of an upgraded service. `error` and `cause` are codes."""
 
     has_version: bool
     operation: str
@@ -34,15 +34,16 @@ class UpgradeObservation:
     verdict: str = "healthy"
     since: datetime | None = None
     cause: str = ""
-    is_touched: bool = False  # somebody has done something with it since the upgrade
+    is_touched: bool = False  # another operation was requested on the service since the upgrade
 
 
 def assess(seen: UpgradeObservation, now: datetime, watch: timedelta) -> tuple[UpgradeOutcome, str]:
-    """Return where the upgrade is, and the code of the cause when it failed.
+    """Return the state of the upgrade, and the code of the cause if it failed.
 
-    It failed when its operation did, or when a service that was healthy before is sick for a while. One that neither
-    works nor is sick is watched for twice the time, then left alone. One that its cluster refused beforehand is left
-    alone, since nothing was changed there, and so is one that is sick after somebody did something else with it.
+    The upgrade failed if its operation failed, or if a previously healthy service stays failed or degraded for a while.
+    A service that is neither working nor failed or degraded is watched for twice the watch time, then counts as `left`.
+    So does an upgrade that failed preflight, since nothing was changed in the cluster, and a service that is failed or
+    degraded after somebody ran another operation on it.
     """
     if seen.operation == "failed" and seen.error.startswith("preflight."):
         return UpgradeOutcome.LEFT, ""

@@ -1,7 +1,7 @@
-"""What a rollout does next. Pure.
+"""Decides what a rollout does next. Pure.
 
-A failure is certain only when a service has been watched, so each upgrade takes one of the failures that are still
-allowed until then. That is why a rollout never makes more failures than its limit by the upgrades that it starts.
+An upgrade's outcome is certain only after the service has been watched, so until then it reserves one of the failures
+that are still allowed. The upgrades that a rollout starts therefore never exceed its failure limit.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from enum import StrEnum
 
 
 class NextStep(StrEnum):
-    """What comes next."""
+    """The next step of a rollout."""
 
     WAIT = "wait"
     NEXT_STAGE = "next_stage"
@@ -21,7 +21,7 @@ class NextStep(StrEnum):
 
 @dataclass(frozen=True)
 class RolloutCounts:
-    """How many services of a rollout are where. `awaited` are those that the portal will upgrade automatically."""
+    """A rollout's service counts by state. `awaited` counts services that the portal will upgrade automatically."""
 
     offered: int = 0
     awaited: int = 0
@@ -36,9 +36,9 @@ def free_places(max_failures: int, counts: RolloutCounts) -> int:
 
 
 def next_step(counts: RolloutCounts, max_failures: int, *, is_last: bool, is_watched: bool) -> NextStep:
-    """Return what to do; `is_watched`: the stage has lasted as long as it has to.
+    """Return the next step; `is_watched` means that the stage has lasted its minimum time.
 
-    A stage in which nobody has upgraded yet says nothing, so the next one waits for the first upgrade to end.
+    A stage without any upgrade says nothing about the version, so the next stage waits for the first upgrade to end.
     """
     if counts.failed >= max_failures:
         return NextStep.STOP

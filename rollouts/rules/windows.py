@@ -13,7 +13,7 @@ DAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
 def is_open(window: Mapping[str, Any] | None, now: datetime) -> bool:
     """Return whether `now` is in the window {days, from, to, time_zone}; without a window it always is.
 
-    Both ends are wall-clock times. A window over midnight belongs to the day on which it begins.
+    Both ends are wall-clock times. A window that spans midnight belongs to the day on which it begins.
     """
     if not window:
         return True

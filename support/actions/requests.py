@@ -1,4 +1,4 @@
-"""What both sides do with a support request. Each step is in the audit trail of the service's organization."""
+"""Actions of both sides on a support request, with audit entries in the trail of the service's organization."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from support.models import SupportMessage, SupportRequest, SupportView
 
 
 def ask(service: Service, user: User, text: str, hours: int, *, shows_logs: bool) -> SupportRequest:
-    """Return the request that shows the service to its provider for some hours; raise RequestOpen when there is one."""
+    """Show the service to its provider for `hours` and return the request; raise RequestOpen if one is open."""
     provider = service.package.provider
     if provider.is_repository:
         raise errors.nobody(service.package.name, provider.slug)
@@ -42,7 +42,7 @@ def ask(service: Service, user: User, text: str, hours: int, *, shows_logs: bool
 
 
 def write(request: SupportRequest, user: User, text: str, *, is_from_provider: bool) -> SupportMessage:
-    """Return the new message; raise RequestEnded when nobody reads it any more."""
+    """Add a message and return it; raise RequestEnded if the request has ended or expired."""
     if not request.is_open(timezone.now()):
         raise errors.request_ended()
     with transaction.atomic():
@@ -51,7 +51,7 @@ def write(request: SupportRequest, user: User, text: str, *, is_from_provider: b
 
 
 def end(request: SupportRequest, user: User) -> SupportRequest:
-    """Return the request, which shows nothing from now on."""
+    """End the request and return it; the provider can no longer view the service."""
     with transaction.atomic():
         if SupportRequest.objects.filter(pk=request.pk, ended_at=None).update(ended_at=timezone.now()):
             write_audit(request.organization, user, "service.end_support", request.service)
@@ -61,7 +61,7 @@ def end(request: SupportRequest, user: User) -> SupportRequest:
 
 
 def record_view(request: SupportRequest, user: User, what: str) -> None:
-    """Record a look at the service before it is answered; raise RequestEnded, or LogsNotShown."""
+    """Record the provider's view of the service before responding; raise RequestEnded or LogsNotShown."""
     with transaction.atomic():
         found = SupportRequest.objects.select_for_update().get(pk=request.pk)
         if not found.is_open(timezone.now()):

@@ -1,4 +1,4 @@
-"""The addresses of support requests."""
+"""URL routes of the support API."""
 
 from django.urls import path
 

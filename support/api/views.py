@@ -1,4 +1,4 @@
-"""The addresses of support requests: those of the service's organization, and those of the provider."""
+"""API views for support requests: for the service's organization, and for the provider."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ LOG_LINES = 1000
 
 
 class SupportMessageOut(Out):
-    """What one side wrote. The provider's people are known by name, as those of the organization are."""
+    """A message from either side. Authors are identified, whether they belong to the provider or the organization."""
 
     at = serializers.DateTimeField(source="created_at")
     by = serializers.CharField(source="author.email", default="")
@@ -38,7 +38,7 @@ class SupportMessageOut(Out):
 
 
 class SupportViewOut(Out):
-    """A look of the provider at the service."""
+    """A record of the provider viewing the service."""
 
     at = serializers.DateTimeField(source="created_at")
     by = serializers.CharField(source="viewer.email", default="")
@@ -46,7 +46,7 @@ class SupportViewOut(Out):
 
 
 class SupportRequestOut(Out):
-    """A request for support with its newest messages and looks at the service, up to 200 of each."""
+    """A support request with its newest messages and the provider's newest views of the service, up to 200 of each."""
 
     id = serializers.UUIDField()
     organization = serializers.CharField(source="organization.slug")
@@ -75,7 +75,7 @@ class SupportRequestOut(Out):
 
     @extend_schema_field(SupportViewOut(many=True))
     def get_views(self, row: SupportRequest) -> Any:
-        """Return the looks at the service, newest first."""
+        """Return the provider's views of the service, newest first."""
         return SupportViewOut(row.newest_views, many=True).data  # type: ignore[attr-defined]
 
 
@@ -108,17 +108,17 @@ class ShownServiceOut(Out):
     events = serializers.SerializerMethodField()
 
     def get_kubernetes(self, service: Any) -> str:
-        """Return the version of its cluster."""
+        """Return the Kubernetes version of the service's cluster."""
         return str((service.cluster.inventory or {}).get("version") or "")
 
     @extend_schema_field(ObjectsOut)
     def get_objects(self, service: Any) -> Any:
-        """Return its workloads, pods and volumes."""
+        """Return the service's workloads, pods and volumes."""
         return {**service_details.objects(service), "observed_at": service.observed_at}
 
     @extend_schema_field(ServiceEventOut(many=True))
     def get_events(self, service: Any) -> Any:
-        """Return what happened to it, newest first."""
+        """Return the service's events, newest first."""
         return ServiceEventOut(service_details.events(service), many=True).data
 
 
@@ -134,7 +134,7 @@ class ServiceSupport(ApiView):
 
     @extend_schema(operation_id="support_ask", request=AskSupportIn, responses={201: SupportRequestOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Ask the provider of the package for support: it sees status and events, and the logs if you say so."""
+        """Ask the provider of the package for support: it sees status and events, and the logs if you allow it."""
         service = services.get_service(request.user, id, to="change")
         found = requests.ask(service, request.user, **self.read(AskSupportIn))
         return self.show(SupportRequestOut, access.get_own(request.user, found.pk), status=201)
@@ -185,7 +185,7 @@ class ProviderSupportStatus(ApiView):
 
     @extend_schema(operation_id="providers_support_status", responses=ShownServiceOut)
     def get(self, request: ApiRequest, slug: str, id: UUID) -> Response:
-        """Return its status and events. Each call is recorded, and its organization sees that."""
+        """Return the service's status and events. Each call is recorded and visible to the service's organization."""
         found = access.get_for_provider(catalog.get_provider(request.user, slug, to="change"), id)
         requests.record_view(found, request.user, "status")
         return self.show(ShownServiceOut, access.shown_service(found))
@@ -204,7 +204,7 @@ class ProviderSupportLogs(ApiView):
         responses=LogsOut,
     )
     def get(self, request: ApiRequest, slug: str, id: UUID) -> Response:
-        """Return the last 1000 lines, with secrets masked. Each call is recorded, and its organization sees that."""
+        """Return the last 1000 lines, with secrets masked. Each call is recorded and visible to the organization."""
         found = access.get_for_provider(catalog.get_provider(request.user, slug, to="change"), id)
         requests.record_view(found, request.user, "logs")
         wanted = LogRequest(previous=request.query_params.get("previous") == "true", limit=LOG_LINES)
@@ -218,13 +218,13 @@ class ProviderSupportMessages(ApiView):
 
     @extend_schema(operation_id="providers_support_messages", responses=page_of(SupportMessageOut))
     def get(self, request: ApiRequest, slug: str, id: UUID) -> Response:
-        """Return a page of what both sides wrote, newest first."""
+        """Return a page of messages from both sides, newest first."""
         found = access.get_for_provider(catalog.get_provider(request.user, slug, to="change"), id)
         return self.page(found.messages.select_related("author"), SupportMessageOut)
 
     @extend_schema(operation_id="providers_support_write", request=SupportMessageIn, responses={201: SupportMessageOut})
     def post(self, request: ApiRequest, slug: str, id: UUID) -> Response:
-        """Write to who asked for support."""
+        """Write to the organization that asked for support."""
         found = access.get_for_provider(catalog.get_provider(request.user, slug, to="change"), id)
         text = self.read(SupportMessageIn)["text"]
         return self.show(

@@ -1,4 +1,4 @@
-"""Who may do what: the only way from a name or an id to a row. What is not yours is not there (404)."""
+"""Access control: the only way from a name or an id to a row. Rows that the user may not see give a 404."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ NEEDS: dict[str, Role] = {"view": Role.VIEWER, "change": Role.MEMBER, "own": Rol
 NOUNS = {"change": "a member or an owner", "own": "an owner"}
 Row = TypeVar("Row", bound=Model)
 USE_INTERVAL = timedelta(minutes=5)
-SWITCH_INTERVAL = timedelta(seconds=30)  # two open pages of two organizations do not write at each request
+SWITCH_INTERVAL = timedelta(seconds=30)  # keeps open pages of two organizations from writing on each request
 
 
 def role_of(user: User | None, organization: Organization | UUID) -> Role | None:
@@ -48,7 +48,7 @@ def check(role: Role | None, to: To) -> Role:
 
 
 def check_administrator(user: User) -> None:
-    """Return nothing; raise ForbiddenFault unless the person administers the portal."""
+    """Raise ForbiddenFault unless the person is an administrator of the portal."""
     if not user.is_staff:
         raise errors.administrators_only()
 
@@ -56,7 +56,7 @@ def check_administrator(user: User) -> None:
 def get_organization(user: User | None, slug: str, *, to: To = "view", is_used: bool = True) -> Organization:
     """Return the organization when the person's role in it allows `to`, with its `role`.
 
-    It counts as the one the person works in, unless a page that is merely open asks (`is_used=False`).
+    Record it as the person's current organization, except for background requests of an open page (`is_used=False`).
     """
     membership = found(_memberships(_signed_in(user).pk, slug))
     organization: Organization = membership.organization
@@ -74,7 +74,7 @@ def _memberships(user: Parameter, slug: Parameter) -> QuerySet[Membership]:
 
 
 def _record_use(membership: Any) -> None:
-    """Record that the person works in this organization: at most every few minutes, sooner after another one."""
+    """Record that the person uses this organization: at most every few minutes, sooner after a switch."""
     now = timezone.now()
     wait = USE_INTERVAL if membership.used_at == membership.newest_use else SWITCH_INTERVAL
     if membership.used_at is None or membership.used_at < now - wait:
@@ -105,8 +105,10 @@ def _of_member(rows: QuerySet[Row], user: User | Parameter, through: str = "orga
 
 
 def get_row(rows: QuerySet[Row], user: User | None, id: Any, *, to: To = "view", through: str = "organization") -> Row:
-    """Return the row with this id when the person's role in its organization allows `to`. One query a call, two when
-    `to` is more than "view"."""
+    """Return the row with this id when the person's role in its organization allows `to`.
+
+    It takes one query, or two when `to` is more than "view".
+    """
     _signed_in(user)
     row = found(visible_to(rows, user, through).filter(pk=id))
     if to != "view":
@@ -118,7 +120,7 @@ def get_row(rows: QuerySet[Row], user: User | None, id: Any, *, to: To = "view",
 
 
 def get_compiled_row(rows: Callable[[], QuerySet[Row]], user: User | None, id: Any, *, to: To = "view") -> Row:
-    """Return what `get_row` does, by a statement that is compiled once for each function `rows`."""
+    """Return the same row as `get_row`, using a statement that is compiled once for each `rows` function."""
     row: Any = found(_visible_row(_signed_in(user).pk, uuid_of(str(id)) or UUID(int=0), rows=rows))
     if to != "view":
         check(role_of(user, row.organization_id), to)

@@ -1,4 +1,4 @@
-"""What people do with their accounts and organizations; each action writes its audit entry in its transaction."""
+"""Actions on accounts and organizations; each action writes its audit entry in its transaction."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def write_audit(
     subject: Any = None,
     detail: dict[str, Any] | None = None,
 ) -> AuditEntry:
-    """Return the new entry: who did what. Call it inside the action's transaction.
+    """Create and return an audit entry. Call it inside the action's transaction.
 
     `action` looks like `service.install`. `subject` is a row (its label, id and name are kept) or a tuple
     (type, id, name). `detail` never holds a secret.
@@ -55,9 +55,9 @@ def write_audit(
 
 
 def ensure_first_administrator(email: str, password: str) -> tuple[User, bool]:
-    """Return (the administrator, whether they were made now) with the first organization, which they own.
+    """Create the first administrator as owner of the first organization; return (administrator, whether created).
 
-    Nothing changes when there is a person already; a password that was changed stays.
+    Nothing changes if an administrator already exists, so a changed password is kept.
     """
     with transaction.atomic():
         found = User.objects.filter(is_staff=True).order_by("created_at").first()
@@ -73,7 +73,7 @@ def ensure_first_administrator(email: str, password: str) -> tuple[User, bool]:
 
 
 def sign_in(request: HttpRequest | None, email: str, password: str) -> User:
-    """Return the person; raise InvalidCredentials, after the same work, whether the e-mail is known or not."""
+    """Return the user, or raise InvalidCredentials; the work done is the same whether or not the e-mail is known."""
     user = authenticate(request, username=email.strip().lower(), password=password)
     if not isinstance(user, User):
         raise errors.invalid_credentials()
@@ -81,7 +81,7 @@ def sign_in(request: HttpRequest | None, email: str, password: str) -> User:
 
 
 def create_token(user: User, name: str, expires_in_days: int | None) -> tuple[ApiToken, str]:
-    """Return (the token's row, the token itself, which is never seen again)."""
+    """Create a token and return (its row, the plaintext token, which cannot be retrieved again)."""
     if ApiToken.objects.filter(user=user).count() >= MAX_TOKENS:
         raise errors.too_many_tokens(MAX_TOKENS)
     token = new_token()
@@ -105,7 +105,7 @@ def delete_token(user: User, row: ApiToken) -> None:
 
 
 def change_password(user: User, current: str, new: str) -> None:
-    """Set the new password. All tokens of the person and all other sessions end."""
+    """Set the new password. This revokes all the person's tokens and ends their other sessions."""
     if not user.check_password(current):
         raise errors.wrong_password()
     try:
@@ -120,7 +120,7 @@ def change_password(user: User, current: str, new: str) -> None:
 
 
 def change_account(user: User, **changes: str) -> User:
-    """Return the person with a new name or time zone."""
+    """Change the person's name or time zone and return the person."""
     for field, value in changes.items():
         setattr(user, field, value)
     user.save(update_fields=list(changes))
@@ -128,9 +128,9 @@ def change_account(user: User, **changes: str) -> User:
 
 
 def create_organization(user: User, name: str, slug: str = "") -> Organization:
-    """Return the new organization, which the person owns.
+    """Create and return an organization that the person owns.
 
-    Without a slug it is made from the name; a name without Latin letters gets a random one.
+    Without a slug, derive it from the name; a name without Latin letters gets a random slug.
     """
     wanted = slug or slugify(name.replace("_", "-"))[:40].strip("-_") or f"organization-{secrets.token_hex(3)}"
     if not re.fullmatch(SLUG, wanted):
@@ -146,7 +146,7 @@ def create_organization(user: User, name: str, slug: str = "") -> Organization:
 
 
 def change_organization(organization: Organization, actor: User, **changes: str) -> Organization:
-    """Return the organization with another name or rule for consoles; its slug stays, since addresses hold it."""
+    """Change the organization's name or console policy and return it; the slug stays, because URLs contain it."""
     before = {field: getattr(organization, field) for field in changes}
     for field, value in changes.items():
         setattr(organization, field, value)
@@ -161,7 +161,7 @@ def change_organization(organization: Organization, actor: User, **changes: str)
 
 
 def new_person(email: str, name: str, password: str) -> User:
-    """Return the new account of a person; raise WeakPassword when the first password does not follow the rules."""
+    """Create and return an account; raise WeakPassword if the initial password fails validation."""
     try:
         validate_password(password, User(email=email, name=name))
     except ValidationError as exc:
@@ -170,14 +170,14 @@ def new_person(email: str, name: str, password: str) -> User:
 
 
 def _check_other_owner(membership: Membership) -> None:
-    """Lock the organization's owners; raise LastOwner when this one is the only one."""
+    """Lock the organization's owners; raise LastOwner if this member is the only owner."""
     owners = Membership.objects.select_for_update().filter(organization=membership.organization_id, role=Role.OWNER)
     if [owner.pk for owner in owners] == [membership.pk]:
         raise errors.last_owner()
 
 
 def change_role(membership: Membership, actor: User, role: Role) -> Membership:
-    """Return the membership with its new role; the last owner stays one."""
+    """Change the member's role and return the membership; the last owner cannot be demoted."""
     with transaction.atomic():
         if role != Role.OWNER:
             _check_other_owner(membership)
@@ -191,7 +191,7 @@ def change_role(membership: Membership, actor: User, role: Role) -> Membership:
 
 
 def remove_member(membership: Membership, actor: User) -> None:
-    """Remove the person from the organization; the last owner stays."""
+    """Remove the person from the organization; the last owner cannot be removed."""
     with transaction.atomic():
         _check_other_owner(membership)
         subject = ("member", membership.pk, membership.user.email)
@@ -200,7 +200,7 @@ def remove_member(membership: Membership, actor: User) -> None:
 
 
 def delete_old_records() -> int:
-    """Return how many idempotency records and dead tokens were deleted; a periodic task calls it."""
+    """Delete old idempotency records and expired tokens, and return their number; a periodic task calls this."""
     now = timezone.now()
     records, _ = IdempotencyRecord.objects.filter(created_at__lt=now - KEPT).delete()
     tokens, _ = ApiToken.objects.filter(expires_at__lt=now - timedelta(days=30)).delete()

@@ -13,5 +13,5 @@ class AccountsConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Register how our tokens are described in the OpenAPI document."""
+        """Register the OpenAPI extension that describes bearer tokens."""
         import_module("anywhere.accounts.api.schema")

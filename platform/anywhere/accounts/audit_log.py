@@ -19,7 +19,7 @@ FILTERS = {
 
 
 def entries(organization: Organization, **filters: Sequence[str]) -> QuerySet[AuditEntry]:
-    """Return the entries that fit every one of `FILTERS`, and one of the values that each names."""
+    """Return the entries that match all given `FILTERS`; `actor`, `action` and `subject` match any of their values."""
     rows = AuditEntry.objects.filter(organization=organization).select_related("actor")
     for name, column in (("actor", "actor__email"), ("action", "action"), ("subject", "subject_type")):
         if given := filters.get(name):

@@ -1,4 +1,4 @@
-"""Errors of accounts: the code and title of each, and below it the functions that word its details."""
+"""Errors of accounts: their codes and titles, and the functions that build their detail messages."""
 
 from __future__ import annotations
 
@@ -7,27 +7,27 @@ from anywhere.lib.errors import ConflictFault, ForbiddenFault, NotFoundFault, Us
 
 
 def not_found() -> NotFoundFault:
-    """Return the error of a row that does not exist or belongs to others: both look the same."""
+    """Return the error for a row that does not exist or belongs to others: both cases look the same."""
     return NotFoundFault("There is nothing at this address, or it is not yours.")
 
 
 def role_too_low(needed: str, role: str) -> ForbiddenFault:
-    """Return the error of a person whose role in the organization is lower than the needed ones."""
+    """Return the error for a person whose role in the organization is too low."""
     return ForbiddenFault(f"Only {needed} of the organization can do this. You are a {role}.")
 
 
 def administrators_only() -> ForbiddenFault:
-    """Return the error of a person who does not administer the portal."""
+    """Return the error for a person who is not an administrator of the portal."""
     return ForbiddenFault("Only an administrator of the portal can do this.")
 
 
 def invalid_slug() -> UserFault:
-    """Return the error of an organization's short name with other characters."""
+    """Return the error for an invalid organization slug."""
     return UserFault.of_field("slug", "Use at most 40 lowercase letters, digits and dashes.")
 
 
 class InvalidCredentials(UserFault):
-    """The email or the password is incorrect; the answer never says which."""
+    """The email or the password is incorrect; the response never says which."""
 
     code = "auth.invalid_credentials"
     http_status = 401
@@ -35,7 +35,7 @@ class InvalidCredentials(UserFault):
 
 
 def invalid_credentials() -> InvalidCredentials:
-    """Return the error of a sign-in, the same for a wrong address and a wrong password."""
+    """Return the error for a failed sign-in; it is the same for a wrong e-mail address and a wrong password."""
     return InvalidCredentials("Check both and retry.")
 
 
@@ -59,38 +59,38 @@ class WrongPassword(UserFault):
 
 
 def wrong_password() -> WrongPassword:
-    """Return the error of a change that needs the current password."""
+    """Return the error for an incorrect current password."""
     return WrongPassword.of_field("current_password", "Check the current password and retry.")
 
 
 class WeakPassword(UserFault):
-    """The new password does not follow the rules."""
+    """The new password does not meet the password requirements."""
 
     code = "account.weak_password"
     title = "The new password is too weak"
 
 
 class TooManyTokens(ConflictFault):
-    """The person has as many tokens as one may have."""
+    """The person has reached the maximum number of tokens."""
 
     code = "token.too_many"
     title = "There are too many tokens"
 
 
 def too_many_tokens(most: int) -> TooManyTokens:
-    """Return the error of one token more than a person may have."""
+    """Return the error for exceeding the token limit."""
     return TooManyTokens(f"A person has at most {most} tokens. Delete some first.")
 
 
 class SlugTaken(ConflictFault):
-    """Another organization has this name in the address."""
+    """Another organization already uses this slug, the short name in URLs."""
 
     code = "organization.slug_taken"
     title = "This name is taken"
 
 
 def slug_taken() -> SlugTaken:
-    """Return the error of an organization's short name that is not free."""
+    """Return the error for a slug that is already taken."""
     return SlugTaken.of_field("slug", "This name is taken. Choose another.")
 
 
@@ -102,7 +102,7 @@ class LastOwner(ConflictFault):
 
 
 def last_owner() -> LastOwner:
-    """Return the error of the only owner leaving, or taking a lower role."""
+    """Return the error for removing or demoting the only owner."""
     return LastOwner("Make another member an owner first.")
 
 
@@ -114,7 +114,7 @@ class AlreadyMember(ConflictFault):
 
 
 def already_member() -> AlreadyMember:
-    """Return the error of an invitation for a member."""
+    """Return the error for inviting an existing member."""
     return AlreadyMember.of_field("email", "This person is a member already. Change the role instead.")
 
 
@@ -126,19 +126,19 @@ class AlreadyInvited(ConflictFault):
 
 
 def already_invited() -> AlreadyInvited:
-    """Return the error of a second invitation."""
+    """Return the error for a duplicate invitation."""
     return AlreadyInvited.of_field("email", "This person is invited already, and can accept under Invitations.")
 
 
 class UnknownPerson(UserFault):
-    """There is no account for the address."""
+    """There is no account for this e-mail address."""
 
     code = "member.unknown_person"
     title = "There is no account for this address"
 
 
 def unknown_person() -> UnknownPerson:
-    """Return the error of an address without an account."""
+    """Return the error for an e-mail address without an account."""
     return UnknownPerson.of_field(
         "email", "This address has no account. An administrator of the portal can create one: People, Invite a person."
     )

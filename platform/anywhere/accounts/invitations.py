@@ -1,4 +1,4 @@
-"""How people come into an organization: they are invited and accept, or an administrator makes their account in it."""
+"""How people join an organization: they accept an invitation, or an administrator creates their account in it."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from anywhere.accounts.models import Invitation, Membership, Organization, Role,
 def invite(
     organization: Organization, actor: User, email: str, role: Role, *, name: str = "", password: str = ""
 ) -> Invitation | Membership:
-    """Return the invitation of a person who has an account; they become a member when they accept it.
+    """Invite a person who has an account and return the invitation; they become a member when they accept it.
 
-    A portal administrator may make the account in the same step, by giving its first password: a person who was not
-    here before is a member at once. Raise UnknownPerson, AlreadyMember, AlreadyInvited, WeakPassword.
+    A portal administrator may create the account in the same step by giving its initial password: the new person is
+    then a member at once. Raise UnknownPerson, AlreadyMember, AlreadyInvited or WeakPassword.
     """
     address = email.strip().lower()
     with transaction.atomic():
@@ -41,7 +41,7 @@ def invite(
 
 
 def accept(invitation: Invitation) -> Membership:
-    """Return the membership that the invited person gets; raise NotFoundFault when it was withdrawn meanwhile."""
+    """Accept the invitation and return the membership; raise NotFoundFault if it was withdrawn meanwhile."""
     person = invitation.user
     with transaction.atomic():
         found(Invitation.objects.select_for_update().filter(pk=invitation.pk))
@@ -62,7 +62,7 @@ def decline(invitation: Invitation) -> None:
 
 
 def withdraw(invitation: Invitation, actor: User) -> None:
-    """Delete the invitation; an owner took it back."""
+    """Delete an invitation that an owner withdrew."""
     _end(invitation, actor, "member.withdraw_invitation")
 
 
@@ -73,7 +73,7 @@ def _end(invitation: Invitation, actor: User, action: str) -> None:
 
 
 def change_offered_role(invitation: Invitation, actor: User, role: Role) -> Invitation:
-    """Return the invitation with another role."""
+    """Change the role that the invitation offers, and return the invitation."""
     before, invitation.role = Role(invitation.role).label, role
     with transaction.atomic():
         invitation.save(update_fields=["role"])

@@ -1,4 +1,4 @@
-"""People, the organizations they work in, their API tokens, and what they did."""
+"""Models for users, their organizations, their API tokens and the audit trail."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from anywhere.lib.models import Row
 
 
 class UserManager(BaseUserManager["User"]):
-    """Makes users known by their e-mail address."""
+    """Creates users that are identified by their e-mail address."""
 
     def create_user(self, email: str, password: str | None = None, **extra: Any) -> User:
         """Return a new saved user."""
@@ -27,11 +27,11 @@ class UserManager(BaseUserManager["User"]):
 
 
 class User(Row, AbstractBaseUser, PermissionsMixin):
-    """A person, known by e-mail; `is_staff` administers the portal."""
+    """A person, identified by e-mail address; `is_staff` marks an administrator of the portal."""
 
     email = models.EmailField(unique=True)
     name = models.CharField(max_length=120, blank=True)
-    time_zone = models.CharField(max_length=60, blank=True, db_default="")  # of the IANA database
+    time_zone = models.CharField(max_length=60, blank=True, db_default="")  # an IANA time zone name
     is_active = models.BooleanField(default=True)
     is_staff = models.BooleanField(default=False)
 
@@ -47,7 +47,7 @@ class User(Row, AbstractBaseUser, PermissionsMixin):
 
 
 class Role(models.IntegerChoices):
-    """What a member may do; each role may do all the lower one may."""
+    """A member's role; each role includes the permissions of the lower roles."""
 
     VIEWER = 10, "viewer"
     MEMBER = 20, "member"
@@ -81,7 +81,7 @@ class Membership(Row):
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="memberships")
     user = models.ForeignKey(User, on_delete=models.CASCADE, related_name="memberships")
     role = models.PositiveSmallIntegerField(choices=Role.choices, default=Role.MEMBER)
-    used_at = models.DateTimeField(null=True, blank=True)  # when the person last worked there, to a few minutes
+    used_at = models.DateTimeField(null=True, blank=True)  # last use, accurate to a few minutes
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["organization", "user"], name="membership_once")]
@@ -93,7 +93,7 @@ class Membership(Row):
 class Invitation(Row):
     """An offer of a role in an organization, which only the invited person can accept.
 
-    The membership it becomes has the same id. An invitation that was declined or withdrawn is deleted.
+    The resulting membership has the same id. An invitation that was declined or withdrawn is deleted.
     """
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="invitations")
@@ -123,7 +123,7 @@ class ApiToken(Row):
 
 
 class AuditEntry(Row):
-    """Who did what to which thing; written in the transaction of the action, never changed."""
+    """Who did what to which object; written in the action's transaction and never changed."""
 
     organization = models.ForeignKey(Organization, null=True, on_delete=models.CASCADE, related_name="audit_entries")
     actor = models.ForeignKey(User, null=True, on_delete=models.SET_NULL)
@@ -141,7 +141,7 @@ class AuditEntry(Row):
 
 
 class IdempotencyRecord(Row):
-    """The first answer given for an Idempotency-Key, kept 24 hours."""
+    """The first response to a request with an Idempotency-Key, kept for 24 hours."""
 
     user = models.ForeignKey(User, on_delete=models.CASCADE)
     route = models.CharField(max_length=300)

@@ -1,4 +1,4 @@
-"""Reads of accounts that span tables."""
+"""Queries on accounts that span tables."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ def organizations_of(user: User) -> QuerySet[Organization]:
 
 
 def last_used(user: User) -> str | None:
-    """Return the slug of the organization the person worked in last, else of the one they joined first, or None."""
+    """Return the slug of the organization the person used last, else of the first they joined, or None."""
     rows = Membership.objects.filter(user=user).order_by(F("used_at").desc(nulls_last=True), "created_at", "pk")
     return rows.values_list("organization__slug", flat=True).first()
 

@@ -1,4 +1,4 @@
-"""Sessions of browsers. The database has only the digest of each cookie, so a copy of it signs nobody in."""
+"""Browser sessions. Only the digest of each cookie is stored, so a copy of the database cannot be used to sign in."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from anywhere.accounts.tokens import digest
 
-KEY_LENGTH = 40  # of Django's column; a cookie has 32 characters
+KEY_LENGTH = 40  # length of Django's session key column; a cookie has 32 characters
 
 
 def stored_key(cookie: str) -> str:
@@ -19,12 +19,12 @@ def stored_key(cookie: str) -> str:
 
 
 def by_stored_key(key: str) -> db.SessionStore:
-    """Return the session that is stored under a key, for code that has no cookie; never for a key from a request."""
+    """Return the session stored under a key, for code that has no cookie; never pass a key from a request."""
     return db.SessionStore(key)
 
 
 class SessionStore(db.SessionStore):
-    """Django's sessions in the database, by `stored_key`. The name of the class is in the signature of their data."""
+    """Django's database sessions, keyed by `stored_key`. The class name is part of the session data's signature."""
 
     def _get_session_from_db(self) -> Any:
         rows = self.model.objects.filter(session_key=stored_key(self.session_key or ""), expire_date__gt=timezone.now())
@@ -44,7 +44,7 @@ class SessionStore(db.SessionStore):
         return row
 
     def delete(self, session_key: str | None = None) -> None:
-        """Delete the session of a cookie, by default this one."""
+        """Delete the session of a cookie, by default the current session."""
         if cookie := session_key or self.session_key:
             super().delete(stored_key(cookie))
 
@@ -52,13 +52,13 @@ class SessionStore(db.SessionStore):
         return await sync_to_async(self._get_session_from_db)()
 
     async def aexists(self, session_key: str) -> bool:
-        """Return what `exists` does."""
+        """Return the result of `exists`, asynchronously."""
         return await sync_to_async(self.exists)(session_key)
 
     async def acreate_model_instance(self, data: dict[str, Any]) -> Any:
-        """Return what `create_model_instance` does."""
+        """Return the result of `create_model_instance`, asynchronously."""
         return await sync_to_async(self.create_model_instance)(data)
 
     async def adelete(self, session_key: str | None = None) -> None:
-        """Delete as `delete` does."""
+        """Run `delete` asynchronously."""
         await sync_to_async(self.delete)(session_key)

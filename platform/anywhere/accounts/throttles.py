@@ -1,8 +1,8 @@
-"""Failed attempts to sign in: after a few, each further one takes longer to be allowed.
+"""Throttling of failed sign-ins: after a few failures, each further failure lengthens the wait.
 
-They are counted for one account at one address, so other people behind the same address do not have to wait.
-Across all addresses an account has a limit too, which does not count where the account has signed in before: guessing
-from many addresses is slow, and its owner is not locked out at home.
+Failures are counted per account and IP address, so other people behind the same address do not have to wait. An account
+also has a limit across all addresses, which does not apply to addresses it has signed in from before: guessing from
+many addresses is slow, and the owner is not locked out at their usual address.
 """
 
 from __future__ import annotations
@@ -31,13 +31,13 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class FailureLimit:
-    """How many failures are free, and the wait after the first one that is not; each further one doubles it."""
+    """The number of failures allowed without a wait, and the first wait; each further failure doubles the wait."""
 
     free: int
     first_wait: int
 
     def wait(self, failures: int) -> int:
-        """Return the seconds to wait after so many failures."""
+        """Return the seconds to wait after this number of failures."""
         beyond = failures - self.free
         return 0 if beyond <= 0 else min(self.first_wait * 2 ** min(beyond - 1, 20), MAX_WAIT)
 
@@ -48,7 +48,7 @@ WRONG_CODES = FailureLimit(free=10, first_wait=5)
 
 
 def _with_fallback(ask: Callable[[], T], otherwise: T) -> T:
-    """Return the cache's answer; without the cache signing in continues, unthrottled, and the log says so."""
+    """Return the result of a cache call; if the cache is down, log it and let sign-in continue unthrottled."""
     try:
         return ask()
     except (RedisError, OSError):
@@ -57,10 +57,10 @@ def _with_fallback(ask: Callable[[], T], otherwise: T) -> T:
 
 
 class CodeAttempts:
-    """The wrong one-time codes of a kind that came from one address."""
+    """Counts the wrong one-time codes of one kind from one IP address."""
 
     def __init__(self, request: Request | HttpRequest, kind: str) -> None:
-        ip = BaseThrottle().get_ident(request) or "unknown"  # type: ignore[arg-type]  # it reads META alone
+        ip = BaseThrottle().get_ident(request) or "unknown"  # type: ignore[arg-type]  # it only reads META
         self.name = f"{kind}:wrong:{ip}"
 
     def wait(self) -> int:
@@ -68,7 +68,7 @@ class CodeAttempts:
         return _seconds_left([self.name])
 
     def wrong(self) -> None:
-        """Count one more."""
+        """Count a wrong code."""
         _with_fallback(lambda: _count(self.name, WRONG_CODES), None)
 
 
@@ -81,7 +81,7 @@ def _count(name: str, limit: FailureLimit) -> None:
     cache.add(name, 0, FAILURE_SECONDS)
     try:
         failures = cache.incr(name)
-    except ValueError:  # it expired in between
+    except ValueError:  # the key expired between add and incr
         return
     cache.touch(name, FAILURE_SECONDS)
     if wait := limit.wait(failures):
@@ -89,7 +89,7 @@ def _count(name: str, limit: FailureLimit) -> None:
 
 
 class Attempts:
-    """The attempts of one address to sign in to one account."""
+    """Counts the attempts to sign in to one account from one IP address."""
 
     def __init__(self, request: Request, email: str) -> None:
         ip = BaseThrottle().get_ident(request) or "unknown"
@@ -99,7 +99,7 @@ class Attempts:
         self.known = f"sign-in:known:{account}:{ip}"
 
     def check(self) -> None:
-        """Return nothing; raise TooManyAttempts while the account has to wait."""
+        """Raise TooManyAttempts while the account is throttled."""
         names = [self.here]
         if not _with_fallback(lambda: cache.get(self.known), None):
             names.append(self.everywhere)
@@ -107,7 +107,7 @@ class Attempts:
             raise too_many_attempts(wait)
 
     def failed(self) -> None:
-        """Count one failure, and let the account wait when it was one too many."""
+        """Count a failure, and throttle the account if it exceeds a limit."""
         for name, limit in ((self.here, PER_ADDRESS), (self.everywhere, ALL_ADDRESSES)):
             _with_fallback(lambda name=name, limit=limit: _count(name, limit), None)  # type: ignore[misc]
 

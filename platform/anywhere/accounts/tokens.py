@@ -28,15 +28,15 @@ def new_token() -> str:
 
 
 def digest(token: str) -> str:
-    """Return the token's SHA-256, which is what the database knows."""
+    """Return the token's SHA-256 digest, which is what the database stores."""
     return hashlib.sha256(token.encode()).hexdigest()
 
 
 class TokenAuthentication(BaseAuthentication):
-    """Signs in by `Authorization: Bearer <token>`; never by a cookie or the address."""
+    """Authenticates by `Authorization: Bearer <token>`; never by a cookie or the URL."""
 
     def authenticate(self, request: Request) -> tuple[User, ApiToken] | None:
-        """Return the token's person and the token, or None when there is no such header; a bad token is a 401."""
+        """Return the token's user and the token, or None when there is no such header; a bad token is a 401."""
         header = get_authorization_header(request)
         if not header:
             return None
@@ -46,15 +46,15 @@ class TokenAuthentication(BaseAuthentication):
         return _signed_in(parts[1].decode("latin-1"))
 
     def authenticate_header(self, request: Request) -> str:
-        """Return what a 401 asks for."""
+        """Return the `WWW-Authenticate` header of a 401 response."""
         return 'Bearer realm="anywhere"'
 
 
 class BasicTokenAuthentication(BaseAuthentication):
-    """Signs in by a user name and a token as its password, for programs that know nothing else. The token decides."""
+    """HTTP Basic authentication with a token as password, for clients that support nothing else; ignores the name."""
 
     def authenticate(self, request: Request) -> tuple[User, ApiToken] | None:
-        """Return the token's person and the token, or None for another kind of header; a bad token is a 401."""
+        """Return the token's user and the token, or None for another kind of header; a bad token is a 401."""
         kind, _, given = get_authorization_header(request).strip().partition(b" ")
         if kind.lower() != b"basic":
             return None
@@ -65,7 +65,7 @@ class BasicTokenAuthentication(BaseAuthentication):
         return _signed_in(token)
 
     def authenticate_header(self, request: Request) -> str:
-        """Return what a 401 asks for."""
+        """Return the `WWW-Authenticate` header of a 401 response."""
         return 'Basic realm="anywhere"'
 
 
@@ -76,7 +76,7 @@ def _valid_tokens(token_digest: Parameter, now: Parameter) -> QuerySet[ApiToken]
 
 
 def _signed_in(token: str) -> tuple[User, ApiToken]:
-    """Return the token's person and the token; raise AuthenticationFailed for one that is not valid."""
+    """Return the token's user and the token; raise AuthenticationFailed if the token is not valid."""
     now = timezone.now()
     found = _valid_tokens(digest(token), now).first()
     if found is None:

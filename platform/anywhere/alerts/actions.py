@@ -1,4 +1,4 @@
-"""What people do with alerts; each action writes its audit entry in its transaction."""
+"""Actions on alerts, mutes and channels; each action writes its audit entry in its transaction."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ LONGEST_MUTE = timedelta(days=90)
 
 
 def acknowledge(alert: Alert, user: User, acknowledged: bool) -> Alert:
-    """Return the alert; reminders end when somebody has acknowledged it, and continue when it is unacknowledged."""
+    """Acknowledge or unacknowledge the alert and return it; no reminders are sent while it is acknowledged."""
     if (alert.acknowledged_at is not None) == acknowledged:
         return alert
     with transaction.atomic():
@@ -38,7 +38,7 @@ def _subject(alert: Alert) -> tuple[str, Any, str]:
 
 
 def mute(organization: Organization, user: User, until: datetime, **filters: Any) -> Mute:
-    """Return the new mute."""
+    """Create and return a mute."""
     now = timezone.now()
     if not now < until <= now + LONGEST_MUTE:
         problem = f"The end must be in the future, at most {LONGEST_MUTE.days} days away."
@@ -62,7 +62,7 @@ def delete_mute(row: Mute, user: User) -> None:
 def create_channel(
     organization: Organization, user: User, kind: str, given: Mapping[str, Any], **fields: Any
 ) -> Channel:
-    """Return the new channel. Secrets that were made for it are in its `made_secrets`, to be shown this once."""
+    """Create and return a channel. Generated secrets are in its `made_secrets`, to be shown only once."""
     if reason := SENDERS[kind].unavailable():
         raise errors.ChannelUnavailable(reason, fields={"kind": [reason]})
     if Channel.objects.filter(organization=organization).count() >= MAX_CHANNELS:
@@ -75,7 +75,7 @@ def create_channel(
 
 
 def change_channel(row: Channel, user: User, given: Mapping[str, Any] | None = None, **fields: Any) -> Channel:
-    """Return the changed channel; settings that are left out stay. It has `made_secrets` as a new one does."""
+    """Update and return the channel; omitted settings keep their values. Generated secrets are in `made_secrets`."""
     for name, value in fields.items():
         setattr(row, name, value)
     if "quiet_hours" in fields:
@@ -91,7 +91,7 @@ def change_channel(row: Channel, user: User, given: Mapping[str, Any] | None = N
 
 
 def _set_quiet_hours(row: Channel, user: User, hours: Mapping[str, str] | None) -> None:
-    """Set the quiet hours and whose time zone they follow: that of `person`, none with `time_zone`, else the user's."""
+    """Set the quiet hours. They follow the time zone of `person`, else a fixed `time_zone`, else that of `user`."""
     if hours is None or ("time_zone" in hours and "person" not in hours):
         row.quiet_hours, row.quiet_for = hours, None
         return
@@ -116,7 +116,7 @@ def _save(row: Channel, user: User, action: str) -> None:
 
 
 def _set_up(row: Channel, given: Mapping[str, Any]) -> dict[str, Any]:
-    """Set the channel's settings and secrets, and return the secrets that were made."""
+    """Set the channel's settings and secrets, and return the secrets that were generated."""
     known = {setting.name: setting for setting in SENDERS[row.kind].settings}
     problems = {f"settings.{name}": ["Unknown setting."] for name in given if name not in known}
     shown, secrets = dict(row.settings), row.known_secrets()
@@ -140,7 +140,7 @@ def _set_up(row: Channel, given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def delete_channel(row: Channel, user: User) -> None:
-    """Delete the channel with what waits for it."""
+    """Delete the channel and its pending notices."""
     with transaction.atomic():
         write_audit(row.organization, user, "channel.delete", row, {"kind": row.kind})
         row.delete()

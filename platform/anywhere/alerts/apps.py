@@ -11,5 +11,5 @@ class AlertsConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Register what the portal sees of itself."""
+        """Register the alert sources that monitor the portal itself."""
         from anywhere.alerts import portal  # noqa: F401

@@ -1,4 +1,4 @@
-"""Errors of alerts: the code and title of each, and below it the functions that word its details."""
+"""Errors of alerts: their codes and titles, and the functions that build their detail messages."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from anywhere.lib.errors import ConflictFault, UserFault
 
 
 def not_an_id(name: str) -> InvalidRequest:
-    """Return the error of a query parameter that is not an id."""
+    """Return the error for a query parameter that is not an id."""
     return InvalidRequest(f"{name} must be an ID.", fields={name: ["This is not a valid ID."]})
 
 
@@ -19,36 +19,36 @@ class ChannelNameTaken(ConflictFault):
 
 
 def channel_name_taken(name: str) -> ChannelNameTaken:
-    """Return the error of a name that another channel has."""
+    """Return the error for a channel name that is already taken."""
     return ChannelNameTaken(f"There is a channel {name} already.", fields={"name": ["This name is taken."]})
 
 
 class TooManyChannels(ConflictFault):
-    """The organization has as many channels as one may have."""
+    """The organization has reached the maximum number of channels."""
 
     code = "channel.too_many"
     title = "There are too many channels"
 
 
 def too_many_channels(most: int) -> TooManyChannels:
-    """Return the error with the number that there may be."""
+    """Return the error that states the channel limit."""
     return TooManyChannels(f"An organization has at most {most} channels. Delete some first.")
 
 
 class TooManyMutes(ConflictFault):
-    """The organization has as many mutes as one may have."""
+    """The organization has reached the maximum number of mutes."""
 
     code = "mute.too_many"
     title = "There are too many mutes"
 
 
 def too_many_mutes(most: int) -> TooManyMutes:
-    """Return the error with the number that there may be."""
+    """Return the error that states the mute limit."""
     return TooManyMutes(f"An organization has at most {most} mutes. Delete some first.")
 
 
 class TooManyReceived(ConflictFault):
-    """More alerts come from outside than the organization can have."""
+    """The organization has reached the maximum number of external alerts."""
 
     code = "alert.too_many"
     title = "There are too many alerts"
@@ -67,7 +67,7 @@ class ChannelUnavailable(UserFault):
 
 
 class NotDelivered(UserFault):
-    """A message did not reach its receiver; `retryable` says whether the same message may later."""
+    """A message did not reach its receiver; `retryable` says whether a later attempt may succeed."""
 
     code = "channel.not_delivered"
     title = "The message was not delivered"
@@ -78,18 +78,18 @@ class NotDelivered(UserFault):
 
 
 def no_member(email: str) -> InvalidRequest:
-    """Return the refusal of quiet hours for somebody outside of the organization."""
+    """Return the error for quiet hours that name a person outside the organization."""
     reason = f"{email} is not a member of this organization."
     return InvalidRequest(reason, fields={"quiet_hours.person": [reason]})
 
 
 def no_time_zone(email: str) -> InvalidRequest:
-    """Return the refusal of quiet hours for a person whose time zone is not known."""
+    """Return the error for quiet hours that name a person without a time zone."""
     reason = f"The account of {email} has no time zone. Have it set there, or choose a time zone for these hours."
     return InvalidRequest(reason, fields={"quiet_hours.person": [reason]})
 
 
 def other_time_zone(email: str, zone: str) -> InvalidRequest:
-    """Return the refusal of quiet hours that name a person and a time zone that is not theirs."""
+    """Return the error for quiet hours that name a person and a time zone that is not theirs."""
     reason = f"The time zone of {email} is {zone}. Leave out `person` for a fixed time zone."
     return InvalidRequest(reason, fields={"quiet_hours.time_zone": [reason]})

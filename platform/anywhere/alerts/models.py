@@ -14,7 +14,7 @@ from anywhere.lib.models import Row
 
 
 class Severity(models.TextChoices):
-    """How much an alert matters, worst first."""
+    """The severity of an alert, worst first."""
 
     CRITICAL = "critical"
     WARNING = "warning"
@@ -22,12 +22,12 @@ class Severity(models.TextChoices):
 
     @classmethod
     def rank(cls, severity: str) -> int:
-        """Return the place of a severity among all of them, 0 for the worst."""
+        """Return the rank of a severity, 0 for the worst."""
         return cls.values.index(severity)
 
 
 class AlertState(models.TextChoices):
-    """Where an alert is: a pending one is shown to nobody until its cause has lasted."""
+    """The state of an alert; a pending alert is hidden until its cause has lasted long enough."""
 
     PENDING = "pending"
     OPEN = "open"
@@ -35,7 +35,7 @@ class AlertState(models.TextChoices):
 
 
 class Event(models.TextChoices):
-    """What a notice says of an alert."""
+    """The event that a notice reports for an alert."""
 
     OPENED = "opened"
     WORSE = "worse"
@@ -44,13 +44,14 @@ class Event(models.TextChoices):
     RESOLVED = "resolved"
 
 
-REROUTED = "rerouted"  # in place of an event: the alert has new routes, and is opened for the channels that they add
+REROUTED = "rerouted"  # a pseudo-event: the alert has new routes and is sent as opened to the channels they add
 
 
 class Alert(Row):
-    """One cause that needs somebody. `key` identifies the cause in its organization.
+    """One cause that needs attention. `key` identifies the cause in its organization.
 
-    Cluster and service are kept by id and name, so that an alert outlives them and this app needs no table of theirs.
+    Cluster and service are stored by id and name, so that an alert outlives them and this app does not depend on their
+    tables.
     """
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="alerts")
@@ -68,11 +69,11 @@ class Alert(Row):
     service_name = models.CharField(max_length=63, blank=True)
     package = models.CharField(max_length=100, blank=True)
     labels = models.JSONField(default=dict, blank=True)
-    page = models.CharField(max_length=100, blank=True, default="", db_default="")  # a path, where neither has one
-    link = models.CharField(max_length=2000, blank=True, default="", db_default="")  # to where it was found, outside
+    page = models.CharField(max_length=100, blank=True, default="", db_default="")  # if not the service or cluster page
+    link = models.CharField(max_length=2000, blank=True, default="", db_default="")  # external URL of its origin
     affected = models.JSONField(default=list, blank=True)  # the first services it covers: [{id, name}]
     affected_count = models.PositiveIntegerField(default=0)
-    # while it covers other causes, its own and their distinct [{severity, package, labels}]
+    # while it covers other causes: the distinct [{severity, package, labels}] of this alert and of those causes
     routes = models.JSONField(default=list, db_default=Value([], models.JSONField()), blank=True)
     started_at = models.DateTimeField()
     resolved_at = models.DateTimeField(null=True, blank=True)
@@ -81,16 +82,16 @@ class Alert(Row):
     acknowledged_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, null=True, blank=True, on_delete=models.SET_NULL, related_name="+"
     )
-    # how it went, see rules/lifecycle.py
+    # lifecycle history, see rules/lifecycle.py
     is_failing = models.BooleanField(default=True)
     is_failing_since = models.DateTimeField()
-    turns = models.JSONField(default=list, blank=True)  # when it began or ended lately, as seconds of the epoch
+    turns = models.JSONField(default=list, blank=True)  # recent times it began or stopped failing, in epoch seconds
     is_unsteady = models.BooleanField(default=False)
-    # what receivers do not know yet
+    # notification state: the unsent event, the severity last sent, and the next reminder
     untold = models.CharField(max_length=10, choices=[*Event.choices, (REROUTED, "Rerouted")], blank=True)
     told_severity = models.CharField(max_length=10, choices=Severity.choices, blank=True)
     remind_at = models.DateTimeField(null=True, blank=True)
-    occurrence = models.PositiveIntegerField(default=1)  # grows each time it opens again
+    occurrence = models.PositiveIntegerField(default=1)  # incremented each time the alert reopens
     is_open = models.GeneratedField(  # open ones come first in lists
         expression=Case(When(state="open", then=Value(1)), default=Value(0)),
         output_field=models.PositiveSmallIntegerField(),
@@ -113,7 +114,7 @@ class Alert(Row):
 
 
 class ReceivedAlert(Row):
-    """An alert that an Alertmanager says is firing. It is deleted when that ends."""
+    """An alert that an Alertmanager reports as firing. The row is deleted when the alert is resolved."""
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="received_alerts")
     fingerprint = models.CharField(max_length=64)
@@ -132,7 +133,7 @@ class ReceivedAlert(Row):
 
 
 class Mute(Row):
-    """Until its end, alerts that match send no notices. An empty field matches everything."""
+    """Keeps matching alerts from sending notices until it ends. An empty field matches everything."""
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="mutes")
     until = models.DateTimeField()
@@ -148,7 +149,7 @@ class Mute(Row):
 
 
 class ChannelKind(models.TextChoices):
-    """The ways that messages go."""
+    """The kinds of channel."""
 
     EMAIL = "email"
     WEBHOOK = "webhook"
@@ -161,23 +162,23 @@ class ChannelKind(models.TextChoices):
 
 
 class Channel(Row):
-    """Where messages go, and which alerts it takes. Empty filters match everything."""
+    """A destination for messages, with filters that select its alerts. Empty filters match everything."""
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="channels")
     name = models.CharField(max_length=80)
     kind = models.CharField(max_length=20, choices=ChannelKind.choices)
     enabled = models.BooleanField(default=True)
-    settings = models.JSONField(default=dict, blank=True)  # what may be shown
+    settings = models.JSONField(default=dict, blank=True)  # the settings that are not secret
     secrets_blob = SealedField()
     severities = models.JSONField(default=list, blank=True)
     clusters = models.JSONField(default=list, blank=True)
     packages = models.JSONField(default=list, blank=True)
     labels = models.JSONField(default=dict, blank=True)
     quiet_hours = models.JSONField(null=True, blank=True)  # {from, to, time_zone}
-    # whose time zone the quiet hours follow; once they leave, the stored one holds
+    # the member whose time zone the quiet hours follow; after they leave, the stored time zone applies
     quiet_for = models.ForeignKey(Membership, null=True, blank=True, on_delete=models.SET_NULL, related_name="+")
     failing_since = models.DateTimeField(null=True, blank=True)
-    retry_at = models.DateTimeField(null=True, blank=True)  # nothing is sent before
+    retry_at = models.DateTimeField(null=True, blank=True)  # nothing is sent before this time
     last_error = models.CharField(max_length=500, blank=True)
     last_delivered_at = models.DateTimeField(null=True, blank=True)
 
@@ -191,12 +192,12 @@ class Channel(Row):
 
     @property
     def current_quiet_hours(self) -> dict[str, str] | None:
-        """Return the quiet hours, in the time zone that their person has now."""
+        """Return the quiet hours, in the current time zone of the member they follow."""
         hours, person = self.quiet_hours, self.quiet_for and self.quiet_for.user
         return {**hours, "time_zone": person.time_zone, "person": person.email} if hours and person else hours
 
     def known_secrets(self) -> dict[str, Any]:
-        """Return the secrets, none when their key is lost: then they can be entered again."""
+        """Return the secrets, or an empty dict if their encryption key is lost, so that they can be entered again."""
         try:
             return dict(self.secrets or {})
         except CannotDecrypt:
@@ -204,7 +205,7 @@ class Channel(Row):
 
 
 class NoticeState(models.TextChoices):
-    """Where a notice is."""
+    """The delivery state of a notice."""
 
     WAITING = "waiting"
     DELIVERED = "delivered"
@@ -237,12 +238,12 @@ class Notice(Row):
 
 
 class NoticeEntry(Row):
-    """What a notice says of one alert."""
+    """The event that a notice reports for one alert."""
 
     notice = models.ForeignKey(Notice, on_delete=models.CASCADE, related_name="entries")
     alert = models.ForeignKey(Alert, on_delete=models.CASCADE, related_name="entries")
     event = models.CharField(max_length=10, choices=Event.choices)
-    occurrence = models.PositiveIntegerField(default=1)  # of the alert, when it was written
+    occurrence = models.PositiveIntegerField(default=1)  # the alert's occurrence when this entry was written
 
     class Meta:
         indexes = [models.Index(fields=["alert", "occurrence"], name="notice_entry_alert")]
@@ -252,7 +253,7 @@ class NoticeEntry(Row):
 
 
 class Evaluation(models.Model):
-    """The one row that says when alerts were evaluated last, and since when without a pause."""
+    """A singleton row: when alerts were last evaluated, and since when evaluation has run without a pause."""
 
     evaluated_at = models.DateTimeField()
     resumed_at = models.DateTimeField()

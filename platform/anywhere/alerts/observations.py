@@ -1,7 +1,7 @@
-"""What sources tell about causes, and the registry of sources.
+"""Observations of alert causes, and the registry of the sources that report them.
 
-A source is a function that other apps register. It returns what it sees now; a cause it says nothing of is unknown, and
-unknown changes nothing.
+A source is a function that another app registers. It returns its current observations. A cause that it does not report
+is unknown, and an unknown cause changes no alert.
 """
 
 from __future__ import annotations
@@ -27,13 +27,13 @@ class Subject:
 
 @dataclass(frozen=True)
 class Observation:
-    """One cause in an organization as it is seen now. `key` identifies the cause there.
+    """The current state of one cause. `key` identifies the cause in its organization.
 
-    One that is well (`is_failing` False) needs only organization and key. `covered_by` are the keys of wider causes:
-    while one of them fails, this one makes no alert of its own: its service is listed there, and that alert is routed
-    by its severity, package and labels too. With `is_failing` None nothing is known but that. `page` is the path of
-    the page about it, where that is not the one of its service or cluster; `link` is an http address outside of the
-    portal.
+    A healthy observation (`is_failing` False) needs only organization and key. `covered_by` are the keys of wider
+    causes: while a wider cause fails, this cause opens no alert of its own. Its service is listed in the wider alert,
+    which is then also routed by this cause's severity, package and labels. With `is_failing` None, only `covered_by` is
+    known. `page` is the path of the page about the cause, if that is not the page of its service or cluster; `link` is
+    an HTTP URL outside the portal.
     """
 
     organization: UUID
@@ -61,21 +61,21 @@ _sources: list[Source] = []
 
 
 def source(function: Source) -> Source:
-    """Register a source. It gets the (organization, key) of all alerts that are not resolved, and the time.
+    """Register a source. It is called with the (organization, key) of all unresolved alerts, and the time.
 
-    It says of those that are its own whether they are well again.
+    The source must report which of its own unresolved alerts have recovered.
     """
     _sources.append(function)
     return function
 
 
 def collect(known: Known, now: datetime) -> list[Observation]:
-    """Return what all sources see; of one that breaks nothing is known, and the others continue."""
+    """Return the observations of all sources; a source that raises is logged and skipped."""
     found: list[Observation] = []
     for one in _sources:
         try:
             found += list(one(known, now))
-        except DatabaseError:  # then the transaction is over
+        except DatabaseError:  # the transaction is aborted
             raise
         except Exception:
             logger.exception("alerts.source_failed", extra={"source": one.__name__})

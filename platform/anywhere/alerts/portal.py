@@ -1,4 +1,4 @@
-"""What the portal sees of itself. Its alerts go to the organizations of its administrators."""
+"""Alert sources that monitor the portal itself. Their alerts go to the organizations of its administrators."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ RESTART = "Check the log of this process and restart it."
 
 @source
 def portal(known: Known, now: datetime) -> Iterator[Observation]:
-    """Return whether the portal's processes run and its queue moves."""
+    """Yield observations of whether the portal's processes are running and whether its queue is stuck."""
     seen = process_heartbeats.processes()
     alive, ever = {one.kind for one in seen if one.is_alive}, {one.kind for one in seen}
     waits = queue(now).is_stuck(now)
@@ -49,7 +49,7 @@ def portal(known: Known, now: datetime) -> Iterator[Observation]:
 
 
 def waiting_queue(organization: UUID, is_failing: bool) -> Observation:
-    """Return the observation that operations wait for too long, or do not."""
+    """Return the observation of whether operations wait too long in the queue."""
     return Observation(
         organization,
         "portal:queue",
@@ -62,7 +62,7 @@ def waiting_queue(organization: UUID, is_failing: bool) -> Observation:
 
 
 def is_well(now: datetime) -> bool:
-    """Return whether every process runs, the queue moves and alerts are evaluated."""
+    """Return whether every process is running, the queue is not stuck and alerts are being evaluated."""
     alive = {one.kind for one in process_heartbeats.processes() if one.is_alive}
     evaluated = Evaluation.objects.filter(evaluated_at__gt=now - EVALUATED_WITHIN)
     return alive.issuperset(PROCESSES) and not queue(now).is_stuck(now) and evaluated.exists()
@@ -75,7 +75,7 @@ def _of_administrators() -> Iterable[UUID]:
 
 @source
 def channels(known: Known, now: datetime) -> Iterator[Observation]:
-    """Return which channels have failed for a day: the others tell of it."""
+    """Yield the channels that have been failing for a day, so that the other channels report them."""
     failing = Channel.objects.filter(enabled=True, failing_since__lt=now - CHANNEL_AFTER)
     keys = set()
     for row in failing.defer("secrets_blob"):

@@ -1,6 +1,6 @@
-"""The alerts that come in from an Alertmanager.
+"""Stores the alerts received from an Alertmanager.
 
-`services/selectors/received_alerts.py` tells of them, since it knows the services that their labels name.
+`services/selectors/received_alerts.py` is their alert source, because it knows the services that their labels name.
 """
 
 from __future__ import annotations
@@ -20,17 +20,17 @@ from anywhere.lib.api.faults import InvalidRequest
 from anywhere.lib.ids import uuid_of
 
 ALERTMANAGER = "alertmanager"  # the source of these alerts
-MAX_SENT, MAX_KEPT = 500, 2000  # alerts in one message, and firing in an organization
+MAX_SENT, MAX_KEPT = 500, 2000  # alerts per message, and firing alerts per organization
 MAX_LABELS, LONGEST_NAME, LONGEST_VALUE = 50, 100, 500
 LONGEST_LINK = 2000
-UNHEARD = timedelta(hours=25)  # Alertmanager repeats what fires, by default every 4 hours; many choose a day
+UNHEARD = timedelta(hours=25)  # Alertmanager resends firing alerts, by default every 4 hours; many choose a day
 Given = Mapping[str, Any]
 
 
 def receive(organization: Organization, given: Sequence[Given], now: datetime | None = None) -> None:
-    """Keep the alerts that fire and forget those that are resolved; what this portal sent itself is left out.
+    """Store firing alerts and delete resolved alerts; ignore alerts that this portal sent itself.
 
-    Raise TooManyReceived for new ones over the limit, after the others were taken.
+    Raise TooManyReceived for new alerts over the limit, after storing the others.
     """
     now = now or timezone.now()
     if len(given) > MAX_SENT:
@@ -56,7 +56,7 @@ def receive(organization: Organization, given: Sequence[Given], now: datetime | 
 
 
 def _sent_by_this_portal(given: Iterable[Given]) -> set[str]:
-    """Return the labels `alert` that are alerts of this portal: its channels set them."""
+    """Return the values of the label `alert` that are ids of this portal's alerts; its channels set that label."""
     labels = {one["labels"].get("alert", "") for one in given}
     ids = {label: id_ for label in labels if (id_ := uuid_of(label))}
     sent = set(Alert.objects.filter(pk__in=ids.values()).values_list("pk", flat=True)) if ids else set()
@@ -74,13 +74,13 @@ def _row(organization: Organization, fingerprint: str, one: Given, now: datetime
         title=redact.text(title, limit=200),
         detail=redact.text(notes.get("description") or notes.get("message") or "", limit=1000),
         link=_link(one["generatorURL"]),
-        started_at=one["startsAt"] if now - one["startsAt"] < timedelta(days=3650) else now,  # Go's zero is the year 1
+        started_at=one["startsAt"] if now - one["startsAt"] < timedelta(days=3650) else now,  # Go's zero time is year 1
         heard_at=now,
     )
 
 
 def _link(text: str) -> str:
-    """Return an address that a browser may open, else ""; one that is too long leads nowhere when it is cut."""
+    """Return the URL if a browser may open it, else ""; a URL that is too long is dropped, as cutting breaks it."""
     shown = redact.text(text, limit=LONGEST_LINK + 1)
     try:
         address = urlsplit(shown)

@@ -1,4 +1,4 @@
-"""Reads of alerts, mutes and channels."""
+"""Queries on alerts, mutes and channels."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from anywhere.accounts.models import Organization
 from anywhere.alerts.models import Alert, AlertState, Channel, Evaluation, Mute, Notice, NoticeEntry, Severity
 from anywhere.alerts.rules.matching import AlertFilter, Route, matches
 
-MAX_NOTICES = 100  # of one alert
+MAX_NOTICES = 100  # per alert
 LATE = timedelta(seconds=30)
 PACKAGE = "package"  # the source of alerts whose rules come from packages
 AROUND = timedelta(minutes=30)
-AFTERMATH = timedelta(minutes=3)  # a wider cause covers others for this long after it is well again
+AFTERMATH = timedelta(minutes=3)  # a wider cause still covers others for this long after it has recovered
 
 
 def alerts(
@@ -28,7 +28,7 @@ def alerts(
     cluster: Sequence[str] = (),
     service: Sequence[str] = (),
 ) -> QuerySet[Alert]:
-    """Return the alerts of an organization that pass every filter; those filters take ids."""
+    """Return the alerts of an organization that match every filter; `cluster` and `service` take ids."""
     rows = Alert.objects.filter(organization=organization).exclude(state=AlertState.PENDING)
     given = {"state__in": [state] if state else [], "severity__in": severity}
     given |= {"cluster_id__in": cluster, "service_id__in": service}
@@ -50,12 +50,12 @@ def open_counts(organization: Organization) -> dict[str, int]:
 
 
 def is_evaluation_late(now: datetime | None = None) -> bool:
-    """Return whether nobody has evaluated alerts for a while: the watcher stands in for the workers then."""
+    """Return whether alerts have not been evaluated for a while; the watcher then takes over from the workers."""
     return not Evaluation.objects.filter(evaluated_at__gt=(now or timezone.now()) - LATE).exists()
 
 
 def metrics_window(alert: Alert) -> dict[str, datetime] | None:
-    """Return {from, to} around the begin of an alert that comes from the metrics of a service."""
+    """Return {from, to} around the start of an alert that comes from the metrics of a service."""
     if alert.source != PACKAGE or alert.service_id is None:
         return None
     return {"from": alert.started_at - AROUND, "to": min(alert.started_at + AROUND, timezone.now())}
@@ -73,7 +73,7 @@ def muted_until(alert: Alert | Route, current: Iterable[Mute]) -> datetime | Non
 
 
 def filter_of_mute(mute: Mute) -> AlertFilter:
-    """Return which alerts a mute matches."""
+    """Return the filter that selects a mute's alerts."""
     return AlertFilter(
         severities=mute.severity,
         clusters=[str(mute.cluster)] if mute.cluster else (),
@@ -83,7 +83,7 @@ def filter_of_mute(mute: Mute) -> AlertFilter:
 
 
 def filter_of_channel(channel: Channel) -> AlertFilter:
-    """Return which alerts a channel takes."""
+    """Return the filter that selects a channel's alerts."""
     return AlertFilter(channel.severities, channel.clusters, (), channel.packages, channel.labels)
 
 

@@ -1,4 +1,4 @@
-"""What beat sends for alerts, and the task that sends notices."""
+"""Periodic tasks for alerts, and the task that sends notices."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ SEND_TASK = "alerts.send_notices"
 
 @shared_task(name="alerts.evaluate", ignore_result=True, expires=10)
 def evaluate() -> None:
-    """Evaluate alerts, then have sent what is due, one task a channel: a slow one holds up no other."""
+    """Evaluate alerts, then enqueue one send task per channel, so that a slow channel does not block the others."""
     evaluation.evaluate()
     for channel in outbox.channels_with_due_notices():
         current_app.send_task(SEND_TASK, [str(channel)], ignore_result=True, expires=60)
@@ -28,7 +28,7 @@ def evaluate() -> None:
 
 @shared_task(name="alerts.send_heartbeat", ignore_result=True, expires=50)
 def send_heartbeat() -> None:
-    """Tell the address outside that the portal is well, if there is one; it tells people when this stops."""
+    """Ping the external heartbeat URL, if set, while the portal is healthy; that monitor alerts when pings stop."""
     if settings.HEARTBEAT_URL and portal.is_well(timezone.now()):
         try:
             requests.get(settings.HEARTBEAT_URL)

@@ -22,7 +22,7 @@ def _with_related() -> QuerySet[Operation]:
 
 
 def is_still_allowed(operation: Operation) -> bool:
-    """Return whether the requester may still run this operation; the portal's own are always allowed."""
+    """Return whether the requester may still run this operation; one without a requester is always allowed."""
     if operation.requested_by_id is None:
         return True
     least = Role.VIEWER if operation.kind in QUESTIONS else Role.MEMBER

@@ -39,14 +39,14 @@ def request(
     changes: Sequence[Mapping[str, Any]] | None = None,
     is_first: bool = False,
 ) -> Operation:
-    """Return a queued operation; it is sent to a worker when the surrounding transaction commits.
+    """Create and return a queued operation; it is sent to a worker when the surrounding transaction commits.
 
-    `summary` says what was asked for, in words, and `subject` is (type, id, name). Newest intent wins: waiting
-    operations on the subject end as superseded, a running one is asked to stop; with supersede=False
-    OperationInProgress is raised instead. `steps` are those of a kind whose handler names none. `parent` is the
-    operation that this one is a part of, and that is woken at its end. `changes` say field by field what the request
-    changes of what is asked of the subject; none when it changes nothing of it. `is_first` says that the subject is new
-    in this transaction, so there are no others to supersede.
+    `summary` describes the request in words, and `subject` is (type, id, name). The newest request wins: queued
+    operations on the subject end as superseded, and a running operation is asked to stop; with supersede=False,
+    OperationInProgress is raised instead. `steps` is used when the kind's handler declares no steps. `parent` is the
+    operation that this one is part of; it is resumed when this one ends. `changes` lists, field by field, how the
+    request changes the subject's desired state; there are none when the desired state stays the same. `is_first` means
+    that the subject was created in this transaction, so there is nothing to supersede.
     """
     handler = registry.find(kind)
     named = [step(name, title) for name, title in handler.steps or steps]
@@ -92,9 +92,9 @@ def superseded_error(newer: Operation) -> dict[str, Any]:
 
 
 def cancel(operation: Operation, user: User | None = None) -> Operation:
-    """Return the operation, ended if it only waited, else asked to stop; NotCancellable when it has ended.
+    """Cancel a queued operation or ask a running one to stop, and return it; raise NotCancellable if it has ended.
 
-    `user` is who requests it, for the audit log; None when the portal cancels a child operation.
+    `user` is the requester, for the audit log; None when the portal cancels a child operation.
     """
     with transaction.atomic():
         row = Operation.objects.select_for_update().get(pk=operation.pk)

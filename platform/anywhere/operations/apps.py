@@ -11,7 +11,7 @@ class OperationsConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Limit how long a statement may keep a request or an operation waiting."""
+        """Limit how long an SQL statement may block a request or an operation."""
         from anywhere.lib import statements
 
         statements.install()

@@ -1,4 +1,4 @@
-"""Reads which operations the broker still holds a message of: those wait for a free worker and are not lost."""
+"""Reads which operations still have a message in the broker: they are waiting for a free worker and are not lost."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ from anywhere.operations.actions import RUN_TASK
 
 
 def queued_ids() -> set[str]:
-    """Return the ids of the operations whose message no worker has taken yet; none when the broker does not answer.
+    """Return the ids of the operations whose message is still queued; an empty set if the broker does not answer.
 
-    A message that a worker has taken is not among them, also when the worker died before it began.
+    A message that a worker has taken is not included, even if the worker died before starting the operation.
     """
     if not settings.REDIS_URL:
         return set()

@@ -20,14 +20,14 @@ KINDS = {
     "event": "events", "rollout": "rollouts", "support": "support", "audit": "audit", "repository": "repositories",
     "join": "joins", "install": "installs", "step": "steps",
 }  # fmt: skip
-URGENT_CHANNEL = "aw:changes"  # a message here has the changes read at once
+URGENT_CHANNEL = "aw:changes"  # a message on this channel triggers an immediate poll
 MAX_ROWS = 500  # listed by id; with more, `everything` is set
 _MOMENT_PATTERN = re.compile(r"([0-9]{1,18})\.([0-9]{1,12})")
 
 
 @dataclass(frozen=True)
 class Moment:
-    """A position in the order of transactions: all before it have ended. `seconds` is the database's clock."""
+    """A position in the order of transactions: all earlier ones have ended. `seconds` is the database's clock."""
 
     transaction: int
     seconds: int
@@ -37,7 +37,7 @@ class Moment:
 
     @classmethod
     def read(cls, text: str) -> Moment | None:
-        """Return the moment that a text stands for, None for any other text."""
+        """Parse a moment from text; return None if the text is invalid."""
         found = _MOMENT_PATTERN.fullmatch(text)
         return cls(int(found[1]), int(found[2])) if found else None
 
@@ -67,7 +67,7 @@ def now() -> Moment:
 
 
 def announce(kind: str, rows: Collection[tuple[UUID, UUID]]) -> None:
-    """Put (organization, id) on the event streams, for what no trigger sees; call it in the change's transaction."""
+    """Put (organization, id) on the event streams, for changes no trigger covers; call it in their transaction."""
     if not rows:
         return
     organizations, subjects = zip(*rows, strict=True)
@@ -104,10 +104,10 @@ def _is_retained(begun: Moment, until: Moment) -> bool:
 
 
 def summarize(until: Moment, rows: Collection[tuple[str, UUID]]) -> Changes:
-    """Return the changes of these (kind, id)."""
+    """Return the `Changes` for these (kind, id) pairs."""
     return Changes(until, everything=True) if len(rows) > MAX_ROWS else Changes(until, rows=frozenset(rows))
 
 
 def delete_old() -> int:
-    """Delete changes that no client asks for any more, and return how many."""
+    """Delete the changes that are older than the retention period, and return how many."""
     return RowChange.objects.filter(at__lt=Now() - RETENTION).delete()[0]

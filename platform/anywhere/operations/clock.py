@@ -1,4 +1,4 @@
-"""The clock by which an operation waits. Tests pass one that does not take real time."""
+"""The clock that an operation uses to wait. Tests pass a fake that takes no real time."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ class Clock:
     """The monotonic clock of the process."""
 
     def now(self) -> float:
-        """Return seconds since some moment; only differences mean something."""
+        """Return seconds since an arbitrary point; only differences are meaningful."""
         return time.monotonic()
 
     def wait(self, event: threading.Event, seconds: float) -> None:

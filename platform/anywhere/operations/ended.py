@@ -19,7 +19,7 @@ DURATION = Histogram(
 
 
 def count(operation: Operation, state: State) -> None:
-    """Count an operation that ended in this state; to be called once that is written."""
+    """Count an operation that ended in this state; call it after the state is written."""
     ENDED.add(operation.kind, state.value)
     if operation.started_at is not None:
         DURATION.observe((timezone.now() - operation.started_at).total_seconds(), operation.kind, state.value)

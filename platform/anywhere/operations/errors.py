@@ -1,4 +1,4 @@
-"""Errors of the operations engine: codes and titles, and the functions that word their details."""
+"""Errors of the operations engine: their codes and titles, and the functions that build their detail messages."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ APPLIED_KEPT = "What was applied stays as it is."
 
 
 def not_a_whole_number(name: str, hint: str) -> InvalidRequest:
-    """Return the error of a query parameter that is not a whole number."""
+    """Return the error for a query parameter that is not a whole number."""
     return InvalidRequest(f"{name}: This has to be a whole number.", fields={name: [hint]})
 
 
 class OperationFailed(AppError):
-    """Ends an operation with the one cause that matters.
+    """Fails an operation with its main cause.
 
-    `whose` is yours, cluster, package or ours; `cause` names the object and the cluster's words
-    ({kind, name, reason, message, log_tail}); `kept` says what was left as it is.
+    `whose` is yours, cluster, package or ours; `cause` names the object and the cluster's message ({kind, name, reason,
+    message, log_tail}); `kept` says what was left unchanged.
     """
 
     code = "operation.failed"
@@ -54,7 +54,7 @@ class OperationFailed(AppError):
 
 
 def deadline_passed(minutes: float) -> OperationFailed:
-    """Return the failure of an operation that took longer than its kind may."""
+    """Return the failure of an operation that exceeded the deadline of its kind."""
     retry = {"action": "retry", "title": "Retry", "detail": "Start again from the cluster's present state."}
     return OperationFailed(
         f"It was not finished within {minutes:.0f} minutes.",
@@ -66,13 +66,13 @@ def deadline_passed(minutes: float) -> OperationFailed:
 
 
 def cluster_failure(code: str, title: str, detail: str, whose: str) -> OperationFailed:
-    """Return the failure that a cluster or Helm caused; whoever is asked to correct it may retry."""
+    """Return a failure caused by a cluster or Helm; it suggests a retry unless `whose` is "yours"."""
     retry = {"action": "retry", "title": "Retry", "detail": "Correct the cause, then retry."}
     return OperationFailed(detail, code=code, title=title, whose=whose, next=[] if whose == "yours" else [retry])
 
 
 def internal_failure(operation_id: UUID) -> OperationFailed:
-    """Return the failure of an unexpected exception, with the number under which the log has it."""
+    """Return the failure for an unexpected exception, with the operation id under which it is logged."""
     return OperationFailed(
         f"An internal error stopped this operation. Include this ID when you report it: {operation_id}.",
         code="portal.fault",
@@ -107,9 +107,9 @@ class RetryLater(Exception):
 
 
 class WaitFor(Exception):
-    """Another operation has to end first: this one is suspended, and resumed at that end.
+    """Another operation must end first: this operation is suspended until then.
 
-    `stopping` says that the wait is for the end of what was asked to stop.
+    `stopping` means that the awaited operation has been asked to stop.
     """
 
     def __init__(self, operation_id: UUID, *, stopping: bool = False) -> None:
@@ -118,7 +118,7 @@ class WaitFor(Exception):
 
 
 class CheckAgain(Exception):
-    """Somebody has to do something first: this operation is suspended, and looks again after some seconds."""
+    """Somebody must act first: this operation is suspended and checks again after `after_seconds`."""
 
     def __init__(self, after_seconds: float) -> None:
         super().__init__(after_seconds)

@@ -19,7 +19,7 @@ EVENT_VALUES = "(%s::uuid, %s::int, %s, %s, %s, %s, %s::jsonb)"
 def append_events(
     rows: Sequence[OperationEvent], operation: Operation, fields: Mapping[str, Any], *, durable: bool = False
 ) -> bool:
-    """Return whether the operation is still of this epoch; only then are events and fields written.
+    """Write the events and fields if the operation still has this epoch; return whether it has.
 
     Unless it is `durable` the commit is asynchronous: after a crash of the database server the last events may be
     missing, and a step that was done is done again. Data that must be durable is written by synchronous transactions,
@@ -40,7 +40,7 @@ def append_events(
     columns = ", ".join(EVENT_COLUMNS)
     with connection.cursor() as cursor:
         cursor.execute(
-            f"WITH held AS ({held}) INSERT INTO {events} (operation_id, {columns}) "  # noqa: S608 - names of ours alone
+            f"WITH held AS ({held}) INSERT INTO {events} (operation_id, {columns}) "  # noqa: S608 - only our own names
             f"SELECT one.operation, {', '.join(f'event.{name}' for name in EVENT_COLUMNS)} "
             f"FROM (SELECT id AS operation{unwaited} FROM held) AS one "
             f"CROSS JOIN (VALUES {', '.join([EVENT_VALUES] * len(rows))}) AS event ({columns})",
@@ -50,7 +50,7 @@ def append_events(
 
 
 def _assignment(name: str, value: Any, values: list[Any]) -> str:
-    """Return the field's part of an UPDATE, and add what it needs to the statement's values."""
+    """Return the field's assignment for an UPDATE, and append its parameter to `values`."""
     column = connection.ops.quote_name(name)
     if isinstance(value, Now):
         return f"{column} = statement_timestamp()"

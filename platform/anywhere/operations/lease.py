@@ -26,7 +26,7 @@ logger = logging.getLogger(__name__)
 SAFE_FRACTION = 0.65  # of the lease's duration; without a renewal in that time the owner stops automatically
 MAX_PAUSE = timedelta(minutes=1)
 GRACE = timedelta(seconds=5)
-CLOCK_JUMP = timedelta(minutes=1)  # an expiry this long past means that the clock was set or the portal was down
+CLOCK_JUMP = timedelta(minutes=1)  # a lease that expired this long ago means the clock jumped or the portal was down
 
 ACQUIRED_FIELDS = (
     "state", "epoch", "attempt", "lease_owner", "lease_expires_at", "started_at", "deadline_at", "next_attempt_at",
@@ -64,10 +64,10 @@ def release_dead_leases() -> int:
 
 
 def acquire(operation_id: str, owner: str, deadline_seconds: int) -> Operation | None:
-    """Return the operation, now held by `owner` under a new epoch, or None when it is not available.
+    """Acquire the operation for `owner` under a new epoch and return it, or None if it is not available.
 
     It is available when it is queued and due, or when its owner's lease has expired. In the second case the outcome of
-    what the owner did is unknown, and the operation is `verifying`.
+    the previous owner's work is unknown, and the operation becomes `verifying`.
     """
     lease = timedelta(seconds=settings.OPERATION_LEASE_SECONDS)
     try:
@@ -109,13 +109,13 @@ def of_epoch(operation: Parameter, epoch: Parameter, *, lock: bool = False) -> Q
 def is_attempt_due() -> Q:
     """Return the condition for an operation whose next attempt is due.
 
-    No pause is longer than MAX_PAUSE: one that seems to be was written before the database's clock was set back.
+    No pause is longer than MAX_PAUSE: a longer pause was written before the database's clock was set back.
     """
     return Q(next_attempt_at__lte=Now()) | Q(next_attempt_at__gt=Now() + MAX_PAUSE + GRACE)
 
 
 def _time_left(operation: Operation, whole: timedelta) -> timedelta:
-    """Return the time until the deadline, without the time in which no worker could run the operation.
+    """Return the time until the deadline, not counting the time in which no worker could run the operation.
 
     `operation` is annotated with `database_now`.
     """
@@ -129,14 +129,14 @@ def _time_left(operation: Operation, whole: timedelta) -> timedelta:
 
 
 def seconds_added(operation: Operation) -> float:
-    """Return by how much the operation has extended its deadline."""
+    """Return the seconds by which the operation has extended its deadline."""
     return float(sum((operation.memory.get("allowed") or {}).values()))
 
 
 def correct_times_after_clock_change() -> int:
-    """Correct the leases after the database's clock was set or the portal was down for long; return how many.
+    """Correct the leases after a jump of the database's clock or a long portal outage; return how many.
 
-    A lease that ends too far in the future would block other workers. One that ended long ago may belong to a live
+    A lease that ends too far in the future would block other workers. A lease that ended long ago may belong to a live
     worker, whose next heartbeat renews it; deadlines move with the clock.
     """
     lease = timedelta(seconds=settings.OPERATION_LEASE_SECONDS)
@@ -194,7 +194,7 @@ def suspend(operation: Operation, after_seconds: float) -> bool:
 
 
 def resume(operation_id: UUID) -> bool:
-    """Make a suspended or requeued operation due now; return whether it was one."""
+    """Make a suspended or requeued operation due now; return whether it was waiting."""
     waiting = Operation.objects.filter(pk=operation_id, state__in=HELD, lease_expires_at__lte=Now())
     return bool(waiting.filter(next_attempt_at__gt=Now()).update(next_attempt_at=Now()))
 
@@ -274,7 +274,7 @@ class Heartbeat:
 
 
 def check_cancelled(heartbeats: Iterable[Heartbeat]) -> None:
-    """Set what became of operations since: cancelled, or taken by another worker. One statement asks for all."""
+    """Flag the heartbeats whose operation was cancelled or taken over by another worker, using a single query."""
     pending = [heartbeat for heartbeat in heartbeats if not (heartbeat.cancelled.is_set() or heartbeat.lost.is_set())]
     if not pending:
         return
@@ -309,7 +309,7 @@ class _HeartbeatThread:
                 self._thread.start()
 
     def remove(self, heartbeat: Heartbeat) -> None:
-        """Stop renewing a lease; after the last one, the thread has ended and closed its connection on return."""
+        """Stop renewing a lease; after the last lease, wait for the thread to end and close its connection."""
         with self._changed:
             self._held.discard(heartbeat)
             thread = None if self._held else self._thread

@@ -12,7 +12,7 @@ from anywhere.lib.models import Row
 
 
 class State(models.TextChoices):
-    """Where an operation is, and what leads from one state to another.
+    """The states of an operation and the transitions between them.
 
         queued ──take──▶ running ──succeed──▶ succeeded
           │  ▲             │  │ ──fail─────▶ failed
@@ -20,7 +20,7 @@ class State(models.TextChoices):
           │                └──ask──▶ cancelling ──stop──▶ cancelled | superseded
           └──ask──▶ cancelled | superseded
 
-    A lost worker leaves the outcome unknown: the next one starts in `verifying` and reads what really is there.
+    A lost worker leaves the outcome unknown: the next worker starts in `verifying` and reads the actual state.
     """
 
     QUEUED = "queued"
@@ -40,17 +40,18 @@ QUESTIONS = ("preflight", "plan", "fetch")
 
 
 class Operation(Row):
-    """One piece of long work on one subject (a service, a cluster, or nothing for a question).
+    """Long-running work on one subject (a service, a cluster, or none for the kinds in QUESTIONS).
 
-    `epoch` is the fence: it grows each time a worker takes the lease, and every later write names the epoch it holds.
-    A subject has at most one operation that runs and one that waits; a newer intent supersedes the older ones.
+    `epoch` is the fencing token: it is incremented each time a worker acquires the lease, and every later write is
+    conditional on it. A subject has at most one running and one queued operation; a newer request supersedes older
+    ones.
     """
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="operations")
     kind = models.CharField(max_length=30)
-    # What was asked for, in words; never a secret. A portal of the version before writes none while this one comes.
+    # The request in words; never a secret. During a portal upgrade, the previous version leaves it empty.
     summary = models.CharField(max_length=200, blank=True, default="", db_default="")
-    # What the request changes of what is asked of its subject: [{what, path, before, after, to_default}], no secret.
+    # How the request changes the subject's desired state: [{what, path, before, after, to_default}]; never a secret.
     changes = models.JSONField(null=True, blank=True)
     state = models.CharField(max_length=12, choices=State.choices, default=State.QUEUED)
     subject_type = models.CharField(max_length=12, default="none")
@@ -140,8 +141,10 @@ class RowChange(models.Model):
 
 
 class ProcessHeartbeat(models.Model):
-    """The last heartbeat of a process of the portal, by the database's clock. A portal of the version before writes
-    the first three fields while this one comes."""
+    """The last heartbeat of a portal process, by the database's clock.
+
+    During a portal upgrade, the previous version writes only the first three fields.
+    """
 
     name = models.CharField(max_length=120, primary_key=True)
     kind = models.CharField(max_length=20)

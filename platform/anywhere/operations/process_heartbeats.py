@@ -1,4 +1,4 @@
-"""Signs of life of the portal's processes: the one source for its alerts, metrics and status page."""
+"""Heartbeats of the portal's processes: the single source for its alerts, metrics and status page."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from anywhere.operations.models import ProcessHeartbeat
 
 MISSING_AFTER = timedelta(seconds=60)
 KEPT = timedelta(days=1)
-# Their names are new after each start, so that rows of ended ones remain; there is one row of beat.
+# These processes get a new name on each start, so rows of ended processes remain; beat has a single row.
 NAMED_BY_PROCESS = ("web", "events", "gate", "worker", "watcher")
 
 
 @dataclass(frozen=True)
 class Process:
-    """A process of the portal as it was seen last."""
+    """A portal process as of its last heartbeat."""
 
     name: str
     kind: str
@@ -30,13 +30,13 @@ class Process:
 
 
 def record(name: str, kind: str, streams: int = 0) -> None:
-    """Write that a process is alive, and how many event streams it has open."""
+    """Record a process's heartbeat and its number of open event streams."""
     facts = {"kind": kind, "seen_at": Now(), "version": __version__, "streams": streams}
     ProcessHeartbeat.objects.update_or_create(name=name, defaults=facts)
 
 
 def processes() -> list[Process]:
-    """Return the processes that are alive, and of each kind that has none the one that was seen last."""
+    """Return the live processes and, for each kind with no live process, the process that was seen last."""
     is_alive = ExpressionWrapper(Q(seen_at__gt=Now() - MISSING_AFTER), output_field=BooleanField())
     rows = [
         Process(row.name, row.kind, row.version, row.seen_at, row.is_alive, row.streams)

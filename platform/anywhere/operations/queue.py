@@ -1,4 +1,4 @@
-"""What waits and what runs: the one source for the portal's alerts, metrics and status page."""
+"""The state of the operation queue: the single source for the portal's alerts, metrics and status page."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ STUCK_AFTER = timedelta(minutes=5)
 
 @dataclass(frozen=True)
 class Queue:
-    """How many operations wait and run by kind, and since when the first one waits that nothing holds up."""
+    """The numbers of queued and running operations by kind, and since when the oldest unblocked operation is due."""
 
     waiting: dict[str, int]
     running: dict[str, int]
     oldest_since: datetime | None
 
     def is_stuck(self, now: datetime) -> bool:
-        """Return whether an operation that nothing holds up is in the queue for too long."""
+        """Return whether an unblocked operation has been queued for too long."""
         return self.oldest_since is not None and self.oldest_since < now - STUCK_AFTER
 
 
@@ -38,7 +38,7 @@ def queue(now: datetime) -> Queue:
 
 
 def _oldest_since(now: datetime) -> datetime | None:
-    """Return since when an operation is due that no other one on its subject holds up."""
+    """Return the earliest due time among queued operations that no other operation on their subject blocks."""
     others = Operation.objects.filter(subject_type=OuterRef("subject_type"), subject_id=OuterRef("subject_id"))
     due = Operation.objects.filter(Q(next_attempt_at=None) | Q(next_attempt_at__lte=now), state=State.QUEUED)
     free = due.exclude(kind__in=QUESTIONS).exclude(Exists(others.filter(state__in=HELD)))

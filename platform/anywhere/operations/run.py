@@ -35,9 +35,9 @@ HandlerFunction = Callable[["Run"], None]
 class Handler:
     """How one kind of operation is run.
 
-    `steps` are (name, title), empty when each request names its own; `deadline_seconds` bounds the whole; `verifies`
-    says that the handler itself checks what a lost worker did (and then calls `run.confirm()`); `stops_itself` that it
-    is also called after a stop was requested, and handles it.
+    `steps` are (name, title), empty when each request declares its own; `deadline_seconds` limits the whole operation;
+    `verifies` means that the handler itself checks what a lost worker did (and then calls `run.confirm()`);
+    `stops_itself` means that the handler is also called after a stop was requested, and handles the stop.
     """
 
     kind: str
@@ -50,7 +50,7 @@ class Handler:
 
 
 class Run:
-    """One worker's hold on one operation. Every write is fenced: after the lease is lost it raises LeaseLost."""
+    """One worker's run of one operation. Every write is fenced: after the lease is lost it raises LeaseLost."""
 
     def __init__(self, operation: Operation, handler: Handler, heartbeat: Heartbeat, clock: Clock) -> None:
         self.operation, self.handler, self._heartbeat, self.clock = operation, handler, heartbeat, clock
@@ -59,9 +59,9 @@ class Run:
         self.left_behind = ""  # what a cancel at this moment would leave behind, as a sentence
         self._verifying = operation.state == State.VERIFYING
         self._unwritten: dict[str, Any] = {}  # fields that are written with the next event
-        self._deferred: list[OperationEvent] = []  # events that are, too
+        self._deferred: list[OperationEvent] = []  # events that are written with the next event
         known = {step["name"]: step for step in operation.steps}
-        self.steps = operation.steps  # its own, and those that turned out to be needed
+        self.steps = operation.steps  # the declared steps, and any that were inserted later
         if not all(name in known for name, _ in handler.steps):
             self.steps = [known.get(name) or step_of(name, title) for name, title in handler.steps]
         self._seq = _last_seq(operation) if operation.epoch > 1 else 0  # a new operation has no events
@@ -124,7 +124,7 @@ class Run:
         return self._heartbeat.finish_by - time.monotonic()
 
     def seconds_spent(self) -> float:
-        """Return the seconds that all attempts and their pauses have taken; setting a clock does not change them."""
+        """Return the seconds that all attempts and their pauses have taken; clock changes have no effect."""
         return self._total_seconds() - self.seconds_left()
 
     def extend_deadline(self, seconds: float, reason: str) -> None:
@@ -174,9 +174,9 @@ class Run:
             self._end_step(step, "done", defer=defer_end)
 
     def _end_step_after_error(self, step: dict[str, Any], exc: Exception) -> None:
-        """Write how a step ended that raised an error; raise LeaseLost when the lost lease caused it."""
+        """Record the state of a step that raised an error; raise LeaseLost if the lease is lost."""
         self.raise_if_lost()
-        if self._heartbeat.cancelled.is_set() and isinstance(exc, GatewayError):  # ended by the stop
+        if self._heartbeat.cancelled.is_set() and isinstance(exc, GatewayError):  # caused by the stop request
             self._end_step(step, "cancelled")
         elif _is_retryable(exc):
             self.detail(step["name"], _error_text(exc))
@@ -184,7 +184,7 @@ class Run:
             self._end_step(step, "failed")
 
     def insert_steps(self, steps: Sequence[tuple[str, str]], *, before: str = "") -> None:
-        """Add steps that are needed, in their order, before another one or at the end; existing steps stay."""
+        """Insert steps, in order, before the step named `before` or at the end; existing steps stay."""
         known = {step["name"] for step in self.steps}
         for name, title in steps:
             if name not in known:
@@ -231,7 +231,7 @@ class Run:
             self._append("workload", data={"workloads": shown}, also={"workloads": shown})
 
     def confirm(self) -> None:
-        """Set `verifying` to `running`: the outcome of what an earlier, lost worker did is known now."""
+        """Change the state from `verifying` to `running`: the outcome of the lost worker's attempt is now known."""
         if self._verifying:
             self._verifying = False
             self.operation.state = State.RUNNING

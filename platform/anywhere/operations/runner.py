@@ -35,7 +35,7 @@ MAX_UNKNOWN_OUTCOMES = 3  # how often an outcome may stay unknown before it coun
 def run(operation_id: str, clock: Clock | None = None) -> str:
     """Run the operation if its lease is available; return the state it was left in, or "not_owner".
 
-    `clock` is the one by which its handler waits. Lease and deadline always go by real time.
+    The handler waits on `clock`. The lease and the deadline always use real time.
     """
     kind = _kinds(operation_id).first()
     if kind is None:
@@ -94,7 +94,7 @@ def _execute(run: Run) -> str:
     except GatewayError as exc:
         if run.should_stop():
             return _finish_stopped(run)
-        # Stopped without a reason to stop: that has passed, and nothing of the operation failed.
+        # Stopped although nothing asks for a stop now: the reason has passed and nothing failed, so requeue.
         if exc.retryable or isinstance(exc, Stopped) or (exc.outcome_unknown and _should_verify_again(run)):
             return _requeue(run, exc.detail)
         run.finish(State.FAILED, _gateway_error(exc))
@@ -167,8 +167,10 @@ def _requeue(run: Run, detail: str, after: float | None = None) -> str:
 
 
 def _suspend(run: Run, wait: WaitFor | CheckAgain) -> str:
-    """Suspend the operation until the one it waits for ends, or for some seconds; resume it at once if that or a stop
-    request came first."""
+    """Suspend the operation until the awaited operation ends, or for some seconds.
+
+    Resume it at once if the awaited operation has already ended or a stop was already requested.
+    """
     if run.seconds_left() <= 0:
         return _finish_stopped(run)
     operation = run.operation

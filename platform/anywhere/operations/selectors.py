@@ -1,4 +1,4 @@
-"""Reads of operations."""
+"""Queries on operations."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from anywhere.lib.compiled import Parameter, compiled
 from anywhere.lib.ids import uuid_of
 from anywhere.operations.models import FINAL, QUESTIONS, Operation, OperationEvent
 
-MAX_EVENTS = 500  # of one page
+MAX_EVENTS = 500  # per page
 
 
 def list_operations(organization: Organization, **filters: str) -> QuerySet[Operation]:
-    """Return the operations of an organization without questions; filters: state, service, cluster, stack, kind.
+    """Return an organization's operations, except QUESTIONS; filters: state, service, cluster, stack, kind.
 
     `state` may also be "active"; service, cluster and stack are an id or a name.
     """
@@ -46,12 +46,12 @@ def _events(operation: Parameter, after: Parameter, *, limit: int) -> QuerySet[O
 
 @compiled
 def with_state(operation: Parameter) -> QuerySet[Operation]:
-    """Return the operation of this id, of which only the state is read."""
+    """Return the operation with this id, loading only its state."""
     return Operation.objects.filter(pk=operation).only("pk", "state")
 
 
 def usual_seconds(kind: str, subject_type: str, subjects: QuerySet) -> int | None:
-    """Return the median time of the last fifteen successful operations of a kind on these subjects."""
+    """Return the median duration of the last fifteen successful operations of a kind on these subjects."""
     ended = Operation.objects.filter(
         kind=kind, state="succeeded", subject_type=subject_type, subject_id__in=subjects, started_at__isnull=False
     ).order_by("-created_at")[:15]

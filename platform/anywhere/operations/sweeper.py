@@ -18,7 +18,7 @@ GRACE = timedelta(seconds=3)  # a message normally arrives sooner than this
 def sweep(limit: int = 200) -> int:
     """Send the due operations to the workers again, and return how many; first correct times after a clock change.
 
-    One whose message still waits for a free worker is left to it.
+    An operation whose message is still queued in the broker is not sent again.
     """
     lease.correct_times_after_clock_change()
     waited = Q(created_at__lt=Now() - GRACE) | Q(created_at__gt=Now() + GRACE)
@@ -34,6 +34,6 @@ def sweep(limit: int = 200) -> int:
 
 
 def delete_old_questions() -> int:
-    """Delete questions (preflight, plan) that are older than an hour, and return how many."""
+    """Delete preflight, plan and fetch operations that are older than an hour, and return how many."""
     old = Operation.objects.filter(kind__in=QUESTIONS, created_at__lt=Now() - QUESTION_RETENTION)
     return old.delete()[0]

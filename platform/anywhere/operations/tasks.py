@@ -29,7 +29,7 @@ def sweep() -> None:
 
 @shared_task(name="operations.forget_old_questions", ignore_result=True, expires=300)
 def delete_old_questions() -> None:
-    """Delete old questions, and changes that every client has read."""
+    """Delete old preflight, plan and fetch operations, and row changes past their retention period."""
     changes.delete_old()
     sweeper.delete_old_questions()
 

@@ -1,4 +1,4 @@
-"""The shapes of organizations: their people, invitations and audit."""
+"""Serializers for organizations and their members, invitations and audit trail."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from anywhere.lib.api.serializers import In, Out, PartialIn
 
 
 class OrganizationOut(Out):
-    """An organization, with the role of the person who asks."""
+    """An organization, with the current user's role."""
 
     id = serializers.UUIDField()
     slug = serializers.CharField()
@@ -25,7 +25,7 @@ class OrganizationOut(Out):
     created_at = serializers.DateTimeField()
 
     def get_role(self, organization: Organization) -> str:
-        """Return the asker's role."""
+        """Return the current user's role."""
         return Role(organization.role).label  # type: ignore[attr-defined]
 
 
@@ -47,7 +47,7 @@ class ChangeOrganizationIn(PartialIn):
 
 
 class MemberOut(Out):
-    """A person in an organization, or one who is invited and has not answered yet."""
+    """A member of an organization, or an invited person who has not answered yet."""
 
     id = serializers.UUIDField()
     email = serializers.EmailField(source="user.email")
@@ -64,17 +64,17 @@ class MemberOut(Out):
 
     @extend_schema_field(serializers.DateTimeField(allow_null=True))
     def get_joined_at(self, row: Membership | Invitation) -> Any:
-        """Return since when the person is a member; null while they are only invited."""
+        """Return when the person joined; null while they are only invited."""
         return None if isinstance(row, Invitation) else serializers.DateTimeField().to_representation(row.created_at)
 
     @extend_schema_field(serializers.URLField(allow_null=True))
     def get_link(self, row: Membership | Invitation) -> str | None:
-        """Return where the invited person accepts, to be sent to them; null for a member."""
+        """Return the link to send to the invited person so that they can accept; null for a member."""
         return invitations_page() if isinstance(row, Invitation) else None
 
 
 def invitations_page() -> str:
-    """Return the address of the page where a person who is signed in answers their invitations."""
+    """Return the URL of the page where a signed-in person answers their invitations."""
     return f"{settings.PUBLIC_URL.rstrip('/')}/invitations"
 
 
@@ -86,7 +86,7 @@ class OrganizationNameOut(Out):
 
 
 class InvitationOut(Out):
-    """An invitation that nobody has answered yet. It can be answered only by the account with this address."""
+    """A pending invitation. Only the account with this e-mail address can answer it."""
 
     id = serializers.UUIDField()
     organization = OrganizationNameOut()
@@ -98,17 +98,17 @@ class InvitationOut(Out):
 
     @extend_schema_field(serializers.EmailField(allow_null=True))
     def get_invited_by(self, row: Invitation) -> str | None:
-        """Return the e-mail address of who invited; null when their account is gone."""
+        """Return the inviter's e-mail address; null if their account was deleted."""
         return row.invited_by.email if row.invited_by else None
 
     @extend_schema_field(serializers.URLField())
     def get_link(self, row: Invitation) -> str:
-        """Return where the invited person answers, to be sent to them."""
+        """Return the link to send to the invited person so that they can answer."""
         return invitations_page()
 
 
 class MemberIn(In):
-    """A person to invite; `password` makes the account of a new person, for administrators of the portal."""
+    """A person to invite. Administrators of the portal can pass `password` to create an account for a new person."""
 
     email = serializers.EmailField()
     role = RoleField()
@@ -123,13 +123,13 @@ class RoleIn(In):
 
 
 class AuditActorOut(Out):
-    """Who did it."""
+    """The person who performed the action."""
 
     email = serializers.EmailField()
 
 
 class AuditSubjectOut(Out):
-    """What it was done to."""
+    """The object of the action."""
 
     type = serializers.CharField(source="subject_type")
     id = serializers.UUIDField(source="subject_id", allow_null=True)
@@ -137,7 +137,7 @@ class AuditSubjectOut(Out):
 
 
 class AuditOut(Out):
-    """Who did what, when, to which thing."""
+    """An entry of the audit trail: who did what to which object, and when."""
 
     id = serializers.UUIDField()
     at = serializers.DateTimeField(source="created_at")

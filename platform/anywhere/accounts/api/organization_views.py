@@ -1,4 +1,4 @@
-"""The addresses of organizations: their people, invitations and audit."""
+"""API views for organizations and their members, invitations and audit trail."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ InvitationPage = page_of(shapes.InvitationOut)
 
 
 class Organizations(ApiView):
-    """The organizations of the person who asks."""
+    """The current user's organizations."""
 
     is_paged = True
     ordering = ("slug",)
@@ -33,7 +33,7 @@ class Organizations(ApiView):
         operation_id="organizations_create", request=shapes.OrganizationIn, responses={201: shapes.OrganizationOut}
     )
     def post(self, request: ApiRequest) -> Response:
-        """Return a new organization; the person owns it."""
+        """Create an organization that the current user owns."""
         made = actions.create_organization(request.user, **self.read(shapes.OrganizationIn))
         return self.show(shapes.OrganizationOut, access.get_organization(request.user, made.slug), status=201)
 
@@ -57,7 +57,7 @@ class OneOrganization(ApiView):
 
 
 class OrganizationMembers(ApiView):
-    """The people of an organization."""
+    """The members of an organization."""
 
     is_paged = True
     ordering = ("created_at", "id")
@@ -70,14 +70,14 @@ class OrganizationMembers(ApiView):
 
     @extend_schema(operation_id="members_add", request=shapes.MemberIn, responses={201: shapes.MemberOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Invite a person, who is a member once they accept (`state` says which of both they are)."""
+        """Invite a person, who becomes a member on accepting; `state` says whether they are invited or a member."""
         organization = access.get_organization(request.user, org, to="own")
         made = invitations.invite(organization, request.user, **self.read(shapes.MemberIn))
         return self.show(shapes.MemberOut, made, status=201)
 
 
 class Member(ApiView):
-    """One person of an organization, or one who is invited."""
+    """One member of an organization, or one invited person."""
 
     def _member(self, request: ApiRequest, org: str, id: UUID, to: access.To) -> Membership | Invitation:
         organization = access.get_organization(request.user, org, to=to)
@@ -113,18 +113,18 @@ class Member(ApiView):
 
 
 class OrganizationInvitations(ApiView):
-    """Who is invited to an organization."""
+    """The pending invitations of an organization."""
 
     is_paged = True
 
     @extend_schema(operation_id="organizations_invitations", responses=InvitationPage)
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return a page of the invitations that nobody has answered yet, newest first."""
+        """Return a page of pending invitations, newest first."""
         return self.page(invitations_of(access.get_organization(request.user, org)), shapes.InvitationOut)
 
 
 class Invitations(ApiView):
-    """The invitations of the person who asks."""
+    """The current user's invitations."""
 
     is_paged = True
 
@@ -135,7 +135,7 @@ class Invitations(ApiView):
 
 
 class OneInvitation(ApiView):
-    """One invitation of the person who asks."""
+    """One invitation of the current user."""
 
     @extend_schema(operation_id="invitations_show", responses=shapes.InvitationOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
@@ -167,7 +167,7 @@ class DeclineInvitation(ApiView):
 
 
 class Audit(ApiView):
-    """Who did what in an organization."""
+    """The audit trail of an organization."""
 
     is_paged = True
 

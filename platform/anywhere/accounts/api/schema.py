@@ -1,4 +1,4 @@
-"""How our tokens look in the OpenAPI document."""
+"""Describes bearer token authentication in the OpenAPI document."""
 
 from __future__ import annotations
 

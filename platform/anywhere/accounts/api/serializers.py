@@ -1,4 +1,4 @@
-"""The shapes of accounts, sessions and tokens."""
+"""Serializers for accounts, sessions and tokens."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ ROLES = [role.label for role in Role]
 
 
 class RoleField(serializers.ChoiceField):
-    """A role by its word."""
+    """A role, represented by its name."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(choices=ROLES, **kwargs)
 
     def to_representation(self, value: Any) -> str:
-        """Return the word."""
+        """Return the role's name."""
         return value if isinstance(value, str) else Role(value).label
 
     def to_internal_value(self, data: Any) -> Any:
@@ -40,7 +40,7 @@ class OwnOrganizationOut(Out):
 
 
 class MeOut(Out):
-    """The person who asks."""
+    """The current user."""
 
     id = serializers.UUIDField()
     email = serializers.EmailField()
@@ -59,11 +59,11 @@ class MeOut(Out):
 
     @extend_schema_field(serializers.CharField(allow_null=True))
     def get_organization(self, user: User) -> str | None:
-        """Return the slug of the organization the person worked in last; null when they are in none."""
+        """Return the slug of the organization the person used last; null if they belong to none."""
         return last_used(user)
 
     def get_invitations(self, user: User) -> int:
-        """Return how many invitations wait for an answer."""
+        """Return the number of pending invitations."""
         return user.invitations.count()
 
 
@@ -76,7 +76,7 @@ class FeaturesOut(Out):
 
 
 class SessionOut(Out):
-    """Who is signed in, the token for the browser's writes, and what the portal allows."""
+    """The signed-in user, the CSRF token, and the features that the portal allows."""
 
     user = MeOut(allow_null=True)
     csrf_token = serializers.CharField()
@@ -91,7 +91,7 @@ class SignInIn(In):
 
 
 class TokenIn(In):
-    """A new token. Left out, it lasts 90 days; null means until it is deleted."""
+    """A new token. It expires after 90 days by default; with `expires_in_days` null it lasts until it is deleted."""
 
     name = serializers.CharField(max_length=80, default="API token")
     expires_in_days = serializers.IntegerField(min_value=1, max_value=3650, default=90, allow_null=True)
@@ -102,7 +102,7 @@ class SignInTokenIn(SignInIn, TokenIn):
 
 
 class TokenOut(Out):
-    """A token, without the token itself."""
+    """A token's metadata, without its secret value."""
 
     id = serializers.UUIDField()
     name = serializers.CharField()
@@ -113,7 +113,7 @@ class TokenOut(Out):
 
 
 class NewTokenOut(TokenOut):
-    """A new token; `token` is shown this once."""
+    """A new token; `token` is shown only once."""
 
     token = serializers.SerializerMethodField()
 
@@ -123,7 +123,7 @@ class NewTokenOut(TokenOut):
 
 
 class AccountIn(In):
-    """What a person may change of their account."""
+    """The account fields that a person can change."""
 
     name = serializers.CharField(max_length=120, allow_blank=True, required=False)
     time_zone = TimeZoneField(required=False, help_text="Such as Europe/Berlin. The person's quiet hours follow it.")

@@ -1,4 +1,4 @@
-"""The addresses of accounts."""
+"""URL routes of the accounts API."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The addresses of accounts: signing in, tokens, name and password."""
+"""API views for accounts: signing in, tokens, name and password."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ class Session(ApiView):
 
     @extend_schema(operation_id="session_show", responses=shapes.SessionOut)
     def get(self, request: ApiRequest) -> Response:
-        """Return who is signed in, if anybody."""
+        """Return the signed-in user, if any."""
         return self._answer(request, request.user)
 
     @extend_schema(operation_id="session_sign_in", request=shapes.SignInIn, responses=shapes.SessionOut)
@@ -82,7 +82,7 @@ def _sign_in(request: ApiRequest, body: dict[str, Any]) -> User:
 
 
 class SignInTokens(ApiView):
-    """Tokens for programs that know an e-mail and a password."""
+    """Issues tokens to programs in exchange for an e-mail address and a password."""
 
     permission_classes = [AllowAny]
     authentication_classes = []
@@ -92,7 +92,7 @@ class SignInTokens(ApiView):
         operation_id="tokens_sign_in", request=shapes.SignInTokenIn, responses={201: shapes.NewTokenOut}, auth=[]
     )
     def post(self, request: ApiRequest) -> Response:
-        """Return a new token."""
+        """Create and return a token."""
         body = self.read(shapes.SignInTokenIn)
         user = _sign_in(request, body)
         row, token = actions.create_token(user, body["name"], body["expires_in_days"])
@@ -100,7 +100,7 @@ class SignInTokens(ApiView):
 
 
 class Tokens(ApiView):
-    """The tokens of the person who asks."""
+    """The current user's tokens."""
 
     keep_answers = "sealed"
     is_paged = True
@@ -112,20 +112,20 @@ class Tokens(ApiView):
 
     @extend_schema(operation_id="tokens_create", request=shapes.TokenIn, responses={201: shapes.NewTokenOut})
     def post(self, request: ApiRequest) -> Response:
-        """Return a new token."""
+        """Create and return a token."""
         row, token = actions.create_token(request.user, **self.read(shapes.TokenIn))
         return self.show(shapes.NewTokenOut, row, status=201, token=token)
 
 
 class Token(ApiView):
-    """One token of the person who asks."""
+    """One token of the current user."""
 
     def _token(self, request: ApiRequest, id: UUID) -> ApiToken:
         return access.found(ApiToken.objects.filter(user=request.user, pk=id))
 
     @extend_schema(operation_id="tokens_show", responses=shapes.TokenOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the token's name and times."""
+        """Return the token's name and timestamps."""
         return self.show(shapes.TokenOut, self._token(request, id))
 
     @extend_schema(operation_id="tokens_delete", responses={204: None})
@@ -136,7 +136,7 @@ class Token(ApiView):
 
 
 class Account(ApiView):
-    """The person who asks."""
+    """The current user's account."""
 
     @extend_schema(operation_id="account_show", responses=shapes.MeOut)
     def get(self, request: ApiRequest) -> Response:
@@ -145,22 +145,22 @@ class Account(ApiView):
 
     @extend_schema(operation_id="account_change", request=shapes.AccountIn, responses=shapes.MeOut)
     def patch(self, request: ApiRequest) -> Response:
-        """Change the person's name or time zone; what is left out stays."""
+        """Change the person's name or time zone; omitted fields keep their values."""
         return self.show(shapes.MeOut, actions.change_account(request.user, **self.read(shapes.AccountIn)))
 
 
 class Password(ApiView):
-    """The password of the person who asks."""
+    """The current user's password."""
 
     keep_answers = "no"
 
     def takes_if_match(self, method: str | None) -> bool:
-        """Return True for the change: its answer is not kept, yet it is no question."""
+        """Return True for POST: it is a change, although its response is not stored for idempotent replay."""
         return method == "POST"
 
     @extend_schema(operation_id="account_change_password", request=shapes.PasswordIn, responses={204: None})
     def post(self, request: ApiRequest) -> Response:
-        """Change the password; tokens and other sessions end."""
+        """Change the password; this revokes all tokens and ends other sessions."""
         body = self.read(shapes.PasswordIn)
         attempts = Attempts(request, request.user.email)
         attempts.check()

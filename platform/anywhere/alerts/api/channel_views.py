@@ -1,4 +1,4 @@
-"""The addresses of channels."""
+"""API views for channels."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from anywhere.lib.api.views import ApiRequest, ApiView
 
 
 class ChannelKinds(ApiView):
-    """The ways of sending."""
+    """The kinds of channel."""
 
     @extend_schema(operation_id="channels_kinds", responses=shapes.ChannelKindOut(many=True))
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return each way, and why this portal does not offer it."""
+        """Return each kind of channel and, if this portal does not offer it, the reason."""
         organizations.get_organization(request.user, org, to="own")
         reasons = {kind: sender.unavailable() for kind, sender in SENDERS.items()}
         rows = [{"kind": kind, "available": not reason, "reason": reason} for kind, reason in reasons.items()]
@@ -31,7 +31,7 @@ class ChannelKinds(ApiView):
 
 
 class Channels(ApiView):
-    """Where an organization's messages go."""
+    """The channels of an organization."""
 
     is_paged = True
     keep_answers = "sealed"
@@ -46,7 +46,7 @@ class Channels(ApiView):
 
     @extend_schema(operation_id="channels_create", request=shapes.ChannelIn, responses={201: shapes.ChannelOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Return the new channel. A secret that was made for it is shown this once."""
+        """Create a channel. A secret that was generated for it is shown only once."""
         organization = organizations.get_organization(request.user, org, to="own")
         body = self.read(shapes.ChannelIn)
         given = body.pop("settings")
@@ -64,7 +64,7 @@ class ChannelDetail(ApiView):
 
     @extend_schema(operation_id="channels_change", request=shapes.ChannelChangeIn, responses=shapes.ChannelOut)
     def patch(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the changed channel; what is left out stays."""
+        """Update the channel; omitted fields keep their values."""
         row = access.get_channel(request.user, id, to="own")
         body = self.read(shapes.ChannelChangeIn)
         given = body.pop("settings", None)
@@ -72,7 +72,7 @@ class ChannelDetail(ApiView):
 
     @extend_schema(operation_id="channels_delete", responses={204: None})
     def delete(self, request: ApiRequest, id: UUID) -> Response:
-        """Delete the channel with what waits for it."""
+        """Delete the channel and its pending notices."""
         actions.delete_channel(access.get_channel(request.user, id, to="own"), request.user)
         return Response(status=204)
 

@@ -1,4 +1,4 @@
-"""The shapes of alerts, mutes and channels."""
+"""Serializers for alerts, mutes and channels."""
 
 from __future__ import annotations
 
@@ -33,17 +33,17 @@ class AlertServiceOut(AlertSubjectOut):
 
 
 class AlertMetricsOut(Out):
-    """The part of a service's metrics around the begin of an alert."""
+    """The time range of a service's metrics around the start of an alert."""
 
     to = serializers.DateTimeField()
 
     def get_fields(self) -> dict[str, Any]:
-        """Return the fields; "from" is a word of Python, so it is added here."""
+        """Return the fields; "from" is a Python keyword, so it is added here."""
         return {"from": serializers.DateTimeField(), **super().get_fields()}
 
 
 class AlertOut(Out):
-    """One cause that needs somebody. An alert of a whole cluster has no service, and lists some it covers."""
+    """One cause that needs attention. A cluster-wide alert has no service and lists some of the affected services."""
 
     id = serializers.UUIDField()
     state = serializers.ChoiceField(choices=STATES)
@@ -82,12 +82,12 @@ class AlertOut(Out):
 
     @extend_schema_field(AlertMetricsOut(allow_null=True))
     def get_metrics(self, alert: Alert) -> Any:
-        """Return which part of the service's metrics shows the cause of an alert rule; None for other alerts."""
+        """Return the time range of the service's metrics that shows why an alert rule fired; None for other alerts."""
         found = selectors.metrics_window(alert)
         return AlertMetricsOut(found).data if found else None
 
     def get_muted_until(self, alert: Alert) -> datetime | None:
-        """Return when the last mute that matches ends."""
+        """Return when the last matching mute ends."""
         return selectors.muted_until(alert, self.context["mutes"])
 
 
@@ -98,7 +98,7 @@ class NoticeChannelOut(AlertSubjectOut):
 
 
 class NoticeOut(Out):
-    """One message about an alert: over which channel, and what became of it."""
+    """One message about an alert: its channel and its delivery state."""
 
     channel = NoticeChannelOut()
     event = serializers.ChoiceField(choices=Event.choices)
@@ -109,7 +109,7 @@ class NoticeOut(Out):
 
 
 class AlertDetailOut(AlertOut):
-    """An alert with who was notified."""
+    """An alert with its notices."""
 
     notices = serializers.SerializerMethodField()
 
@@ -127,25 +127,25 @@ class ReceivedAlertIn(In):
     fingerprint = serializers.CharField(max_length=64)
     labels = serializers.DictField(child=serializers.CharField(allow_blank=True), default=dict)
     annotations = serializers.DictField(child=serializers.CharField(allow_blank=True), default=dict)
-    startsAt = serializers.DateTimeField()  # noqa: N815 (Alertmanager's word)
+    startsAt = serializers.DateTimeField()  # noqa: N815 (Alertmanager's field name)
     generatorURL = serializers.CharField(allow_blank=True, default="")  # noqa: N815
 
 
 class ReceivedAlertsIn(In):
-    """The message that an Alertmanager sends to a webhook, version 4. Other fields of it are not read."""
+    """The payload of an Alertmanager webhook, version 4. Other fields are ignored."""
 
     takes_more = True
     alerts = ReceivedAlertIn(many=True)
 
 
 class AcknowledgeIn(In):
-    """Whether somebody takes care of it."""
+    """Whether the alert is acknowledged."""
 
     acknowledged = serializers.BooleanField()
 
 
 class MuteIn(In):
-    """Which alerts send nothing until when. An empty field matches all."""
+    """Which alerts to mute, and until when. An empty field matches all alerts."""
 
     until = serializers.DateTimeField()
     reason = serializers.CharField(max_length=200, default="", allow_blank=True)
@@ -170,7 +170,7 @@ class MuteOut(Out):
 
 
 class QuietHoursIn(HoursIn):
-    """When only critical messages arrive: in the time zone of `person`, else in `time_zone`, else in your own."""
+    """Hours when only critical messages are sent: in the time zone of `person`, else `time_zone`, else your own."""
 
     def get_fields(self) -> Any:
         """Return the fields."""
@@ -179,7 +179,7 @@ class QuietHoursIn(HoursIn):
 
 
 class ChannelFields(In):
-    """What every channel has."""
+    """The fields common to all channels."""
 
     name = serializers.CharField(max_length=80)
     enabled = serializers.BooleanField(default=True)
@@ -202,7 +202,7 @@ class ChannelIn(ChannelFields):
 
 
 class ChannelChangeIn(ChannelFields):
-    """What changes of a channel; what is left out stays, also among the settings."""
+    """Changes to a channel; omitted fields and omitted settings keep their values."""
 
     def get_fields(self) -> Any:
         """Return the fields, none of them required."""
@@ -213,7 +213,7 @@ class ChannelChangeIn(ChannelFields):
 
 
 class ChannelOut(Out):
-    """A channel. Secrets are not shown: `secrets_set` names those that are there."""
+    """A channel. Secrets are not shown: `secrets_set` lists the names of the secrets that are set."""
 
     id = serializers.UUIDField()
     name = serializers.CharField()
@@ -232,7 +232,7 @@ class ChannelOut(Out):
     last_delivered_at = serializers.DateTimeField(allow_null=True)
 
     def get_settings(self, row: Channel) -> dict[str, Any]:
-        """Return the settings: a secret is "", unless it was made for the channel right now."""
+        """Return the settings; a secret is "" unless this request generated it."""
         hidden = dict.fromkeys(self.get_secrets_set(row), "")
         return hidden | row.settings | getattr(row, "made_secrets", {})
 
@@ -242,19 +242,19 @@ class ChannelOut(Out):
         return sorted(name for name, value in row.known_secrets().items() if value)
 
     def get_secrets_version(self, row: Channel) -> str:
-        """Return a text that changes with the secrets."""
+        """Return an opaque string that changes whenever the secrets change."""
         return version_of(row.secrets_blob)
 
 
 class DeliveredOut(Out):
-    """What became of a test message."""
+    """The delivery result of a test message."""
 
     delivered = serializers.BooleanField()
     detail = serializers.CharField()
 
 
 class ChannelKindOut(Out):
-    """A way of sending, and why this portal does not offer it."""
+    """A kind of channel and, if this portal does not offer it, the reason."""
 
     kind = serializers.ChoiceField(choices=ChannelKind.choices)
     available = serializers.BooleanField()

@@ -1,4 +1,4 @@
-"""The addresses of alerts."""
+"""URL routes of the alerts API."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The addresses of alerts and mutes."""
+"""API views for alerts and mutes."""
 
 from __future__ import annotations
 
@@ -46,15 +46,15 @@ class Alerts(ApiView):
 
 
 class ReceivedAlerts(ApiView):
-    """The way in for the alerts of an Alertmanager, which has this address as a webhook."""
+    """The webhook endpoint that receives alerts from an Alertmanager."""
 
-    keep_answers = "no"  # the same message again changes nothing
+    keep_answers = "no"  # repeating a message changes nothing
 
     @extend_schema(operation_id="alerts_receive", request=shapes.ReceivedAlertsIn, responses={204: None})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Take the alerts that fire, and the end of others.
+        """Receive firing and resolved alerts.
 
-        Alertmanager repeats what was refused with a 4xx after its `group_interval`, after a 5xx it does at once.
+        Alertmanager resends a message after its `group_interval` on a 4xx response, and at once on a 5xx response.
         """
         organization = organizations.get_organization(request.user, org, to="change")
         received.receive(organization, self.read(shapes.ReceivedAlertsIn)["alerts"])
@@ -69,10 +69,10 @@ def _id(name: str, text: str) -> str:
 
 
 class _OneAlert(ApiView):
-    """Shows one alert."""
+    """Base class of the views that return one alert."""
 
     def show_alert(self, alert: Alert) -> Response:
-        """Return the alert with who was notified."""
+        """Return the alert with its notices."""
         return self.show(shapes.AlertDetailOut, alert, mutes=list(selectors.mutes(alert.organization)))
 
 
@@ -81,16 +81,16 @@ class AlertDetail(_OneAlert):
 
     @extend_schema(operation_id="alerts_show", responses=shapes.AlertDetailOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the alert with who was notified."""
+        """Return the alert with its notices."""
         return self.show_alert(access.get_alert(request.user, id))
 
 
 class Acknowledge(_OneAlert):
-    """Whether somebody takes care of an alert."""
+    """Acknowledging an alert."""
 
     @extend_schema(operation_id="alerts_acknowledge", request=shapes.AcknowledgeIn, responses=shapes.AlertDetailOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the alert; reminders end, "resolved" is still sent."""
+        """Acknowledge or unacknowledge the alert. Acknowledging stops reminders; "resolved" is still sent."""
         alert = access.get_alert(request.user, id, to="change")
         return self.show_alert(actions.acknowledge(alert, request.user, **self.read(shapes.AcknowledgeIn)))
 
@@ -107,7 +107,7 @@ class Mutes(ApiView):
 
     @extend_schema(operation_id="mutes_create", request=shapes.MuteIn, responses={201: shapes.MuteOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Return the new mute: matching alerts send nothing until its end."""
+        """Create a mute: matching alerts send no notices until it ends."""
         organization = organizations.get_organization(request.user, org, to="change")
         return self.show(shapes.MuteOut, actions.mute(organization, request.user, **self.read(shapes.MuteIn)), 201)
 

@@ -1,4 +1,4 @@
-"""Turns what sources see into alerts, and alerts into notices, in one transaction.
+"""Turns observations into alerts, and alerts into notices, in one transaction.
 
 It runs every few seconds in a worker, and in the watcher when no worker does it.
 """
@@ -26,14 +26,14 @@ from anywhere.alerts.rules.matching import Route
 from anywhere.lib import redact
 
 INTERVAL = timedelta(seconds=8)
-PAUSE = timedelta(minutes=1)  # after more than this without an evaluation the portal counts as started again
-START = timedelta(minutes=2)  # after a start nothing is sent for this long: much looks worse than it is
+PAUSE = timedelta(minutes=1)  # a longer gap between evaluations counts as a restart of the portal
+START = timedelta(minutes=2)  # nothing is sent for this long after a start, when much looks worse than it is
 MAX_AFFECTED = 20
 Key = tuple[UUID, str]
 
 
 def evaluate(now: datetime | None = None) -> bool:
-    """Evaluate all sources; return False when that was done a moment ago or is being done."""
+    """Evaluate all sources; return False if an evaluation just ran or is running."""
     now = now or timezone.now()
     with transaction.atomic():
         started_at = _begin(now)
@@ -50,7 +50,7 @@ def evaluate(now: datetime | None = None) -> bool:
 
 
 def _begin(now: datetime) -> datetime | None:
-    """Return since when alerts are evaluated without a pause, None when another process is at it."""
+    """Return since when evaluation has run without a pause; None if an evaluation just ran or is running."""
     Evaluation.objects.get_or_create(pk=1, defaults={"evaluated_at": now - 2 * PAUSE, "resumed_at": now})
     row = Evaluation.objects.select_for_update(skip_locked=True).filter(pk=1).first()
     if row is None or now - row.evaluated_at < INTERVAL:
@@ -63,7 +63,7 @@ def _begin(now: datetime) -> datetime | None:
 
 
 def report(seen: Iterable[Observation], now: datetime) -> None:
-    """Write what sources see now. Causes that are not among it stay as they are."""
+    """Update the alerts from the current observations. Alerts without an observation stay unchanged."""
     by_key = {(one.organization, one.key): one for one in seen}
     covering = _covering(by_key, now)
     covered: dict[Key, list[Observation]] = defaultdict(list)
@@ -97,14 +97,14 @@ COLUMNS = (
 
 
 def _save(rows: Sequence[Alert], columns: Collection[str]) -> None:
-    """Write these columns of rows that are there: bulk_update makes a condition of each value, and a storm has many."""
+    """Update these columns by upsert: bulk_update builds a CASE branch per value, and an alert storm has many."""
     Alert.objects.bulk_create(
         rows, batch_size=500, update_conflicts=True, unique_fields=["id"], update_fields=list(columns)
     )
 
 
 def _content(row: Alert) -> list[Any]:
-    return [getattr(row, name) for name in COLUMNS if name != "acknowledged_by"]  # that one goes with the time
+    return [getattr(row, name) for name in COLUMNS if name != "acknowledged_by"]  # implied by acknowledged_at
 
 
 def _covering(by_key: Mapping[Key, Observation], now: datetime) -> set[Key]:
@@ -118,7 +118,7 @@ def _covering(by_key: Mapping[Key, Observation], now: datetime) -> set[Key]:
 
 
 def _rows(wanted: Collection[Key], now: datetime) -> dict[Key, Alert]:
-    """Return the newest alert of each cause that is not resolved, or was resolved recently."""
+    """Return the newest alert of each cause, among the alerts that are unresolved or were resolved recently."""
     recent = ~Q(state=AlertState.RESOLVED) | Q(resolved_at__gt=now - lifecycle.WITHIN)
     found = Alert.objects.select_for_update().filter(recent, key__in={key for _, key in wanted})
     return {(row.organization_id, row.key): row for row in found.order_by("started_at")}
@@ -132,7 +132,7 @@ def _new(one: Observation, now: datetime) -> Alert:
 
 
 def _changed(row: Alert, one: Observation, covered: Sequence[Observation], now: datetime) -> Alert:
-    """Return the row after what was seen of its cause and of those that it covers."""
+    """Update the alert from the observations of its cause and of the causes it covers, and return it."""
     routes_before = {_identity(route) for route in row.routes}
     if one.is_failing:
         _describe(row, one, covered)
@@ -154,9 +154,9 @@ def _changed(row: Alert, one: Observation, covered: Sequence[Observation], now: 
 
 
 def _routes(wider: Observation, covered: Sequence[Observation], now: datetime) -> list[dict[str, Any]]:
-    """Return the distinct routes of a wider cause and of those that it covers, but for the muted ones.
+    """Return the distinct routes of a wider cause and of the causes it covers, except muted causes.
 
-    A service that cannot be seen has the severity of the wider cause.
+    A service whose state is unknown gets the severity of the wider cause.
     """
     if not covered:
         return []
@@ -177,7 +177,7 @@ def _identity(route: Mapping[str, Any]) -> str:
 
 
 def _enter(row: Alert, history: Lifecycle, now: datetime) -> None:
-    """Set what belongs to the state that the alert comes to."""
+    """Set the fields for the state that the alert enters."""
     row.changed_at = now
     if history.state == AlertState.RESOLVED:
         row.resolved_at = history.since
@@ -195,7 +195,7 @@ def _is_worse(severity: str, notified_severity: str) -> bool:
 
 
 def _describe(row: Alert, one: Observation, covered: Sequence[Observation]) -> None:
-    """Set what the observation says."""
+    """Copy the descriptive fields from the observation to the alert."""
     row.source, row.code = one.source, one.code[:60]
     row.title, row.detail = redact.text(one.title, limit=200), redact.text(one.detail, limit=1000)
     row.next = redact.text(one.next, limit=500)
@@ -203,14 +203,14 @@ def _describe(row: Alert, one: Observation, covered: Sequence[Observation]) -> N
     row.service_id, row.service_name = (one.service.id, one.service.name) if one.service else (None, "")
     row.package, row.labels, row.page, row.link = one.package, dict(one.labels), one.page, one.link
     affected = {cause.service for cause in covered if cause.service}
-    if affected or row.state == AlertState.PENDING:  # which ones were hit is of interest until the end
+    if affected or row.state == AlertState.PENDING:  # keep the last list of affected services until the end
         first = sorted(affected, key=lambda service: (service.name, service.id))[:MAX_AFFECTED]
         row.affected = [{"id": str(service.id), "name": service.name} for service in first]
         row.affected_count = len(affected)
 
 
 def notify(now: datetime) -> None:
-    """Write notices of what receivers do not know yet, and the reminders that are due."""
+    """Write notices for the unsent events, and for the reminders that are due."""
     due = Q(remind_at__lte=now, state=AlertState.OPEN, acknowledged_at=None, is_unsteady=False, untold="")
     rows = Alert.objects.select_for_update(of=("self",)).select_related("organization").filter(~Q(untold="") | due)
     mutes: dict[UUID, list[Mute]] = {}
@@ -220,7 +220,7 @@ def notify(now: datetime) -> None:
         if row.organization_id not in mutes:
             mutes[row.organization_id] = list(selectors.mutes(row.organization, now))
         is_muted = selectors.muted_until(row, mutes[row.organization_id]) is not None
-        if is_muted and event != Event.RESOLVED:  # who knows of the alert hears of its end
+        if is_muted and event != Event.RESOLVED:  # receivers that know of the alert are told it is resolved
             continue
         row.untold = ""
         if event != Event.RESOLVED:

@@ -1,6 +1,6 @@
 """The outbox: notices are written in the transaction that changes their alerts, and sent afterwards.
 
-A notice that was sent but not marked is sent again with the same id: every message arrives at least once.
+A notice that was sent but not marked as delivered is sent again with the same id: every message arrives at least once.
 """
 
 from __future__ import annotations
@@ -43,15 +43,15 @@ from anywhere.lib.times import format_time
 from anywhere.operations import changes
 
 logger = logging.getLogger(__name__)
-SINGLE = 3  # more alerts than this at once are one message
-MOST, WITHIN = 5, timedelta(seconds=60)  # messages to one channel
-CLAIM = timedelta(seconds=60)  # longer than any way of sending takes
+SINGLE = 3  # more alerts than this at once are combined into one message
+MOST, WITHIN = 5, timedelta(seconds=60)  # rate limit of messages per channel
+CLAIM = timedelta(seconds=60)  # longer than any sender takes
 FIRST_RETRY, LONGEST_RETRY = timedelta(seconds=30), timedelta(minutes=30)
 GIVE_UP = timedelta(days=1)
-FAULTY_ATTEMPTS = 5  # of a message that the portal itself cannot send; then the next one has its turn
+FAULTY_ATTEMPTS = 5  # for a message that fails with an internal error; then the next message is sent
 UNREADABLE = "The portal has lost the key of this channel's secrets. Enter them again."
 ONLY_TO_WHO_KNOWS = (Event.RESOLVED, Event.REMINDER)
-ESCALATING = (ChannelKind.PAGERDUTY, ChannelKind.ALERTMANAGER)  # they decide by the severity whom to wake
+ESCALATING = (ChannelKind.PAGERDUTY, ChannelKind.ALERTMANAGER)  # these receivers decide whom to page by severity
 AlertEvents = Sequence[tuple[Alert, str]]
 
 
@@ -77,7 +77,7 @@ def write(events: AlertEvents, now: datetime) -> None:
                 own.append((alert, event))
             elif not has_notice:
                 own.append((alert, Event.OPENED))
-            elif event == Event.WORSE and _needs_severity(channel, alert, now):  # else one cause is one message
+            elif event == Event.WORSE and _needs_severity(channel, alert, now):  # else one message per cause
                 own.append((alert, event))
         _write_for(channel, own, now)
 
@@ -88,13 +88,13 @@ def _has_grown(alert: Alert, event: str) -> bool:
 
 
 def _needs_severity(channel: Channel, alert: Alert, now: datetime) -> bool:
-    """Return whether the receiver escalates by severity, or quiet hours still hold its notice of the alert back."""
+    """Return whether the receiver escalates by severity, or its notice of the alert is still held for quiet hours."""
     held = Notice.objects.filter(channel=channel, state=NoticeState.WAITING, due_at__gt=now, entries__alert=alert)
     return channel.kind in ESCALATING or held.exists()
 
 
 def _knows_already(channel: Channel, alert: Alert) -> bool:
-    """Return whether this came from an Alertmanager and would go to one: it would be there twice, or go in circles."""
+    """Return whether the alert came from an Alertmanager and would go to one, causing a duplicate or a loop."""
     return channel.kind == ChannelKind.ALERTMANAGER and alert.source == ALERTMANAGER
 
 
@@ -122,13 +122,13 @@ def _write_for(channel: Channel, events: AlertEvents, now: datetime) -> None:
 
 
 def _is_urgent(alert: Alert, event: str) -> bool:
-    """Return whether quiet hours do not hold this back: who was woken also hears at once that it is over."""
+    """Return whether the event bypasses quiet hours: the alert is critical, or is resolved after a critical notice."""
     sent_severity = alert.told_severity if event == Event.RESOLVED else ""
     return Severity.CRITICAL in (alert.severity, sent_severity)
 
 
 def _sent_as_critical(channel: Channel, alerts: Collection[UUID]) -> set[str]:
-    """Return the alerts that a message to the channel has called critical since they opened, whatever followed."""
+    """Return the alerts that any message to the channel has reported as critical since they opened."""
     rows = NoticeEntry.objects.filter(notice__channel=channel, alert__in=alerts, occurrence=F("alert__occurrence"))
     pairs = {(notice, str(alert)) for notice, alert in rows.values_list("notice", "alert")}
     sent = Notice.objects.filter(pk__in={notice for notice, _ in pairs}).values_list("pk", "message")
@@ -141,7 +141,7 @@ def _sent_as_critical(channel: Channel, alerts: Collection[UUID]) -> set[str]:
 
 
 def _add(channel: Channel, events: AlertEvents, due_at: datetime, *, is_later: bool) -> None:
-    """Add to the notice that waits already, if any: a channel that is behind gets one message with everything."""
+    """Add the events to a waiting notice, if any, so that a channel with a backlog gets one combined message."""
     waiting = Notice.objects.select_for_update().filter(channel=channel, state=NoticeState.WAITING, attempts=0)
     fits = waiting.filter(due_at__gte=due_at) if is_later else waiting.filter(due_at__lte=due_at)
     notice = fits.order_by("-created_at").first()
@@ -164,7 +164,7 @@ def _add(channel: Channel, events: AlertEvents, due_at: datetime, *, is_later: b
 
 
 def _pull_forward_held(channel: Channel, parts: Sequence[tuple[Notice, AlertEvents]], now: datetime) -> None:
-    """Move here what waits for the end of quiet hours about the same alerts: sent later it would be out of date."""
+    """Move the same alerts' entries that are held for quiet hours into these notices; later they would be stale."""
     waiting = Notice.objects.filter(channel=channel, state=NoticeState.WAITING, attempts=0, due_at__gt=now)
     held = [notice.pk for notice in waiting.select_for_update()]
     if not held:
@@ -176,7 +176,7 @@ def _pull_forward_held(channel: Channel, parts: Sequence[tuple[Notice, AlertEven
 
 
 def channels_with_due_notices(now: datetime | None = None) -> list[UUID]:
-    """Return the channels that something can be sent to now."""
+    """Return the channels that have notices to send now."""
     now = now or timezone.now()
     may_retry = Q(channel__retry_at=None) | Q(channel__retry_at__lte=now)
     rows = Notice.objects.filter(may_retry, state=NoticeState.WAITING, due_at__lte=now, channel__enabled=True)
@@ -184,7 +184,7 @@ def channels_with_due_notices(now: datetime | None = None) -> list[UUID]:
 
 
 def send_due(channel: UUID | str) -> int:
-    """Send what is due to a channel, in order, and return how many messages were delivered."""
+    """Send a channel's due notices in order, and return how many messages were delivered."""
     delivered = 0
     while delivered < MOST and (notice := claim(channel)) is not None:
         if not deliver(notice):
@@ -194,7 +194,7 @@ def send_due(channel: UUID | str) -> int:
 
 
 def claim(channel: UUID | str, now: datetime | None = None) -> Notice | None:
-    """Return the next notice to send, which nobody else sends meanwhile; None when there is none to be sent now."""
+    """Claim and return the next notice, so that no other process sends it; None if no notice can be sent now."""
     now = now or timezone.now()
     with transaction.atomic():
         row = Channel.objects.select_for_update(skip_locked=True).filter(pk=channel, enabled=True).first()
@@ -215,13 +215,13 @@ def claim(channel: UUID | str, now: datetime | None = None) -> Notice | None:
 
 
 def deliver(notice: Notice, now: datetime | None = None) -> bool:
-    """Send a claimed notice and record what became of it; return whether the next one may follow."""
+    """Send a claimed notice and record the outcome; return whether the next notice may be sent."""
     channel = notice.channel
     try:
         _send(channel, str(notice.pk), messages.from_json(notice.message or {}))
     except NotDelivered as error:
         return _failed(notice, error, now or timezone.now())
-    except Exception as error:  # a fault of the portal: recorded like any other, else nobody would hear of it
+    except Exception as error:  # an internal error: recorded like any other failure, or nobody would notice it
         logger.exception("notice.fault", extra={"channel": str(channel.pk), "kind": channel.kind})
         reason = f"The portal could not build this message ({type(error).__name__}). The log of its workers has more."
         fault = NotDelivered(reason, retryable=notice.attempts < FAULTY_ATTEMPTS)
@@ -235,19 +235,19 @@ def deliver(notice: Notice, now: datetime | None = None) -> bool:
 
 
 def _announce(notice: Notice) -> None:
-    """Put the alerts of a notice on the event stream: their pages show what became of it."""
+    """Put the alerts of a notice on the event stream, because their pages show its delivery state."""
     changes.announce("alert", set(notice.entries.values_list("alert__organization", "alert")))
 
 
 def _record_delivery(channel: Channel, now: datetime) -> None:
-    """Record that a message has arrived."""
+    """Record a successful delivery on the channel."""
     Channel.objects.filter(pk=channel.pk).update(
         last_delivered_at=now, failing_since=None, retry_at=None, last_error=""
     )
 
 
 def _failed(notice: Notice, error: NotDelivered, now: datetime) -> bool:
-    """Record a failure; a message that the receiver refuses permanently does not hold up the next one."""
+    """Record a failure and return whether it is final; a permanently refused message does not block the next."""
     is_over = not error.retryable or now - notice.created_at > GIVE_UP
     reason = redact.text(error.detail, limit=500)
     wait = min(FIRST_RETRY * 2 ** min(notice.attempts - 1, 10), LONGEST_RETRY)
@@ -265,7 +265,7 @@ def _failed(notice: Notice, error: NotDelivered, now: datetime) -> bool:
 def send_test(channel: Channel) -> None:
     """Send a test message now; raise NotDelivered with the reason when that fails.
 
-    When it arrives the channel has recovered, and what waits for it is sent.
+    A successful test marks the channel as recovered, so its waiting notices are sent.
     """
     now = format_time(timezone.now(), numeric_offset=True)
     url = _address(channel.organization, "alerts")
@@ -290,7 +290,7 @@ def _send(channel: Channel, id_: str, message: Message) -> None:
 
 
 def _message(notice: Notice, now: datetime) -> Message:
-    """Return the message of a notice; of several events of one alert the last one counts."""
+    """Return the message of a notice; if an alert has several events, only the last is used."""
     entries = list(notice.entries.select_related("alert").order_by("created_at", "id"))
     last = {entry.alert_id: entry for entry in entries}
     organization = notice.channel.organization
@@ -310,7 +310,7 @@ def _message(notice: Notice, now: datetime) -> Message:
 
 
 def _incidents(channel: Channel, entries: Collection[NoticeEntry]) -> dict[tuple[UUID, int], UUID]:
-    """Return a channel's first notice of each (alert, occurrence); one may have begun again meanwhile."""
+    """Return the channel's first notice for each (alert, occurrence); an alert may have reopened meanwhile."""
     rows = NoticeEntry.objects.filter(notice__channel=channel, alert__in={one.alert_id for one in entries})
     found = rows.order_by("-created_at").values_list("alert", "occurrence", "notice")
     return {(alert, occurrence): notice for alert, occurrence, notice in found}
@@ -326,7 +326,7 @@ def _sent_before(channel: Channel, alerts: Collection[UUID]) -> tuple[tuple[str,
 
 
 def _ended(incidents: Collection[UUID]) -> tuple[str, ...]:
-    """Return those of which no alert is open any more."""
+    """Return the incidents that have no open alert left."""
     same = NoticeEntry.objects.filter(notice__in=incidents, alert__is_open=1, alert__occurrence=F("occurrence"))
     return tuple(sorted(str(one) for one in set(incidents) - set(same.values_list("notice", flat=True))))
 

@@ -12,7 +12,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-LASTS = timedelta(seconds=30)  # how long a cause is seen before it counts, so that a wider one can explain it
+LASTS = timedelta(seconds=30)  # how long a cause must last before it counts, so that a wider cause can cover it
 TURNS = 4
 WITHIN = timedelta(minutes=30)
 STEADY = timedelta(minutes=15)
@@ -24,23 +24,23 @@ OPENED, UNSTEADY = "opened", "unsteady"
 
 @dataclass(frozen=True)
 class Lifecycle:
-    """What is known of an alert's past. `unsent_event` is the event that receivers have to hear of, or ""."""
+    """The history of an alert. `unsent_event` is the event that receivers have not been sent yet, or ""."""
 
     state: str
     is_failing: bool
-    since: datetime  # of `is_failing`
+    since: datetime  # when `is_failing` last changed
     turns: tuple[datetime, ...]
     is_unsteady: bool = False
     unsent_event: str = ""
 
 
 def begin(since: datetime, now: datetime) -> Lifecycle:
-    """Return the lifecycle of a cause that is seen for the first time and has failed since a moment."""
+    """Return the lifecycle of a newly observed cause that has been failing since `since`."""
     return _settle(Lifecycle(PENDING, True, min(since, now), (now,)), now)
 
 
 def observe(current: Lifecycle, is_failing: bool, now: datetime) -> Lifecycle:
-    """Return the lifecycle after the cause was seen failing or well."""
+    """Return the lifecycle after the cause was observed as failing or healthy."""
     if current.is_failing != is_failing:
         turns = (*(turn for turn in current.turns if now - turn < WITHIN), now)
         current = replace(current, is_failing=is_failing, since=now, turns=turns)
@@ -50,8 +50,8 @@ def observe(current: Lifecycle, is_failing: bool, now: datetime) -> Lifecycle:
 
 
 def _settle(current: Lifecycle, now: datetime) -> Lifecycle:
-    """Return the lifecycle after the state was the same for a while."""
-    if current.state == PENDING and not current.is_failing:  # nobody has heard of it
+    """Return the lifecycle, opened or resolved if the cause has been stable for long enough."""
+    if current.state == PENDING and not current.is_failing:  # nobody was notified of it
         return current
     if now - current.since < (STEADY if current.is_unsteady else LASTS):
         return current
@@ -64,6 +64,6 @@ def _settle(current: Lifecycle, now: datetime) -> Lifecycle:
 
 
 def next_reminder(started_at: datetime, now: datetime) -> datetime:
-    """Return when to remind of an alert that is open since `started_at` next."""
+    """Return the time of the next reminder for an alert that opened at `started_at`."""
     first = started_at + FIRST_REMINDER
     return first if first > now else now + NEXT_REMINDERS

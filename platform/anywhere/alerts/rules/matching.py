@@ -1,4 +1,4 @@
-"""Which mutes and channels an alert belongs to. An empty filter matches everything."""
+"""Matches alerts against the filters of mutes and channels. An empty filter matches everything."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from uuid import UUID
 
 @dataclass(frozen=True)
 class AlertFilter:
-    """What an alert is compared with: the ids are text."""
+    """The criteria that an alert is matched against; ids are strings."""
 
     severities: Collection[str] = ()
     clusters: Collection[str] = ()
@@ -21,7 +21,7 @@ class AlertFilter:
 
 @dataclass(frozen=True)
 class Route:
-    """What a filter reads of one cause."""
+    """The attributes of one cause that a filter matches against."""
 
     severity: str
     package: str

@@ -1,4 +1,4 @@
-"""What a notice says: a subject, plain text, HTML and a document for programs. What users wrote stays text."""
+"""Renders a notice as a subject, plain text, HTML or JSON. User input is never treated as markup."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ WORSE, REMINDER, TEST = "worse", "reminder", "test"
 
 @dataclass(frozen=True)
 class MessageEntry:
-    """What a message says of one alert. Times are ISO 8601 text, so that a message can be stored as it is."""
+    """One alert in a message. Times are ISO 8601 strings, so that a message can be stored as it is."""
 
     alert: str
     event: str
@@ -37,15 +37,15 @@ class MessageEntry:
     affected_count: int
     started_at: str
     resolved_at: str | None = None
-    incident: str = ""  # the notice that notified this receiver of the alert first
+    incident: str = ""  # id of the first notice to this receiver about the alert
 
 
 @dataclass(frozen=True)
 class Message:
-    """One message: what it says of each alert, in an organization whose alerts are at `url`.
+    """One message, with an entry for each alert; `url` is the organization's alerts page.
 
-    `ended` are the incidents of which every alert is resolved. `before` are (alert, code, severity) as an Alertmanager
-    received them earlier: it knows an alert by these, and they change.
+    `ended` are the incidents whose alerts are all resolved. `before` are the (alert, code, severity) that an
+    Alertmanager received earlier: it identifies an alert by these values, which can change.
     """
 
     organization: str
@@ -62,7 +62,7 @@ def to_json(message: Message) -> dict[str, Any]:
 
 
 def from_json(data: Mapping[str, Any]) -> Message:
-    """Return the message of JSON data."""
+    """Return the message built from JSON data."""
     entries = [MessageEntry(**{**entry, "affected": tuple(entry["affected"])}) for entry in data["entries"]]
     before = tuple((alert, code, severity) for alert, code, severity in data.get("before", ()))
     return Message(**{**data, "entries": tuple(entries), "ended": tuple(data["ended"]), "before": before})
@@ -86,12 +86,12 @@ def opened_text(severity: str, title: str) -> str:
 
 
 def next_text(advice: str) -> str:
-    """Return the line with the way out."""
+    """Return the line with the suggested action."""
     return f"What to do: {advice}"
 
 
 def more_text(more: int, url: str) -> str:
-    """Return the line that leads to the alerts that do not fit into a message."""
+    """Return the line that links to the alerts that do not fit into a message."""
     return f"And {more} more: <{url}>"
 
 
@@ -102,7 +102,7 @@ def summary_text(organization: str, unresolved: int, resolved: int) -> str:
 
 
 def subject(message: Message) -> str:
-    """Return the subject: one line, whatever users wrote."""
+    """Return the subject as a single line, even if user input contains line breaks."""
     entries = message.entries
     if len(entries) == 1:
         return _cut(headline(entries[0], message.written_at))
@@ -111,7 +111,7 @@ def subject(message: Message) -> str:
 
 
 def facts(entry: MessageEntry) -> list[str]:
-    """Return cause, way out and what is affected, a line each."""
+    """Return the cause, the suggested action and the affected services, one line each."""
     more = entry.affected_count - len(entry.affected)
     affected = ", ".join(entry.affected) + (f" and {more} more" if more > 0 else "")
     lines = [entry.detail if entry.event != RESOLVED else ""]
@@ -153,7 +153,7 @@ def _html_entry(entry: MessageEntry, written_at: str) -> str:
 
 
 def document(message: Message, now: datetime) -> dict[str, Any]:
-    """Return the message for programs; every alert is in it."""
+    """Return the machine-readable form of the message, which lists every alert."""
     data = to_json(message)
     return {
         "type": "alerts.test" if any(entry.event == TEST for entry in message.entries) else "alerts.changed",

@@ -8,9 +8,9 @@ from zoneinfo import ZoneInfo
 
 
 def quiet_until(quiet_hours: Mapping[str, str] | None, now: datetime) -> datetime | None:
-    """Return when the quiet hours that `now` lies in end, None outside of them.
+    """Return when the current quiet hours end, or None if `now` is outside quiet hours.
 
-    Both ends are wall-clock times in the person's time zone; hours over midnight begin on the day before.
+    Both ends are wall-clock times in the person's time zone; quiet hours that span midnight begin on the previous day.
     """
     if not quiet_hours:
         return None

@@ -1,4 +1,4 @@
-"""The ways that messages go: what each needs, and how it sends."""
+"""The senders for each kind of channel: their settings and send functions."""
 
 from __future__ import annotations
 

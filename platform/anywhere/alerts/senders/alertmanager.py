@@ -1,7 +1,7 @@
-"""An Alertmanager of the user's own, which decides who is notified: `POST /api/v2/alerts`.
+"""Sends to the user's own Alertmanager, which decides who is notified: `POST /api/v2/alerts`.
 
-Labels identify an alert there, and its code and severity are among them. When one changes, the alert that was sent
-before has to end.
+Alertmanager identifies an alert by its labels, which include code and severity. When either changes, the alert that was
+sent before must be ended.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from anywhere.alerts.senders import requests
 from anywhere.alerts.senders.sender import Delivery, Sender, Setting, optional_text_of
 from anywhere.lib.times import format_time, require_time
 
-LASTS = timedelta(days=30)  # an alert ends automatically then; without an end it would after five minutes
+LASTS = timedelta(days=30)  # the alert expires after this time; without `endsAt` it would expire after five minutes
 SEVERITIES = ("critical", "warning")
 
 
@@ -35,7 +35,7 @@ def _send(delivery: Delivery) -> None:
 def _alerts(entry: MessageEntry, message: Message, now: datetime) -> list[dict[str, Any]]:
     is_over = entry.event in (RESOLVED, TEST)
     ended = {(code, severity) for alert, code, severity in message.before if alert == entry.alert}
-    if entry.event in (WORSE, RESOLVED):  # also when the earlier messages are not kept any more
+    if entry.event in (WORSE, RESOLVED):  # even if the earlier messages are no longer stored
         ended |= {(entry.code, severity) for severity in SEVERITIES}
     identity = (entry.code, entry.severity)
     return [_alert(entry, message.organization, *one, now) for one in sorted(ended - {identity})] + [

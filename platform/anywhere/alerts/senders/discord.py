@@ -13,7 +13,7 @@ _MARKUP = re.compile(r"([\\`*_~|<>\[\]()#:@-])")
 
 
 def escape(text: str) -> str:
-    """Return a text in which nothing is Markdown, a link or a mention."""
+    """Escape the text so that nothing in it is parsed as Markdown, a link or a mention."""
     return _MARKUP.sub(r"\\\1", text)
 
 

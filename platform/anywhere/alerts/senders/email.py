@@ -1,4 +1,4 @@
-"""E-mail, by the mail server of the portal."""
+"""Sends e-mail through the portal's mail server."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """PagerDuty's Events API v2: https://developer.pagerduty.com/docs/send-alert-event.
 
-One message opens one incident, however many alerts it tells of; the incident is resolved with the last of them.
+One message opens one incident, however many alerts it contains; the incident is resolved with its last alert.
 """
 
 from __future__ import annotations

@@ -25,7 +25,7 @@ TRY_AGAIN = frozenset({408, 425, 429})
 
 
 def read_url(value: Any) -> str:
-    """Return the URL; raise ValueError when it is none that the portal may send to."""
+    """Return the URL; raise ValueError if the portal may not send to it."""
     if not isinstance(value, str):
         raise ValueError("Enter an address that begins with https:// or http://.")
     try:
@@ -36,16 +36,16 @@ def read_url(value: Any) -> str:
 
 
 def post(url: str, body: Any, headers: Mapping[str, str] | None = None) -> bytes:
-    """Send JSON data (or bytes, as they are) and return the beginning of the answer.
+    """Send JSON data (or raw bytes) and return the start of the response body.
 
-    Raise NotDelivered for any answer but 2xx, and when there is none. It never names the address: that may be a secret.
+    Raise NotDelivered for a non-2xx response or no response. The error never contains the URL, which may be a secret.
     """
     data = body if isinstance(body, bytes) else json.dumps(body).encode()
     return _request("POST", url, data, {"Content-Type": "application/json", **(headers or {})})
 
 
 def get(url: str) -> bytes:
-    """Return the beginning of the answer; raise as `post` does."""
+    """Send a GET request and return the start of the response body; raise the same errors as `post`."""
     return _request("GET", url, None, {})
 
 
@@ -63,7 +63,7 @@ def _request(method: str, url: str, data: bytes | None, headers: Mapping[str, st
         raise _silent(error) from None
     connection = http.client.HTTPConnection(target.host, target.port)
     connection.sock = sock
-    deadline = threading.Timer(DEADLINE_SECONDS, sock.shutdown, [socket.SHUT_RDWR])  # each read has a time of its own
+    deadline = threading.Timer(DEADLINE_SECONDS, sock.shutdown, [socket.SHUT_RDWR])  # socket timeouts are per read
     deadline.start()
     try:
         connection.request(method, target.path, data, {"User-Agent": "Anywhere", **headers})

@@ -1,4 +1,4 @@
-"""What every way of sending declares."""
+"""The interface that every sender implements."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from anywhere.alerts.rules.messages import Message
 
 @dataclass(frozen=True)
 class Setting:
-    """One setting of a channel. `read` returns the clean value, or raises ValueError with a sentence for the person."""
+    """One setting of a channel. `read` returns the cleaned value, or raises ValueError with a message for the user."""
 
     name: str
     read: Callable[[Any], Any]
     is_secret: bool = False
-    default: Callable[[], Any] | None = None  # without one the setting is required
+    default: Callable[[], Any] | None = None  # without a default the setting is required
 
 
 @dataclass(frozen=True)
 class Delivery:
-    """One message to deliver. `id` is the same on every attempt, so that a receiver can tell a repetition."""
+    """One message to deliver. `id` is the same on every attempt, so that a receiver can detect duplicates."""
 
     id: str
     settings: Mapping[str, Any]  # with the secrets
@@ -30,7 +30,7 @@ class Delivery:
 
 @dataclass(frozen=True)
 class Sender:
-    """A way of sending. `send` raises NotDelivered; `unavailable` says why this portal cannot send so, or ""."""
+    """The sender of a channel kind. `send` raises NotDelivered; `unavailable` returns why it cannot be used, or ""."""
 
     settings: tuple[Setting, ...]
     send: Callable[[Delivery], None]
@@ -38,7 +38,7 @@ class Sender:
 
 
 def text_of(limit: int) -> Callable[[Any], str]:
-    """Return a reader of one line of text."""
+    """Return a validator for one line of text."""
 
     def read(value: Any) -> str:
         if not isinstance(value, str) or not value.strip():
@@ -51,6 +51,6 @@ def text_of(limit: int) -> Callable[[Any], str]:
 
 
 def optional_text_of(limit: int) -> Callable[[Any], str]:
-    """Return a reader of one line of text that may be empty."""
+    """Return a validator for one line of text that may be empty."""
     read = text_of(limit)
     return lambda value: "" if value == "" else read(value)

@@ -15,7 +15,7 @@ LONGEST = 2900  # characters of a text object
 
 
 def escape(text: str) -> str:
-    """Return a text in which nothing is a link or a mention."""
+    """Escape the text so that nothing in it is parsed as a link or a mention."""
     return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
 
 
@@ -25,7 +25,7 @@ def _send(delivery: Delivery) -> None:
     blocks: list[dict[str, Any]] = []
     for entry in shown:
         lines = [messages.headline(entry, message.written_at), *messages.facts(entry)]
-        text = {"type": "plain_text", "text": "\n".join(lines)[:LONGEST], "emoji": False}  # no markup in there
+        text = {"type": "plain_text", "text": "\n".join(lines)[:LONGEST], "emoji": False}  # not parsed as markup
         link = {"type": "mrkdwn", "text": f"<{escape(entry.url)}|{messages.OPEN_PAGE}>"}
         blocks += [{"type": "section", "text": text}, {"type": "context", "elements": [link]}]
     if more:

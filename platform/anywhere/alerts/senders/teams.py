@@ -13,7 +13,7 @@ from anywhere.alerts.senders.sender import Delivery, Sender, Setting
 
 CARD = "application/vnd.microsoft.card.adaptive"
 SCHEMA = "http://adaptivecards.io/schemas/adaptive-card.json"
-MAX_LISTED = 10  # a card may have 28 KB
+MAX_LISTED = 10  # a card is limited to 28 KB
 
 
 def _send(delivery: Delivery) -> None:
@@ -34,7 +34,7 @@ def _send(delivery: Delivery) -> None:
 
 
 def _text(text: str, **style: str) -> dict[str, Any]:
-    """Return a paragraph; a TextRun, unlike a TextBlock, knows no Markdown."""
+    """Return a paragraph; a TextRun, unlike a TextBlock, does not parse Markdown."""
     return {"type": "RichTextBlock", "inlines": [{"type": "TextRun", "text": text, **style}]}
 
 

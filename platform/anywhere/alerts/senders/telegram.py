@@ -1,4 +1,4 @@
-"""Telegram's bots: https://core.telegram.org/bots/api#sendmessage. Without a parse mode text is text."""
+"""Telegram's bots: https://core.telegram.org/bots/api#sendmessage. No parse mode is set, so text stays plain."""
 
 from __future__ import annotations
 

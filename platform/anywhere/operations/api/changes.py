@@ -42,7 +42,7 @@ T = TypeVar("T")
 
 
 class ChangeListener:
-    """One stream: the changes in its organization that were not sent yet."""
+    """The changes in one stream's organization that have not been sent yet."""
 
     def __init__(self, organization: UUID) -> None:
         self.organization = organization
@@ -86,7 +86,7 @@ class ChangePoller:
             self._listeners.discard(listener)
 
     async def _poll_while_listened(self) -> None:
-        while self._listeners:  # one may have come while the channel was left
+        while self._listeners:  # a listener may have arrived while unsubscribing from the channel
             async with hub().listening(changes.URGENT_CHANNEL) as urgent:
                 while self._listeners:
                     with suppress(TimeoutError):
@@ -114,7 +114,7 @@ class ChangePoller:
 
 
 def _read(since: Moment, organizations: set[UUID]) -> tuple[Moment, list[RowChange]]:
-    until = changes.now()  # before the rows are read, so that none is left out next time
+    until = changes.now()  # before reading the rows, so that the next poll misses none
     return until, changes.since(since, organizations)
 
 
@@ -174,7 +174,7 @@ async def _change_stream(request: HttpRequest, slug: str, organization: UUID, af
                     return
             until = _poller().until or until
             rows = listener.take()
-            # An id alone is no event, but it is where a reader continues after a lost line.
+            # A message with only an id fires no event, but tells the client where to resume after a disconnect.
             yield _message(changes.summarize(until, rows)) if rows else f"id: {until}\n\n".encode()
 
 
@@ -184,7 +184,7 @@ def _message(found: Changes) -> bytes:
 
 
 class ChangesOut(Out):
-    """What changed after a moment, by ids; with `everything` read all lists again. Continue from `id`."""
+    """The ids of changed objects; if `everything` is true, reload all lists. Pass `id` as `after` to continue."""
 
     id = serializers.CharField()
     everything = serializers.BooleanField()
@@ -222,7 +222,7 @@ class OrganizationChanges(ApiView):
         responses={(200, "application/json"): ChangesOut, (200, "text/event-stream"): OperationMessageOut},
     )
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return what changed after `after`; everything may have when it is left out or too long ago."""
+        """Return what changed after `after`; `everything` is true when `after` is omitted or too old."""
         organization = access.get_organization(request.user, org)
         found = changes.changes_after(organization.pk, request.query_params.get("after", ""))
         return Response({"id": str(found.until), **found.document()})

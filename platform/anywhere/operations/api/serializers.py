@@ -1,4 +1,4 @@
-"""The shapes of operations in the API."""
+"""Serializers for operations."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ class StepOut(Out):
 
 
 class WorkloadRowOut(Out):
-    """How far one workload is."""
+    """The progress of one workload."""
 
     kind = serializers.CharField()
     name = serializers.CharField()
@@ -47,7 +47,7 @@ class WorkloadRowOut(Out):
 
 
 class CauseOut(Out):
-    """The object at fault and the cluster's own words."""
+    """The object at fault and the message that the cluster reported."""
 
     kind = serializers.CharField()
     name = serializers.CharField()
@@ -57,9 +57,9 @@ class CauseOut(Out):
 
 
 class WayOut(Out):
-    """Something that can be done.
+    """A suggested action.
 
-    `revision` is the one that a rollback goes to, `manifest` what an administrator applies to the cluster.
+    `revision` is the target of a rollback; `manifest` is a manifest for an administrator to apply to the cluster.
     """
 
     action = serializers.CharField()
@@ -83,7 +83,7 @@ class OperationErrorOut(Out):
 
 
 class FieldChangeOut(Out):
-    """One thing that a request changes; `to_default` says that an own value is gone, and plan or chart decide."""
+    """One field that a request changes; `to_default` means an override was removed and the plan or chart applies."""
 
     what = serializers.ChoiceField(choices=["version", "plan", "value"])
     path = serializers.CharField(allow_blank=True, help_text="Of a value: auth.username.")
@@ -93,7 +93,7 @@ class FieldChangeOut(Out):
 
 
 class OperationOut(Out):
-    """An operation, live or as it ended."""
+    """An operation, in progress or finished."""
 
     id = serializers.UUIDField()
     kind = serializers.CharField()
@@ -128,20 +128,20 @@ class OperationOut(Out):
 
     @extend_schema_field(serializers.EmailField(allow_null=True))
     def get_requested_by(self, operation: Operation) -> str | None:
-        """Return the e-mail address of who asked."""
+        """Return the requester's e-mail address."""
         return operation.requested_by.email if operation.requested_by else None
 
     @extend_schema_field(serializers.IntegerField(allow_null=True))
     def get_usual_seconds(self, operation: Operation) -> int | None:
-        """Return how long such an operation usually takes; only on the detail."""
+        """Return how long such an operation usually takes; only in the detail view."""
         return self.context.get("usual_seconds")
 
     def get_applied(self, operation: Operation) -> bool:
-        """Return whether what was asked for has been applied, whether or not it works."""
+        """Return whether the requested change has been applied, whether or not the result works."""
         return is_applied(operation.steps)
 
     def get_can_cancel(self, operation: Operation) -> bool:
-        """Return whether it can still be stopped."""
+        """Return whether the operation can still be stopped."""
         return operation.state in ACTIVE and operation.cancel_requested_at is None
 
 
@@ -153,7 +153,7 @@ class ReasonOut(Out):
 
 
 class OperationLineOut(Out):
-    """An operation as lists show it: a part of its document, with the same names and meanings."""
+    """An operation in a list: a subset of its fields, with the same names and meanings."""
 
     id = serializers.UUIDField()
     kind = serializers.CharField()

@@ -1,4 +1,4 @@
-"""The events of an operation as a live stream of server-sent events. Redis only signals; the rows are sent."""
+"""Streams an operation's events as server-sent events. Redis only wakes the stream; the data is read from rows."""
 
 from __future__ import annotations
 
@@ -130,7 +130,7 @@ def _allowed(request: HttpRequest, operation_id: str) -> bool:
 def _rows(operation_id: str, after: int) -> tuple[list[Any], bool]:
     close_old_connections()
     (operation,) = selectors.with_state(operation_id)
-    over = operation.state in FINAL  # read before the rows, so that none is missed when it is over
+    over = operation.state in FINAL  # read before the rows, so that no final event is missed
     return selectors.events_after(operation, after), over
 
 
@@ -139,9 +139,10 @@ allowed = sync_to_async(_allowed, thread_sensitive=False)
 
 
 def _after(request: HttpRequest) -> int:
-    """Return the number of the last event that the client has; raise InvalidRequest when `after` is no number.
+    """Return the `seq` of the last event that the client has; raise InvalidRequest if `after` is not a number.
 
-    A browser sends back as Last-Event-ID what it got. An invalid one is not ours, and the stream starts at the first.
+    A browser sends the last id it received as Last-Event-ID. An invalid value did not come from us and is ignored: the
+    stream then starts from `after`, or from the first event.
     """
     given = request.headers.get("Last-Event-ID", "")
     if is_number(given):
@@ -163,7 +164,7 @@ async def stream(request: HttpRequest, id: str) -> HttpResponse | StreamingHttpR
     try:
         await allowed(request, operation_id)
         after = _after(request)
-        _whole_number(request, "limit", "Use a whole number.")  # a stream has all events, so it is only checked
+        _whole_number(request, "limit", "Use a whole number.")  # only validated: a stream sends all events
     except (AppError, APIException) as exc:
         return as_response(as_app_error(exc))
     return as_stream(_event_stream(request, operation_id, after))
@@ -176,20 +177,20 @@ def wants_json(request: HttpRequest) -> bool:
 
 
 def page_or_stream(view: type[ApiView], live: Endpoint) -> Endpoint:
-    """Return the endpoint of an address that answers with `view` a client that wants JSON, and others with `live`."""
+    """Return an endpoint that serves `view` to clients that want JSON, and `live` to all others."""
     page = sync_to_async(view.as_view(), thread_sensitive=True)
 
     async def endpoint(request: HttpRequest, **path: Any) -> Any:
         return await (page if wants_json(request) else live)(request, **path)
 
-    endpoint.cls, endpoint.initkwargs = view, {}  # type: ignore[attr-defined]  # what describes the address
+    endpoint.cls, endpoint.initkwargs = view, {}  # type: ignore[attr-defined]  # read by the OpenAPI generator
     return endpoint
 
 
 class ClosedWithResponse:
-    """Parts of an answer that end with it, also when the reader leaves while none is waited for.
+    """Closes an async generator with its response, even if the client disconnects while no chunk is awaited.
 
-    Django closes what has a `close`; an asynchronous generator would run on until its memory is collected.
+    Django only closes content that has a `close` method; an async generator would live on until garbage collection.
     """
 
     def __init__(self, parts: AsyncGenerator[bytes]) -> None:
@@ -200,7 +201,7 @@ class ClosedWithResponse:
         return self.parts
 
     def close(self) -> None:
-        """Return at once; the parts are closed on their own loop."""
+        """Schedule closing the generator on its own event loop, and return at once."""
         if not self._loop.is_closed():
             asyncio.run_coroutine_threadsafe(self._close(), self._loop)
 

@@ -1,4 +1,4 @@
-"""The addresses of operations."""
+"""URL routes of the operations API."""
 
 from django.urls import path
 

@@ -1,4 +1,4 @@
-"""The addresses of operations."""
+"""API views for operations."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ PARAMETERS = [
 
 
 class Operations(ApiView):
-    """What was done and is being done in an organization, newest first."""
+    """The past and current operations of an organization, newest first."""
 
     is_paged = True
 
@@ -41,14 +41,14 @@ class Operations(ApiView):
         responses=page_of(OperationOut),
     )
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return a page of operations; questions (preflight, plan) are left out."""
+        """Return a page of operations; preflight, plan and fetch operations are left out."""
         organization = organizations.get_organization(request.user, org)
         filters = {one.name: request.query_params.get(one.name, "") for one in PARAMETERS}
         return self.page(selectors.list_operations(organization, **filters), OperationOut)
 
 
 class OperationSummaries(ApiView):
-    """What was done and is being done in an organization, as lists show it."""
+    """Summaries of an organization's past and current operations, for lists."""
 
     is_paged = True
 
@@ -58,7 +58,7 @@ class OperationSummaries(ApiView):
         responses=page_of(OperationLineOut),
     )
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return a page of operations in short, newest first; questions (preflight, plan) are left out."""
+        """Return a page of operation summaries, newest first; preflight, plan and fetch operations are left out."""
         organization = organizations.get_organization(request.user, org)
         filters = {one.name: request.query_params.get(one.name, "") for one in PARAMETERS}
         rows = selectors.list_operations(organization, **filters)
@@ -79,7 +79,7 @@ class OperationCancel(ApiView):
 
     @extend_schema(operation_id="operations_cancel", request=EmptyIn, responses=OperationOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation, stopped or asked to stop; 409 when it has ended already."""
+        """Cancel the operation, or ask it to stop if it is running; 409 if it has already ended."""
         operation = access.get_operation(request.user, id, to="change")
         self.read(EmptyIn)
         return self.show(OperationOut, actions.cancel(operation, request.user))

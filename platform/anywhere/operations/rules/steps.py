@@ -13,9 +13,9 @@ def step(name: str, title: str) -> dict[str, Any]:
 
 
 def is_applied(steps: Sequence[Mapping[str, Any]]) -> bool:
-    """Return whether the step "apply" did its work: in this attempt, or in an earlier one that its detail names.
+    """Return whether the "apply" step ran: in this attempt, or in an earlier attempt that its detail mentions.
 
-    One that a stop left out has no detail.
+    A step that was skipped because the operation was stopped has no detail.
     """
     named = [step for step in steps if step["name"] == "apply"]
     return any(step["state"] == "done" or (step["state"] == "skipped" and step["detail"]) for step in named)
