@@ -14,16 +14,16 @@ from django.db.models.signals import post_migrate
 from hypothesis import HealthCheck, settings
 from whitenoise.base import WhiteNoise
 
-# the machine may be busy with other tests: how long an example takes says nothing
+# the machine may be busy with other tests, so the duration of an example is meaningless
 settings.register_profile("tests", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("tests")
 PBKDF2PasswordHasher.iterations = 1  # the real number takes half a second for every password
-# Helm is run thousands of times, for a moment each: collecting its garbage in threads is a quarter of its work.
+# Helm runs briefly thousands of times, and multi-threaded garbage collection is a quarter of its work.
 os.environ.setdefault("GOGC", "800")
 os.environ.setdefault("GOMAXPROCS", "1")
 read_static_files = WhiteNoise.update_files_dictionary
 static_files: dict[tuple[str, str], dict[str, Any]] = {}
-KEPT = {"auth_permission", "django_content_type"}  # made once by the migrations, the same for every test
+KEPT = {"auth_permission", "django_content_type"}  # created once by the migrations, the same for every test
 
 
 def _read_static_files_once(self: WhiteNoise, root: str, prefix: str) -> None:
@@ -37,9 +37,9 @@ def _read_static_files_once(self: WhiteNoise, root: str, prefix: str) -> None:
 WhiteNoise.update_files_dictionary = _read_static_files_once
 
 
-@pytest.hookimpl(tryfirst=True)  # before -m chooses by the marks
+@pytest.hookimpl(tryfirst=True)  # before -m selects tests by marker
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark what needs a whole portal as long, and put alerts last: a portal sends none in its first two minutes."""
+    """Mark tests that need a portal as long; run alert tests last, as a portal sends none in its first two minutes."""
     for item in items:
         if "portal" in getattr(item, "fixturenames", ()) and not item.get_closest_marker("smoke"):
             item.add_marker(pytest.mark.long)
@@ -48,7 +48,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.fixture(scope="session")
 def django_db_setup(django_db_setup: None) -> None:
-    """Have tables emptied row by row after a test with transactions of its own: TRUNCATE makes all files anew."""
+    """Flush tables with DELETE after a transactional test, because TRUNCATE recreates all their files."""
 
     def delete(_style: Any, tables: list[str], **_options: bool) -> list[str]:
         return [f"DELETE FROM {connection.ops.quote_name(table)}" for table in tables if table not in KEPT]

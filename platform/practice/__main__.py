@@ -17,7 +17,7 @@ from practice.disk import Disk
 from practice.server import Server, admin_token
 from practice.world import World, home_folder
 
-LONGEST_LINE = 128 * 1024  # a command to run in a container is part of its address
+LONGEST_LINE = 128 * 1024  # an exec request carries its command in the URL
 SHUTDOWN_SECONDS = 0.5
 
 

@@ -1,4 +1,4 @@
-"""Who asks, and what they may do: tokens and role-based access control."""
+"""Authentication and authorization: tokens and role-based access control."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ ISSUER = "https://kubernetes.default.svc.cluster.local"
 
 @dataclass(frozen=True)
 class Identity:
-    """Somebody the cluster knows."""
+    """An authenticated user or service account."""
 
     name: str
     groups: tuple[str, ...] = ()
@@ -45,7 +45,7 @@ def token_digest(token: str) -> str:
 
 
 class Authorizer:
-    """The credentials and rules of one cluster."""
+    """The credentials and RBAC rules of one cluster."""
 
     def __init__(self, store: Store) -> None:
         self._store = store
@@ -130,7 +130,7 @@ class Authorizer:
         return (entry.obj().get("rules") or []) if entry else []
 
     def allows(self, user: Identity, verb: str, group: str, resource: str, namespace: str = "", name: str = "") -> bool:
-        """Return whether a user may do this; `resource` may carry a subresource: `pods/log`."""
+        """Return whether RBAC allows a user this request; `resource` may include a subresource: `pods/log`."""
         if group == "authorization.k8s.io" and resource.startswith("selfsubject"):
             return True
         if (group, resource) == ("authentication.k8s.io", "selfsubjectreviews"):
@@ -140,7 +140,7 @@ class Authorizer:
     def check(
         self, user: Identity, verb: str, resource: ServedResource, namespace: str, name: str, sub: str = ""
     ) -> None:
-        """Raise 403 in the API's words when a user may not do this."""
+        """Raise 403 with the Kubernetes API's message when RBAC denies the request."""
         full = f"{resource.plural}/{sub}" if sub else resource.plural
         if self.allows(user, verb, resource.group, full, namespace, name):
             return

@@ -1,4 +1,4 @@
-"""The Service addresses and node ports that are taken in a cluster."""
+"""The cluster IPs and node ports that are allocated in a cluster."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from practice.store import Entry, Store, StoreChange
 
 
 class Addresses:
-    """Counts what the stored Services use."""
+    """Tracks the cluster IPs and node ports of the stored Services."""
 
     def __init__(self, store: Store) -> None:
         self._held: dict[str, tuple[str, list[int]]] = {}
@@ -28,7 +28,7 @@ class Addresses:
             self._hold(change.entry)
 
     def taken(self) -> set[str]:
-        """Return the addresses in use."""
+        """Return the cluster IPs in use."""
         return {address for address, _ in self._held.values()}
 
     def ports(self) -> set[int]:

@@ -1,4 +1,4 @@
-"""The administrator's API: make, configure, fill, count and delete practice clusters."""
+"""The admin API: create, configure, seed and delete practice clusters, and read their request counts."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def kubeconfig(server: str, authority: str, token: str) -> Obj:
 def administer(
     world: World, cluster: SimulatedCluster | None, method: str, parts: list[str], values: Obj, url: str
 ) -> Obj:
-    """Do what the administrator asks and answer; raises ApiError."""
+    """Handle a request to the admin API and return the response body; raise ApiError on failure."""
     if not isinstance(values, dict):
         raise bad_request("the body is an object")
     if not parts or not parts[0]:

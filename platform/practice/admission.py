@@ -1,4 +1,4 @@
-"""What the API adds to a new object or refuses it for, before it is stored."""
+"""Admission control: mutate or reject an object before it is stored."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ NODE_PORTS = range(30000, 32768)
 
 
 def admit_create(cluster: SimulatedCluster, resource: ServedResource, obj: Obj) -> None:
-    """Complete a new object in place; raises 403 or 422 when it may not be."""
+    """Mutate a new object in place; raise 403 or 422 when it is not admitted."""
     key = resource.key
     if key == "pods":
         _pod(cluster, resource, obj)
@@ -34,7 +34,7 @@ def admit_create(cluster: SimulatedCluster, resource: ServedResource, obj: Obj) 
 
 
 def admit_update(cluster: SimulatedCluster, resource: ServedResource, old: Obj, new: Obj) -> None:
-    """Complete a changed object in place; raises 403 when it may not be."""
+    """Mutate an updated object in place; raise 403 when the update is not admitted."""
     if resource.key == "persistentvolumeclaims":
         _grown_claim(cluster, resource, old, new)
         quota.check(cluster.store, resource, new, old)

@@ -1,4 +1,4 @@
-"""Server-side apply: who owns which field, what an apply changes, and where it conflicts."""
+"""Server-side apply: field ownership, merging and conflict detection."""
 
 from __future__ import annotations
 
@@ -88,7 +88,7 @@ def _merge_items(live: list[Obj], applied: list[Obj], keys: tuple[str, ...]) -> 
 
 
 def remove(value: Any, old: Fields, new: Fields, others: list[Fields]) -> None:
-    """Take out of a value, in place, what was applied before, is not any more, and nobody else owns."""
+    """Remove, in place, the previously applied fields that are no longer applied and have no other manager."""
     for step, inner in old.items():
         if step == ".":
             continue
@@ -135,7 +135,7 @@ def _same(live: Any, applied: Any, step: str) -> bool:
 
 
 def conflicts(live: Any, applied: Any, own: Fields, foreign: Fields, path: str = "") -> list[str]:
-    """Return the paths of fields that someone else owns with another value."""
+    """Return the paths of fields that another manager owns with a different value."""
     found: list[str] = []
     for step, inner in own.items():
         if step == "." or step not in foreign:
@@ -155,7 +155,7 @@ def _readable(step: str) -> str:
 
 
 def subtract(fields: Fields, gone: Fields) -> Fields:
-    """Return the fields without those of the second set."""
+    """Return `fields` without the fields in `gone`."""
     result: Fields = {}
     for step, inner in fields.items():
         if step not in gone:

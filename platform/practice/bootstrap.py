@@ -125,7 +125,7 @@ def _classes() -> list[tuple[str, Obj]]:
 
 
 def fill(cluster: SimulatedCluster) -> None:
-    """Make the first objects of a cluster."""
+    """Create the initial objects of a cluster."""
     with cluster.store.disk.together():
         for name in ("default", "kube-system", "kube-public", "kube-node-lease"):
             create(cluster, BY_KEY["namespaces"], "", {"metadata": {"name": name}})

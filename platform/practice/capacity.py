@@ -1,4 +1,4 @@
-"""What the pods bound to each node ask for."""
+"""The resource requests of the pods bound to each node."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ Amounts = dict[str, Decimal]
 
 
 class Capacity:
-    """Kept up to date with every change of a pod."""
+    """Total requests per node, updated on every change of a pod."""
 
     def __init__(self, store: Store) -> None:
         self._pods: dict[str, tuple[str, Amounts]] = {}

@@ -1,4 +1,4 @@
-"""The authority of the practice clusters and their server's certificate."""
+"""The certificate authority of the practice clusters and their server's certificate."""
 
 from __future__ import annotations
 
@@ -100,7 +100,7 @@ def _is_good(folder: Path, hosts: list[str]) -> bool:
 
 
 def server_context(folder: Path, hosts: list[str]) -> ssl.SSLContext:
-    """Return the server's TLS context; create the authority once, and the server's certificate when needed."""
+    """Return the server's TLS context; create the CA once, and the server's certificate when needed."""
     if not (folder / "ca.crt").exists() or not (folder / "ca.key").exists():
         _make_authority(folder)
         (folder / "server.crt").unlink(missing_ok=True)

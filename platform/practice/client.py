@@ -1,4 +1,4 @@
-"""What the portal asks of the practice clusters: make, configure, fill and delete them."""
+"""The portal's client for the admin API: create, configure, seed and delete practice clusters."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ TIMEOUT_SECONDS = 30.0
 
 
 class PracticeError(Exception):
-    """The practice server refused or did not answer; `code` is stable."""
+    """The practice server rejected a request or did not respond; `code` is stable."""
 
     def __init__(self, code: str, detail: str) -> None:
         super().__init__(detail)
@@ -47,13 +47,13 @@ def create_cluster(home: Path, **settings: Any) -> PracticeCluster:
 
 
 def server(home: Path, cluster_id: str) -> str:
-    """Return the current address of a practice cluster; the port may have changed since it was created."""
+    """Return the current URL of a practice cluster; the port may have changed since it was created."""
     _, url, _ = _endpoint(home)
     return f"{url}/clusters/{cluster_id}"
 
 
 def delete_cluster(home: Path, cluster_id: str) -> None:
-    """Delete a practice cluster with all it holds; one that is not there is no error."""
+    """Delete a practice cluster and all its objects; a missing cluster is not an error."""
     try:
         _call(home, "DELETE", f"/clusters/{cluster_id}")
     except PracticeError as refusal:
@@ -67,17 +67,17 @@ def settings(home: Path, cluster_id: str) -> dict[str, Any]:
 
 
 def configure(home: Path, cluster_id: str, **values: Any) -> dict[str, Any]:
-    """Change how a practice cluster behaves, and what it does wrong; returns all settings."""
+    """Change a practice cluster's behaviour and simulated failures; return all settings."""
     return _call(home, "PUT", f"/clusters/{cluster_id}/_practice", values)
 
 
 def seed(home: Path, cluster_id: str, releases: int, **values: int) -> dict[str, Any]:
-    """Fill a practice cluster with ready-made releases; returns what was made."""
+    """Seed a practice cluster with ready-made releases; return the counts of what was created."""
     return _call(home, "POST", f"/clusters/{cluster_id}/_practice/seed", {"releases": releases, **values})
 
 
 def requests(home: Path, cluster_id: str, clear: bool = False) -> dict[str, Any]:
-    """Return the requests and bytes of every client; with `clear`, reset the counts afterwards."""
+    """Return the request and byte counts of every client; with `clear`, reset them afterwards."""
     counted = _call(home, "GET", f"/clusters/{cluster_id}/_practice/requests")
     if clear:
         _call(home, "DELETE", f"/clusters/{cluster_id}/_practice/requests")

@@ -1,4 +1,4 @@
-"""Times as Kubernetes writes them, and quantities as it reads them."""
+"""Formatting and parsing of Kubernetes timestamps and quantities."""
 
 from __future__ import annotations
 
@@ -28,22 +28,22 @@ _UNITS = {
 
 
 def stamp(moment: float | None = None) -> str:
-    """Return a moment (now when none is given) as 2026-01-31T12:00:00Z."""
+    """Format a Unix time (default: now) as 2026-01-31T12:00:00Z."""
     return format_time(time.time() if moment is None else moment, "seconds")
 
 
 def micro_stamp(moment: float | None = None) -> str:
-    """Return a moment with microseconds, as Leases and log lines have them."""
+    """Format a Unix time with microseconds, as in Leases and log lines."""
     return format_time(time.time() if moment is None else moment, "microseconds")
 
 
 def seconds(text: str | None) -> float:
-    """Return the moment a timestamp names, 0 for none."""
+    """Return the Unix time of a timestamp, or 0 when none is given."""
     return require_time(text).timestamp() if text else 0.0
 
 
 def quantity(text: str | int | float | None) -> Decimal:
-    """Return the number a quantity stands for; raise ValueError for an invalid one."""
+    """Parse a quantity into a number; raise ValueError when it is invalid."""
     if text is None:
         return Decimal(0)
     raw = str(text).strip()

@@ -17,7 +17,7 @@ CRDS = "customresourcedefinitions.apiextensions.k8s.io"
 
 
 class SimulatedCluster:
-    """Everything one practice cluster is."""
+    """The complete state of one practice cluster."""
 
     def __init__(self, store: Store, authority: str = "") -> None:
         self.store, self.id, self.authority = store, store.cluster, authority
@@ -30,7 +30,7 @@ class SimulatedCluster:
         self.connections: set[asyncio.BaseTransport] = set()
 
     def configure(self, values: Obj) -> Settings:
-        """Change the behaviour and keep it; raises 400 for what is no setting."""
+        """Change and persist the settings; raise 400 for an unknown setting."""
         self.settings = self.settings.change(values)
         self.store.facts["settings"] = self.settings.document()
         self.store.save_facts()
@@ -39,7 +39,7 @@ class SimulatedCluster:
         return self.settings
 
     def cut(self) -> None:
-        """End every stream that is open, without a word."""
+        """Abort all open streaming connections without notifying the clients."""
         for one in list(self.connections):
             if isinstance(one, asyncio.WriteTransport):
                 one.abort()
@@ -53,7 +53,7 @@ class SimulatedCluster:
         return found
 
     def remove(self, resource: ServedResource, namespace: str, name: str) -> None:
-        """Take an object away, and what it defined with it."""
+        """Remove an object; for a custom resource definition, remove its custom resources too."""
         if resource.key == CRDS:
             for gone in self.registry.undefine(name):
                 for entry in list(self.store.each(gone.key)):
@@ -61,6 +61,6 @@ class SimulatedCluster:
         self.store.remove(resource.key, namespace, name)
 
     def defined(self, resource: ServedResource, obj: Obj) -> None:
-        """Serve what a stored custom resource definition names."""
+        """If the stored object is a custom resource definition, start serving its resources."""
         if resource.key == CRDS:
             self.registry.define(obj)

@@ -1,4 +1,4 @@
-"""Commands in containers that are not there: what they say is made up, how they are asked for is not."""
+"""Simulated exec in containers: the output is made up, the protocol is real."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ STATUS = 3
 
 
 async def serve(raw: web.Request, cluster: SimulatedCluster, command: tuple[str, ...]) -> web.WebSocketResponse:
-    """Answer a request to run a command: its output and its end over a WebSocket."""
+    """Serve an exec request: send the command's output and exit status over a WebSocket."""
     socket = web.WebSocketResponse(protocols=PROTOCOLS)
     await socket.prepare(raw)
     if raw.transport is not None:
@@ -37,14 +37,14 @@ async def serve(raw: web.Request, cluster: SimulatedCluster, command: tuple[str,
             await socket.send_bytes(bytes([STATUS]) + json.dumps(_status(command, done)).encode())
             await socket.close()
     except ConnectionResetError:
-        pass  # the one who asked is gone
+        pass  # the client has disconnected
     finally:
         cluster.connections.discard(raw.transport)
     return socket
 
 
 async def _wait(socket: web.WebSocketResponse, seconds: float) -> None:
-    """Return after some seconds, or at once when the other side is gone; pings are answered meanwhile."""
+    """Wait for some seconds or until the client disconnects; pings are answered meanwhile."""
     try:
         async with asyncio.timeout(seconds):
             async for _ in socket:

@@ -1,4 +1,4 @@
-"""Consoles in containers that are not there: each says that it is simulated, and takes lines until it is left."""
+"""Simulated consoles: each prints a notice that it is simulated, then reads lines until the user exits."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ INTERRUPT, END, ERASE = "\x03", "\x04", "\x7f\b"
 
 
 async def talk(socket: web.WebSocketResponse, *, tty: bool) -> int:
-    """Return the exit code once the input ends or somebody typed `exit`."""
+    """Run the console until the input ends or the user types `exit`; return the exit code."""
     terminal = _Terminal()
     await _write(socket, GREETING + PROMPT if tty else "This is a practice cluster: nothing is run here.\n")
     async for text in _typed(socket):
@@ -28,14 +28,14 @@ async def talk(socket: web.WebSocketResponse, *, tty: bool) -> int:
 
 
 class _Terminal:
-    """What is typed, as a shell would show it."""
+    """Line editing and echo, as in a shell."""
 
     def __init__(self) -> None:
         self.line = ""
         self.exit_code: int | None = None
 
     def take(self, character: str) -> str:
-        """Return what is shown for a character."""
+        """Process one typed character and return the text to display."""
         if character in "\r\n":
             return self._run()
         if character == INTERRUPT:
@@ -63,7 +63,7 @@ async def _write(socket: web.WebSocketResponse, text: str) -> None:
 
 
 async def _typed(socket: web.WebSocketResponse) -> AsyncIterator[str]:
-    """Yield what is typed until the input ends."""
+    """Yield the text received on stdin until the input ends."""
     async for message in socket:
         if message.type is not WSMsgType.BINARY or not message.data:
             continue

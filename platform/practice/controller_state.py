@@ -1,4 +1,4 @@
-"""What the controllers of one cluster share: their work queue, the capacity of nodes, and when things happened."""
+"""State shared by the controllers of one cluster: work queue, node capacity and recorded times."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ Key = tuple[str, str, str]  # resource, namespace, name
 
 
 class ControllerState:
-    """`dirty` is the work queue, and `wake` is set when it grows. `waiting` are the pods that no node takes.
+    """`dirty` is the work queue, and `wake` is set when it grows. `waiting` holds the pods not yet scheduled.
 
-    While `quiet` is set, changes of objects queue nothing.
+    While `quiet` is set, changed objects are not queued.
     """
 
     def __init__(self, store: Store) -> None:
@@ -32,7 +32,7 @@ class ControllerState:
         self.wake.set()
 
     def requeue(self, entry: Entry, seconds: float) -> None:
-        """Queue an object after some seconds; the earlier of two requests counts."""
+        """Queue an object after some seconds; of two requests, the earlier time wins."""
         key = (entry.key, entry.namespace, entry.name)
         loop = asyncio.get_running_loop()
         due = loop.time() + max(seconds, 0.0)
@@ -47,7 +47,7 @@ class ControllerState:
         self.mark(key)
 
     def moment(self, uid: str, what: str, otherwise: float | None = None) -> float:
-        """Return when something first happened to an object, to the fraction of a second; now when it is new."""
+        """Return the precise time when `what` first happened to an object; record `otherwise` or now if it is new."""
         return self.moments.setdefault((uid, what), time.time() if otherwise is None else otherwise)
 
     def now(self) -> float:
@@ -55,11 +55,11 @@ class ControllerState:
         return time.time()
 
     def forget(self, uid: str, what: str) -> None:
-        """Delete a recorded moment, so that its next occurrence counts as the first."""
+        """Delete a recorded time, so that the next occurrence counts as the first."""
         self.moments.pop((uid, what), None)
 
     def cancel_timers(self) -> None:
-        """Drop what was to be queued later."""
+        """Cancel all pending requeues."""
         for timer in self._timers.values():
             timer.cancel()
         self._timers.clear()

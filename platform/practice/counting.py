@@ -25,7 +25,7 @@ class Counting:
             self._clients[client]["sent_bytes"] += sent
 
     def document(self) -> Obj:
-        """Return the counts as JSON shows them."""
+        """Return the counts as a JSON-serializable dict."""
         rows = self._clients.values()
         return {
             "requests": sum(r["requests"] for r in rows),
@@ -35,5 +35,5 @@ class Counting:
         }
 
     def clear(self) -> None:
-        """Start from zero."""
+        """Reset all counts."""
         self._clients.clear()

@@ -267,6 +267,6 @@ _TABLE: dict[str, Callable[[Obj], None]] = {
 
 
 def fill(key: str, obj: Obj) -> None:
-    """Fill in, in place, what an object of this table leaves out."""
+    """Apply the defaults of the resource `key` to an object, in place."""
     if filler := _TABLE.get(key):
         filler(obj)

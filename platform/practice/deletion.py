@@ -1,4 +1,4 @@
-"""Deletion: at once, after finalizers, or with what depends on an object."""
+"""Deletion: immediate, after finalizers, or cascading to dependents."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the API tells of itself: versions, groups, resources and OpenAPI."""
+"""API discovery: versions, groups, resources and OpenAPI."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def _by_version(registry: ResourceRegistry) -> list[tuple[str, str, list[ServedR
 
 
 def core_versions() -> Obj:
-    """Return the answer to /api."""
+    """Return the response for /api."""
     return {
         "kind": "APIVersions",
         "versions": ["v1"],
@@ -69,7 +69,7 @@ def core_versions() -> Obj:
 
 
 def groups(registry: ResourceRegistry) -> Obj:
-    """Return the answer to /apis."""
+    """Return the response for /apis."""
     found: dict[str, list[str]] = {}
     for group, version, _ in _by_version(registry):
         if group:
@@ -84,7 +84,7 @@ def group_document(name: str, versions: list[str]) -> Obj:
 
 
 def group(registry: ResourceRegistry, name: str) -> Obj:
-    """Return the answer to /apis/<group>; raise 404."""
+    """Return the response for /apis/<group>; raise 404 for an unknown group."""
     versions = [version for one, version, _ in _by_version(registry) if one == name]
     if not versions:
         raise no_such_path()
@@ -92,7 +92,7 @@ def group(registry: ResourceRegistry, name: str) -> Obj:
 
 
 def resources(registry: ResourceRegistry, group_name: str, version: str) -> Obj:
-    """Return the answer to a group version's path; raise 404."""
+    """Return the resource list of a group version; raise 404 when it is not served."""
     rows = [r for r in registry.all() if (r.group, r.version) == (group_name, version)]
     if not rows:
         raise no_such_path()
@@ -125,7 +125,7 @@ def resources(registry: ResourceRegistry, group_name: str, version: str) -> Obj:
 
 
 def aggregated(registry: ResourceRegistry, core: bool) -> Obj:
-    """Return the answer to /api or /apis in the aggregated form."""
+    """Return the aggregated discovery response for /api or /apis."""
     items: dict[str, list[Obj]] = {}
     for group_name, version, rows in _by_version(registry):
         if bool(group_name) is not core:
@@ -178,7 +178,7 @@ def _aggregated(one: ServedResource) -> Obj:
 
 
 def openapi_index(registry: ResourceRegistry, prefix: str) -> Obj:
-    """Return the answer to /openapi/v3."""
+    """Return the response for /openapi/v3."""
     paths = {
         rows[0].path: {"serverRelativeURL": f"{prefix}/openapi/v3/{rows[0].path}?hash={len(rows)}"}
         for _, _, rows in _by_version(registry)
@@ -193,7 +193,7 @@ _PARAMETERS = [
 
 
 def openapi(registry: ResourceRegistry, path: str) -> Obj:
-    """Return the OpenAPI document of one group version, as far as clients read it; raise 404."""
+    """Return the parts of a group version's OpenAPI document that clients read; raise 404 when it is not served."""
     rows = [r for r in registry.all() if r.path == path]
     if not rows:
         raise no_such_path()

@@ -1,4 +1,4 @@
-"""What the practice clusters keep on disk: one SQLite file that outlives a killed process."""
+"""Persistence of the practice clusters: one SQLite file that survives a killed process."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ CREATE TABLE IF NOT EXISTS objects (cluster TEXT, kind TEXT, namespace TEXT, nam
 
 
 class Disk:
-    """The file; every write is in the operating system's hands when its method returns."""
+    """The SQLite file; every write has reached the operating system when its method returns."""
 
     def __init__(self, path: Path | str) -> None:
         self._db = sqlite3.connect(str(path), isolation_level=None, check_same_thread=False)
@@ -33,7 +33,7 @@ class Disk:
         return [(one, json.loads(facts), reserved) for one, facts, reserved in rows]
 
     def save_cluster(self, cluster: str, facts: dict[str, Any], reserved: int) -> None:
-        """Keep a cluster's facts and the resource version it may count up to."""
+        """Save a cluster's facts and its highest reserved resource version."""
         self._db.execute(
             "INSERT INTO clusters VALUES (?,?,?) ON CONFLICT(id) DO UPDATE SET facts=excluded.facts, "
             "reserved=excluded.reserved",
@@ -41,7 +41,7 @@ class Disk:
         )
 
     def forget_cluster(self, cluster: str) -> None:
-        """Remove a cluster and all it held."""
+        """Delete a cluster and all its objects."""
         with self.together():
             self._db.execute("DELETE FROM objects WHERE cluster=?", (cluster,))
             self._db.execute("DELETE FROM clusters WHERE id=?", (cluster,))
@@ -51,11 +51,11 @@ class Disk:
         yield from self._db.execute("SELECT kind, namespace, name, raw FROM objects WHERE cluster=?", (cluster,))
 
     def save(self, cluster: str, kind: str, namespace: str, name: str, raw: bytes) -> None:
-        """Keep one object."""
+        """Save one object."""
         self._db.execute("INSERT OR REPLACE INTO objects VALUES (?,?,?,?,?)", (cluster, kind, namespace, name, raw))
 
     def remove(self, cluster: str, kind: str, namespace: str, name: str) -> None:
-        """Forget one object."""
+        """Delete one object."""
         self._db.execute(
             "DELETE FROM objects WHERE cluster=? AND kind=? AND namespace=? AND name=?",
             (cluster, kind, namespace, name),

@@ -16,7 +16,7 @@ KEPT_SECONDS = 3600
 def record(
     cluster: SimulatedCluster, obj: Obj, kind: str, reason: str, message: str, component: str, path: str = ""
 ) -> None:
-    """Record an event about an object; the same words again raise its count."""
+    """Record an event about an object; an identical event increments the count."""
     meta = obj["metadata"]
     space = meta.get("namespace") or "default"
     if cluster.store.get("namespaces", "", space) is None:
@@ -61,7 +61,7 @@ def record(
 
 
 def sweep(cluster: SimulatedCluster) -> None:
-    """Forget events older than an hour."""
+    """Delete events older than an hour."""
     floor = time.time() - KEPT_SECONDS
     for entry in list(cluster.store.each("events")):
         if seconds(entry.obj().get("lastTimestamp")) < floor:

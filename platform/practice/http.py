@@ -1,4 +1,4 @@
-"""One request to one practice cluster: who asks, for what, and the answer's bytes."""
+"""Handling of one request to a practice cluster: authentication, routing and the response."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _VERBS = {"POST": "create", "PUT": "update", "PATCH": "patch"}
 
 
 def answer(cluster: SimulatedCluster, request: Request) -> ApiAnswer:
-    """Return the answer to a request; raise ApiError for refusals."""
+    """Return the response to a request; raise ApiError when it is rejected."""
     token = request.headers.get("Authorization", "").removeprefix("Bearer ").strip()
     user = cluster.access.user(token) if token else None
     if request.path == "version":

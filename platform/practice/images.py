@@ -26,13 +26,13 @@ def _parts(image: str) -> tuple[str, str]:
 
 
 def is_missing(image: str) -> bool:
-    """Return whether an image is one that no registry has."""
+    """Return whether an image is simulated as missing from its registry."""
     repository, tag = _parts(image)
     return "missing" in tag or "does-not-exist" in repository
 
 
 def crashes(image: str) -> bool:
-    """Return whether an image's server ends with an error soon after its start."""
+    """Return whether an image's container crashes soon after it starts."""
     return "crash" in _parts(image)[1]
 
 
@@ -138,7 +138,7 @@ _LATER_PLAIN = (
 
 
 def later_line(image: str, number: int) -> str:
-    """Return the line of this number that a server prints while it runs."""
+    """Return the n-th log line that a running server prints after its startup lines."""
     name = _parts(image)[0].rsplit("/", 1)[-1]
     lines = next((lines for word, lines in _LATER.items() if word in name), _LATER_PLAIN)
     return lines[number % len(lines)].format(number, number * 7 % 10)

@@ -1,4 +1,4 @@
-"""What cannot change once an object is stored."""
+"""Fields that are immutable once an object is stored."""
 
 from __future__ import annotations
 

@@ -12,7 +12,7 @@ VERBS = ("create", "delete", "deletecollection", "get", "list", "patch", "update
 
 @dataclass(frozen=True)
 class ServedResource:
-    """One served resource: its place in the API and what it can do."""
+    """One served resource: its group, version and names, and the verbs it supports."""
 
     group: str
     version: str
@@ -145,7 +145,7 @@ class ResourceRegistry:
             self._kinds.setdefault((one.group_version, one.kind), one)
 
     def find(self, group: str, version: str, plural: str) -> ServedResource | None:
-        """Return the resource served at this place, or None."""
+        """Return the resource with this group, version and plural name, or None."""
         return self._table.get((group, version, plural))
 
     def of_kind(self, api_version: str, kind: str) -> ServedResource | None:
@@ -163,7 +163,7 @@ class ResourceRegistry:
         return list(self._table.values())
 
     def define(self, crd: Obj) -> None:
-        """Serve what this custom resource definition names."""
+        """Start serving the resources of a custom resource definition."""
         self.undefine(crd["metadata"]["name"])
         spec, rows = crd.get("spec", {}), []
         names = spec.get("names", {})
@@ -186,7 +186,7 @@ class ResourceRegistry:
         self._add(rows)
 
     def undefine(self, name: str) -> list[ServedResource]:
-        """Serve no more what this definition named; returns what went."""
+        """Stop serving the resources of a custom resource definition and return them."""
         rows = self._custom.pop(name, [])
         for one in rows:
             self._table.pop((one.group, one.version, one.plural), None)

@@ -1,4 +1,4 @@
-"""LimitRange: what it fills into new pods, and what it refuses, in the admission's words."""
+"""LimitRange admission: defaults for new pods, and rejections with Kubernetes' own messages."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What containers print: some lines at their start, then one now and then; the same ones whenever asked."""
+"""Simulated container logs: a few startup lines, then a steady trickle; the same on every request."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from practice.controllers.containers import will_crash
 from practice.kinds import Obj
 from practice.status import bad_request
 
-KEPT_LINES, KEPT_SECONDS = 5000, 60  # a node keeps the last lines only, but those of a minute in any case
+KEPT_LINES, KEPT_SECONDS = 5000, 60  # a node keeps only the last lines, but at least a minute's worth
 POLL_SECONDS = 0.1
 PART = 2000  # lines written at once
 _GAP = 20_000_000  # nanoseconds between the first lines
@@ -46,7 +46,7 @@ class Printed:
         return self.began + _SECOND + int((later + 1) * _SECOND / self.rate)
 
     def at(self, moment: int) -> int:
-        """Return the number of the first line that is not older."""
+        """Return the number of the first line printed at or after `moment`."""
         number = len(self.first) + max(0, int((moment - self.began - _SECOND) / _SECOND * self.rate) - 1)
         number = 0 if number == len(self.first) else number
         while self.moment(number) < moment:
@@ -54,7 +54,7 @@ class Printed:
         return number
 
     def text(self, begin: int, end: int, with_times: bool) -> bytes:
-        """Return some of the lines."""
+        """Return the lines from `begin` up to, but not including, `end`."""
         shown = []
         for number in range(begin, end):
             whole, rest = divmod(self.moment(number), _SECOND)
@@ -71,7 +71,7 @@ def _stamp(whole: int) -> str:
 
 
 def printed(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str]) -> Printed:
-    """Return what the container of a query printed; raise 400 when it never ran."""
+    """Return the log of the container that the query selects; raise 400 when it never ran."""
     name, meta = query.get("container", ""), pod["metadata"]
     everyone = [*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or [])]
     if not name and len(pod["spec"]["containers"]) > 1:
@@ -106,7 +106,7 @@ def _nothing(container: str, pod: str, state: Obj, is_previous: bool) -> Excepti
 
 
 def _begin(log: Printed, query: Mapping[str, str], now: int) -> int:
-    """Return the number of the first line that is asked for, of those that are kept."""
+    """Return the number of the first requested line that is still retained."""
     count = log.count(now)
     begin = max(0, count - max(KEPT_LINES, int(log.rate * KEPT_SECONDS)))
     if (tail := query.get("tailLines", "")).isdigit():
@@ -118,7 +118,7 @@ def _begin(log: Printed, query: Mapping[str, str], now: int) -> int:
 
 
 async def stream(cluster: SimulatedCluster, namespace: str, pod: Obj, query: Mapping[str, str]) -> AsyncIterator[bytes]:
-    """Yield the lines that are asked for; with `follow` until the container ends."""
+    """Yield the requested lines; with `follow`, continue until the container ends."""
     log, name = printed(cluster, pod, query), pod["metadata"]["name"]
     with_times, left = query.get("timestamps") == "true", query.get("limitBytes", "")
     bytes_left = int(left) if left.isdigit() else None
@@ -144,6 +144,6 @@ async def stream(cluster: SimulatedCluster, namespace: str, pod: Obj, query: Map
 
 
 def _as_now(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str], log: Printed) -> Printed:
-    """Return the same run as it is now; ended, when another has begun."""
+    """Return the current state of the same container run; the terminated run if the container has restarted."""
     now = printed(cluster, pod, query)
     return now if now.began == log.began else printed(cluster, pod, {**query, "previous": "true"})

@@ -1,4 +1,4 @@
-"""Requests as they were sent, and answers as they are returned."""
+"""The request and response types of the simulated API."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from practice.store import dumps
 
 @dataclass
 class Request:
-    """What was sent."""
+    """An incoming HTTP request."""
 
     method: str
     path: str
@@ -30,7 +30,7 @@ class Request:
     what: str = ""
 
     def document(self) -> Any:
-        """Return the body as data; raise 400 or 415."""
+        """Return the parsed body; raise 400 or 415 when it cannot be parsed."""
         kind = self.content_type
         try:
             if "protobuf" in kind or self.body.startswith(protobuf.MAGIC):
@@ -49,7 +49,7 @@ class Request:
 
 @dataclass
 class ApiAnswer:
-    """What is sent back: bytes, or a stream of them."""
+    """An HTTP response: a body or a stream of bytes."""
 
     body: bytes = b""
     code: int = 200
@@ -57,13 +57,13 @@ class ApiAnswer:
     stream: AsyncIterator[bytes] | None = None
     command: tuple[str, ...] = ()  # to be run in a container
     port: int = 0  # to be forwarded
-    is_open: bool = True  # whether something listens there
+    is_open: bool = True  # whether anything listens on `port`
     headers: dict[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
 class ApiTarget:
-    """Where in the API a request points."""
+    """The resource, namespace, name and subresource that a request targets."""
 
     resource: ServedResource
     namespace: str | None
@@ -72,7 +72,7 @@ class ApiTarget:
 
 
 def as_json(obj: Any, code: int = 200, content_type: str = "application/json") -> ApiAnswer:
-    """Return an answer that shows an object."""
+    """Return a response with an object as its JSON body."""
     return ApiAnswer(dumps(obj), code, content_type)
 
 

@@ -59,7 +59,7 @@ def apply_object(resource: ServedResource, live: Obj | None, applied: Obj, manag
             row["fieldsV1"] = apply.subtract(row["fieldsV1"], _clashing(live, applied, own, row["fieldsV1"]))
     result = apply.merge(live, applied, "", resource.custom)
     if before:
-        stays = {"f:metadata": {}, **own}  # it has the name, which nobody owns
+        stays = {"f:metadata": {}, **own}  # metadata holds the name, which no manager owns
         apply.remove(result, before["fieldsV1"], stays, [r["fieldsV1"] for r in others])
     if before and before["fieldsV1"] == own and _bare(result) == _bare(live):
         now = before["time"]
@@ -89,7 +89,7 @@ def _clashing(live: Any, applied: Any, own: Fields, foreign: Fields) -> Fields:
 def record_update(
     resource: ServedResource, before: Obj | None, after: Obj, manager: str, now: str, sub: str = ""
 ) -> None:
-    """Note, in place, that this manager set the fields in which two versions differ."""
+    """Record this manager, in place, as the owner of the fields that differ between two versions."""
     if resource.key in UNTRACKED or sub == "status":
         return
     fields = apply.owned_fields(after, resource.custom)

@@ -1,4 +1,4 @@
-"""The three patches of the API: JSON patch, merge patch, and strategic merge by the lists' keys."""
+"""The three patch types of the API: JSON patch, merge patch, and strategic merge patch."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ SETS = {"finalizers"}
 
 
 def merge_keys(field: str, items: list[Any]) -> tuple[str, ...]:
-    """Return the fields that tell the items of a built-in list apart; empty when the list is one value."""
+    """Return the merge keys of a built-in list; empty when the list is atomic."""
     if not items or not all(isinstance(item, dict) for item in items):
         return ()
     if field in BY_NAME:

@@ -1,4 +1,4 @@
-"""Facts that are read from pods: whether they are ready, whether they are over, what they mount."""
+"""Pod helpers: readiness, completion and mounted claims."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ def is_ready(pod: Obj) -> bool:
 
 
 def is_over(pod: Obj) -> bool:
-    """Return whether the pod ran to its end."""
+    """Return whether the pod has succeeded or failed."""
     return pod.get("status", {}).get("phase") in ("Succeeded", "Failed")
 
 
 def is_active(pod: Obj) -> bool:
-    """Return whether a controller counts the pod as one of its own."""
+    """Return whether the pod counts as a replica: neither finished nor terminating."""
     return not is_over(pod) and "deletionTimestamp" not in pod["metadata"]
 
 

@@ -1,4 +1,4 @@
-"""Ports of pods that are not there: whoever connects learns that nothing real answers, browsers by a small page."""
+"""Simulated port forwarding: a client gets a notice that no real server runs, a browser a small page."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from practice.status import bad_request
 
 PROTOCOL = "v4.channel.k8s.io"
 DATA, ERROR = 0, 1
-FIRST_WORD_SECONDS = 1.0  # within which a client speaks, unless its protocol lets the server begin
+FIRST_WORD_SECONDS = 1.0  # a client sends within this time, unless the server speaks first in its protocol
 LONGEST_HEAD = 64 * 1024
 TITLE = "Practice cluster"
 NOTICE = "This is a practice cluster: nothing runs here, and no real server answers."
@@ -29,7 +29,7 @@ _HTTP = re.compile(rb"(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) ")
 
 
 def port_of(query: Mapping[str, str], headers: Mapping[str, str]) -> int:
-    """Return the port that is asked for; raise 400 when it is invalid or cannot be forwarded over this connection."""
+    """Return the requested port; raise 400 when it is invalid or cannot be forwarded over this connection."""
     if headers.get("Upgrade", "").lower() != "websocket":
         raise bad_request("Upgrade request required: a practice cluster forwards ports over WebSocket only")
     given = query.get("ports", "")
@@ -62,14 +62,14 @@ async def serve(raw: web.Request, cluster: SimulatedCluster, port: int, is_open:
             await socket.send_bytes(bytes([ERROR]) + message.encode())
         await socket.close()
     except ConnectionResetError:
-        pass  # the one who asked is gone
+        pass  # the client has disconnected
     finally:
         cluster.connections.discard(raw.transport)
     return socket
 
 
 async def _first_bytes(socket: web.WebSocketResponse) -> bytes:
-    """Return what the client sends first: the whole head of an HTTP request; nothing when it waits for the server."""
+    """Return the client's first bytes (for HTTP, the whole request head); empty when it waits for the server."""
     received = b""
     try:
         async with asyncio.timeout(FIRST_WORD_SECONDS) as limit:

@@ -36,9 +36,9 @@ class _Subject:
 
 
 def answer(cluster: SimulatedCluster, path: str, query: Mapping[str, str]) -> ApiAnswer | None:
-    """Return the answer to a question sent through the service proxy; None for any other path.
+    """Return the response to a query sent through the service proxy; None for any other path.
 
-    Whoever is signed in may ask: accounts of clusters registered before have no permission for services/proxy.
+    Any authenticated user may query: the accounts of clusters registered earlier lack permission for services/proxy.
     """
     found = _PATH.fullmatch(path)
     if found is None:
@@ -82,7 +82,7 @@ def _matrix(cluster: SimulatedCluster, expression: str, start: float, end: float
 
 
 def _results(expression: str, subjects: list[_Subject]) -> Iterator[tuple[dict[str, str], float, Shape]]:
-    """Yield (labels, begin, shape) of each series: one for each subject, or one for all where they are summed up."""
+    """Yield (labels, start, shape) of each series: one per subject, or a single one when they are aggregated."""
     if not subjects:
         return
     found = _BY.search(expression)
@@ -96,7 +96,7 @@ def _results(expression: str, subjects: list[_Subject]) -> Iterator[tuple[dict[s
 
 
 def _shape(expression: str, subject: _Subject) -> Shape:
-    """Return the shape of a series; what the cluster knows of the subject limits it."""
+    """Return the shape of a series, bounded by the subject's resource requests."""
     requested = {name: float(value) for name, value in subject.amounts.items()}
     if "cpu_usage_seconds" in expression:
         cores = requested.get("cpu") or 0.05
@@ -138,7 +138,7 @@ def _claim(claim: Obj) -> _Subject:
 
 
 def _fits(pattern: str, name: str) -> bool:
-    """Return whether a name fits; nothing fits a pattern that may take long to try."""
+    """Return whether a name matches; a pattern that could be slow to evaluate matches nothing."""
     if re.search(r"\)[*+{]", pattern) or any(len(re.findall(r"[*+{]", part)) > 4 for part in pattern.split("|")):
         return False
     try:

@@ -14,7 +14,7 @@ Fields = dict[int, list[Any]]
 
 
 def read(body: bytes) -> Obj:
-    """Return the object a protobuf body holds; raise 415 for kinds nobody sends here."""
+    """Decode a protobuf body; raise 415 for unsupported kinds."""
     if not body.startswith(MAGIC):
         raise ApiError(400, "BadRequest", "provided data does not appear to be a protobuf message, expected prefix")
     try:

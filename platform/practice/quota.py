@@ -15,14 +15,14 @@ Amounts = dict[str, Decimal]
 
 
 def uses(key: str, obj: Obj) -> Amounts:
-    """Return what one object uses of a quota, by the quota's names; a finished pod counts only as an object."""
+    """Return one object's quota usage by resource name; a finished pod counts only as an object."""
     if key == "pods" and pods.is_over(obj):
         return {"count/pods": Decimal(1)}
     return rules.uses(key, obj)
 
 
 def used(store: Store, namespace: str, names: set[str], quota: Obj) -> Amounts:
-    """Return what the objects that a quota counts use of these names."""
+    """Return the total usage of these resource names by the objects that a quota covers."""
     total: Amounts = dict.fromkeys(names, Decimal(0))
     for key in _tables(names):
         for obj in (entry.obj() for entry in store.each(key, namespace)):
@@ -44,7 +44,7 @@ def _tables(names: set[str]) -> set[str]:
 
 
 def check(store: Store, resource: ServedResource, obj: Obj, before: Obj | None = None) -> None:
-    """Raise 403 in the quota's words when an object does not fit into its namespace."""
+    """Raise 403 with Kubernetes' own message when an object exceeds a quota of its namespace."""
     meta = obj["metadata"]
     for entry in store.each("resourcequotas", meta.get("namespace", "")):
         quota = entry.obj()

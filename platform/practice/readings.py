@@ -1,4 +1,4 @@
-"""What is read from running pods: the command to run in them, and how much of a node they use."""
+"""Requests about running pods: validation of exec commands, and resource metrics."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def _usage(requests: Mapping[str, Decimal]) -> dict[str, str]:
 
 
 def metrics(cluster: SimulatedCluster, plural: str, namespace: str | None, name: str, labels: str) -> Obj | None:
-    """Return the metrics of nodes or pods, one when it is named; None when that one is not there."""
+    """Return the metrics of all nodes or pods, or of the named one; None when it does not exist."""
     test = label_test(labels)
     rows: list[Obj] = []
     for entry in cluster.store.each(plural, namespace if plural == "pods" else ""):

@@ -1,4 +1,4 @@
-"""Create, change and patch objects as the API does: defaults, checks, owners of fields, versions."""
+"""Create, update and patch objects as the API does: defaults, validation, field managers, resource versions."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ _NO_GENERATION = {"pods", "services", "namespaces", "nodes", "persistentvolumecl
 
 @dataclass(frozen=True)
 class Write:
-    """How a write is made: by whom, under which field manager, and whether it is only tried."""
+    """The options of a write: the user, the field manager, and whether it is a dry run."""
 
     user: Identity = SYSTEM
     manager: str = ""
@@ -44,12 +44,12 @@ BY_SYSTEM = Write()
 
 
 def suffix(length: int = 5) -> str:
-    """Return a random ending for a generated name."""
+    """Return a random suffix for a generated name."""
     return "".join(secrets.choice(_LETTERS) for _ in range(length))
 
 
 def fetch(cluster: SimulatedCluster, resource: ServedResource, namespace: str, name: str) -> Entry:
-    """Return a stored object; raise 404."""
+    """Return a stored object; raise 404 when it does not exist."""
     entry = cluster.store.get(resource.key, namespace, name)
     if entry is None:
         raise not_found(resource, name)
@@ -258,7 +258,7 @@ def change(
 def edit(
     cluster: SimulatedCluster, resource: ServedResource, entry: Entry, editor: Callable[[Obj], None], sub: str = ""
 ) -> Obj:
-    """Change a stored object in the name of the system, by a function that works in place."""
+    """Update a stored object as the system user; `editor` mutates it in place."""
     obj = entry.obj()
     editor(obj)
     return update(cluster, resource, entry, obj, sub)

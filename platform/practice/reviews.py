@@ -1,4 +1,4 @@
-"""The answers of the API's questions: who am I, may I, and tokens on request."""
+"""Authentication and authorization reviews, and token requests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Pod Security as the namespace labels ask for it, in the admission's words."""
+"""Pod Security admission as set by namespace labels, with Kubernetes' own messages."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ _VOLUMES = {
 def violations(spec: Obj, level: str) -> str:
     """Return why a pod breaks the level (`baseline`, `restricted`), empty when it does not."""
     found = list(_baseline(spec)) if level in ("baseline", "restricted") else []
-    if level == "restricted":  # its rule on capabilities takes the place of the other one
+    if level == "restricted":  # its capabilities rule replaces the baseline rule
         found = [why for why in found if not why.startswith("non-default capabilities")] + list(_restricted(spec))
     return ", ".join(found)
 

@@ -26,7 +26,7 @@ _SPEED = 1
 
 
 def seed(cluster: SimulatedCluster, releases: int = 100, revisions: int = 1, pods: int = 2, namespaces: int = 0) -> Obj:
-    """Fill a cluster with releases of one Deployment each, as if they had run for a while; says what was made."""
+    """Fill a cluster with releases of one Deployment each, as if they had run for a while; return the counts."""
     if not 0 < releases <= MOST or not 0 < revisions <= 20 or not 0 <= pods <= 10:
         raise bad_request(f"releases is 1 to {MOST}, revisions 1 to 20, pods 0 to 10")
     spaces = namespaces or math.ceil(releases / 50)

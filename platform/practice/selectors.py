@@ -1,4 +1,4 @@
-"""Label and field selectors, read once and asked often."""
+"""Label and field selectors, parsed once and evaluated often."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _EXISTS = re.compile(r"^\s*(!?)\s*([^\s!=,()]+)\s*$")
 
 
 def label_test(text: str) -> Test | None:
-    """Return a test of labels for a labelSelector parameter, or None when everything matches."""
+    """Return a predicate on labels for a labelSelector parameter, or None when everything matches."""
     parts = [part for part in re.split(r",(?![^(]*\))", text) if part.strip()]
     tests = [_requirement(part) for part in parts]
     return (lambda labels: all(test(labels) for test in tests)) if tests else None
@@ -71,7 +71,7 @@ def field_of(obj: Obj, path: str) -> str:
 
 
 def entry_test(labels: str, fields: str) -> Callable[[Entry], bool] | None:
-    """Return a test of stored objects for both selectors of a request, or None when all match."""
+    """Return a predicate on stored objects for both selectors of a request, or None when all match."""
     by_label = label_test(labels)
     wanted = []
     for part in filter(None, (p.strip() for p in fields.split(","))):

@@ -1,4 +1,4 @@
-"""Values over time that look like those of a running service: the same each time they are asked for."""
+"""Deterministic time series that look like those of a running service."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _DAY, _BUCKET = 86_400.0, 300.0
 
 @dataclass(frozen=True)
 class Shape:
-    """Between which values a series moves; equal ones make it constant."""
+    """The value range of a series; equal bounds make it constant."""
 
     low: float
     high: float
@@ -21,7 +21,7 @@ class Shape:
 
 
 _MIB = 1024.0 * 1024
-# Of what an expression computes, by what it names; the first that fits counts.
+# The shape of an expression's result, by patterns in the expression; the first match wins.
 _SHAPES = tuple(
     (re.compile(pattern), shape)
     for pattern, shape in (
@@ -39,12 +39,12 @@ _SHAPES = tuple(
 
 
 def shape_of(expression: str) -> Shape:
-    """Return between which values the result of an expression moves."""
+    """Return the value range for the result of an expression."""
     return next(shape for pattern, shape in _SHAPES if pattern.search(expression))
 
 
 def values(shape: Shape, seed: str, start: float, end: float, step: float) -> Iterator[tuple[float, float]]:
-    """Yield (time, value) on the grid from start to end: a slow wave over the day with some unrest."""
+    """Yield (time, value) on the grid from start to end: a slow wave over the day with some noise."""
     phase = _chance(seed, 0) * 2 * math.pi
     for number in range(int((end - start) // step) + 1):
         moment = start + number * step

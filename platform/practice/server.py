@@ -1,4 +1,4 @@
-"""The HTTP server: faults on purpose, counting, streams, and the administrator's API."""
+"""The HTTP server: fault injection, request counts, streams, and the admin API."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def admin_token(folder: Path) -> str:
 
 
 class Server:
-    """Answers for all practice clusters."""
+    """Serves all practice clusters."""
 
     def __init__(self, world: World, token: str, public_url: str) -> None:
         self.world, self.public_url = world, public_url

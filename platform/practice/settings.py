@@ -12,9 +12,9 @@ FAILS = (None, "image_pull", "quota", "crash_loop", "slow", "command", "unreacha
 
 @dataclass(frozen=True)
 class Settings:
-    """The behaviour of a cluster; zero and None mean: as it should be.
+    """The behaviour of a cluster; zero and None mean no simulated failure.
 
-    `drop_after_request` and `status_429` count down to zero with every answer they spoil; -1 spoils all of them.
+    `drop_after_request` and `status_429` count down to zero with every response they fail; -1 fails all responses.
     """
 
     fail: str | None = None
@@ -26,7 +26,7 @@ class Settings:
     watch_cut_seconds: float = 0.0
     hang: bool = False
     load_balancer: bool = True
-    log_rate: float = 0.2  # lines a second of each container that serves
+    log_rate: float = 0.2  # log lines per second of each long-running container
 
     def change(self, values: dict[str, Any]) -> Settings:
         """Return these settings with some values changed; raise 400 for an unknown setting."""
@@ -50,5 +50,5 @@ class Settings:
         return replace(self, **clean)
 
     def document(self) -> dict[str, Any]:
-        """Return the settings as JSON shows them."""
+        """Return the settings as a JSON-serializable dict."""
         return asdict(self)

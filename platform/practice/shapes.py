@@ -1,4 +1,4 @@
-"""The types of the built-in kinds' fields, checked by name before anything else looks at an object."""
+"""Type checks for the fields of built-in kinds, by field name; they run before any other processing."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ _FREE = {"schema", "status", "managedFields", "webhooks", "parameters", "csi", "
 
 
 def check(resource: ServedResource, obj: Obj) -> None:
-    """Drop fields without a value, in place; raises 400 for values of another type than their field's."""
+    """Drop null fields, in place; raise 400 when a value has the wrong type for its field."""
     if not resource.custom and resource.key != "controllerrevisions.apps":
         _walk(resource, obj, "")
         if resource.key == "limitranges":

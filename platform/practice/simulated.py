@@ -1,4 +1,4 @@
-"""What a command would say where there are no containers: the practice cluster and the fakes answer like this."""
+"""Simulated command execution without containers, shared by the practice cluster and the test fakes."""
 
 from __future__ import annotations
 
@@ -8,13 +8,13 @@ from dataclasses import dataclass, field
 from pathlib import PurePosixPath
 
 STDOUT, STDERR = 1, 2
-NOWHERE = "/no/such/"  # programs under this path are not there
+NOWHERE = "/no/such/"  # programs under this path do not exist
 SHELLS = {"sh", "bash", "ash"}
 
 
 @dataclass
 class SimulatedResult:
-    """The output on each stream, after how many seconds, and the exit code."""
+    """A command's output on each stream, its duration in seconds, and its exit code."""
 
     exit_code: int = 0
     seconds: float = 0.0
@@ -27,14 +27,14 @@ def is_there(command: Sequence[str]) -> bool:
 
 
 def simulate(command: Sequence[str]) -> SimulatedResult:
-    """Return how it ends: echo, sleep, true, false and exit do what they say, any other program counts as done."""
+    """Simulate a command: echo, sleep, true, false and exit behave as usual; any other program succeeds."""
     done = SimulatedResult()
     _run(list(command), done)
     return done
 
 
 def _run(words: list[str], done: SimulatedResult) -> bool:
-    """Return whether the script continues."""
+    """Simulate one command; return whether the script continues."""
     stream = STDERR if ">&2" in words else STDOUT
     words = [word for word in words if word != ">&2"]
     name = PurePosixPath(words[0]).name

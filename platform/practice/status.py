@@ -1,4 +1,4 @@
-"""Answers of the API that are not objects: Kubernetes Status documents for success and failure."""
+"""Kubernetes Status responses for success and failure."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from practice.kinds import Obj, ServedResource
 
 
 class ApiError(Exception):
-    """A refusal in the words of the Kubernetes API."""
+    """An error with the Kubernetes API's status code, reason and message."""
 
     def __init__(self, code: int, reason: str, message: str, details: Obj | None = None) -> None:
         super().__init__(message)
         self.code, self.reason, self.message, self.details = code, reason, message, details or {}
 
     def body(self) -> Obj:
-        """Return the Status document of this refusal."""
+        """Return the Status document of this error."""
         return {
             "kind": "Status",
             "apiVersion": "v1",
@@ -36,12 +36,12 @@ def _details(resource: ServedResource, name: str, **more: Any) -> Obj:
 
 
 def not_found(resource: ServedResource, name: str) -> ApiError:
-    """Return a 404 error for an object that is not there."""
+    """Return a 404 error for a missing object."""
     return ApiError(404, "NotFound", f'{resource.key} "{name}" not found', _details(resource, name))
 
 
 def no_such_path() -> ApiError:
-    """Return a 404 error for a path nobody serves."""
+    """Return a 404 error for an unknown path."""
     return ApiError(404, "NotFound", "the server could not find the requested resource")
 
 
@@ -84,7 +84,7 @@ def bad_request(message: str) -> ApiError:
 
 
 def expired(requested: int, oldest: int) -> ApiError:
-    """Return a 410 error for a resource version the cluster no longer remembers."""
+    """Return a 410 error for an expired resource version."""
     return ApiError(410, "Expired", f"too old resource version: {requested} ({oldest})")
 
 
@@ -94,7 +94,7 @@ def unauthorized() -> ApiError:
 
 
 def success(resource: ServedResource, name: str, uid: str) -> Obj:
-    """Return the answer to a deletion that is done."""
+    """Return the Status response of a completed deletion."""
     return {
         "kind": "Status",
         "apiVersion": "v1",

@@ -1,4 +1,4 @@
-"""The objects of one practice cluster: versioned, indexed, remembered for watches and kept on disk."""
+"""The objects of one practice cluster: versioned, indexed, with a history for watches, and persisted."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _FIRST = ("apiVersion", "kind", "metadata")
 
 
 class Entry:
-    """One stored version of an object, as compact JSON with what is needed to find it."""
+    """One stored version of an object, as compact JSON with the metadata needed to look it up."""
 
     __slots__ = ("_partial", "key", "labels", "name", "namespace", "owners", "raw", "terminating", "uid", "version")
 
@@ -60,7 +60,7 @@ class StoreChange(NamedTuple):
 
 
 class Feed:
-    """The recent history of one table, and who waits for more of it."""
+    """The recent history of one table, and the watchers waiting for changes."""
 
     def __init__(self, floor: int) -> None:
         self.changes: deque[StoreChange] = deque(maxlen=HISTORY)
@@ -68,7 +68,7 @@ class Feed:
         self.waiters: set[asyncio.Future[None]] = set()
 
     def add(self, change: StoreChange) -> None:
-        """Append a change and wake those who wait."""
+        """Append a change and wake the waiting watchers."""
         if len(self.changes) == HISTORY:
             self.floor = self.changes[0].version
         self.changes.append(change)
@@ -78,7 +78,7 @@ class Feed:
         self.waiters.clear()
 
     def since(self, version: int) -> list[StoreChange] | None:
-        """Return the changes after a version, or None when they are forgotten."""
+        """Return the changes after a version, or None when they are no longer in the history."""
         if version < self.floor:
             return None
         found: list[StoreChange] = []
@@ -91,7 +91,7 @@ class Feed:
 
 
 def dumps(obj: Any) -> bytes:
-    """Compact JSON."""
+    """Return compact JSON."""
     return json.dumps(obj, separators=(",", ":"), ensure_ascii=False).encode()
 
 
@@ -114,12 +114,12 @@ class Store:
         self.save_facts()
 
     def save_facts(self) -> None:
-        """Keep the cluster's facts on disk, and reserve resource versions."""
+        """Save the cluster's facts to disk, and reserve resource versions."""
         self._reserved = self.version + RESERVE
         self.disk.save_cluster(self.cluster, self.facts, self._reserved)
 
     def next_version(self) -> int:
-        """Count the cluster's resource version up."""
+        """Increment the cluster's resource version and return it."""
         self.version += 1
         if self.version >= self._reserved:
             self.save_facts()
@@ -176,7 +176,7 @@ class Store:
         return entry
 
     def remove(self, key: str, namespace: str, name: str) -> Entry | None:
-        """Take an object away; returns its last state, or None when it was not there."""
+        """Remove an object; return its last state, or None when it did not exist."""
         before = self.get(key, namespace, name)
         if before is None:
             return None

@@ -1,4 +1,4 @@
-"""Parts of objects with a path of their own: status, scale, log, token, eviction, exec, portforward."""
+"""Subresources: status, scale, log, token, eviction, exec, portforward."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _STREAMED = {"attach", "proxy"}
 
 
 def patched(cluster: SimulatedCluster, request: Request, target: ApiTarget, how: Write) -> ApiAnswer:
-    """Return the answer to a patch of an object or one of its parts."""
+    """Return the response to a patch of an object or a subresource."""
     resource, space, name, sub = target.resource, target.namespace or "", target.name, target.sub
     if request.content_type == "application/apply-patch+yaml":
         obj, new = resources.apply_patch(cluster, resource, space, name, object_of(request), how, sub)
@@ -24,7 +24,7 @@ def patched(cluster: SimulatedCluster, request: Request, target: ApiTarget, how:
 
 
 def subresource(cluster: SimulatedCluster, request: Request, user: Identity, target: ApiTarget) -> ApiAnswer:
-    """Return the answer to a request for a part of an object: its status, scale, log, token or eviction."""
+    """Return the response to a subresource request, such as status, scale, log, token or eviction."""
     resource, space, name, sub = target.resource, target.namespace or "", target.name, target.sub
     entry = resources.fetch(cluster, resource, space, name)
     if sub in _STREAMED:
@@ -56,7 +56,7 @@ def _from_container(
         cluster.access.check(user, "get", target.resource, target.namespace or "", target.name, target.sub)
         port = ports.port_of(request.query, request.headers)
         return ApiAnswer(port=port, is_open=ports.listens(pod, port))
-    logs.printed(cluster, pod, request.query)  # refused before the answer begins
+    logs.printed(cluster, pod, request.query)  # raises before the response starts
     return ApiAnswer(content_type="text/plain", stream=logs.stream(cluster, target.namespace or "", pod, request.query))
 
 

@@ -1,4 +1,4 @@
-"""What the API refuses: names, required fields, and changes of what cannot change."""
+"""API validation: names, required fields and immutable fields."""
 
 from __future__ import annotations
 
@@ -82,7 +82,7 @@ def check_name(resource: ServedResource, obj: Obj) -> None:
 
 
 def check_update(resource: ServedResource, old: Obj, new: Obj) -> None:
-    """Raise 422 when a change is not valid, or of something that cannot change."""
+    """Raise 422 when an update is invalid or changes an immutable field."""
     causes = _labels(new) + _spec(resource, new)
     if rule := FIXED.get(resource.key):
         causes += rule(old, new)

@@ -1,4 +1,4 @@
-"""Lists and watches: pages of what is, and streams of what changes."""
+"""Paginated lists and watch streams."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ PARTIAL = "as=PartialObjectMetadata"
 
 @dataclass(frozen=True)
 class ListQuery:
-    """What a list or watch asks for."""
+    """The parameters of a list or watch request."""
 
     resource: ServedResource
     namespace: str | None
@@ -38,15 +38,15 @@ class ListQuery:
     initial: bool = False
 
     def test(self) -> Callable[[Entry], bool] | None:
-        """Return a test of stored objects, or None when all match."""
+        """Return a predicate on stored objects, or None when all match."""
         return entry_test(self.labels, self.fields)
 
     def body(self, entry: Entry) -> bytes:
-        """Return an object as a watch shows it."""
+        """Return an object's JSON for a watch event."""
         return entry.partial() if self.partial else entry.raw
 
     def item(self, entry: Entry) -> bytes:
-        """Return an object as a list shows it: built-in kinds leave out what the list itself says."""
+        """Return an object's JSON as a list item: built-in kinds omit apiVersion and kind."""
         return self.body(entry) if self.partial or self.resource.custom else entry.bare()
 
 

@@ -48,13 +48,13 @@ class World:
         return cluster, token
 
     def configure(self, cluster: SimulatedCluster, values: Obj) -> Settings:
-        """Change the behaviour of a cluster and reconcile its objects; raises 400 for what is no setting."""
+        """Change the behaviour of a cluster and reconcile its objects; raise 400 for an unknown setting."""
         settings = cluster.configure(values)
         self._managers[cluster.id].resync()
         return settings
 
     def delete(self, cluster_id: str) -> bool:
-        """Forget a cluster and all it held; False when there is none."""
+        """Delete a cluster and all its objects; return False when it does not exist."""
         cluster = self.clusters.pop(cluster_id, None)
         if cluster is None:
             return False

@@ -1,4 +1,4 @@
-"""A practice server for these tests, and gateways to a cluster of each test's own."""
+"""A practice server for these tests, and gateways to a separate cluster for each test."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def session(practice_server: PracticeServer, tmp_path: Path) -> Iterator[Session
 
 @pytest.fixture
 def access(session: Session) -> ClusterAccess:
-    """Return how to reach the practice cluster."""
+    """Return the connection details of the practice cluster."""
     config = yaml.safe_load(session.kubeconfig.read_text())["clusters"][0]["cluster"]
     authority = base64.b64decode(config["certificate-authority-data"])
     return ClusterAccess(session.server, authority, session.token, policy=AddressPolicy(allow_loopback=True))

@@ -1,4 +1,4 @@
-"""The world that the tests of addresses share."""
+"""The test data shared by the API endpoint tests."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.api.cases import build
 
 @pytest.fixture(scope="module")
 def _built(django_db_setup, django_db_blocker, tmp_path_factory):
-    """Build the world once for a file: a test takes back only its own changes."""
+    """Build the test data once per module; each test rolls back only its own changes."""
     folder = tmp_path_factory.mktemp("charts")
     made = override_settings(CONNECTOR="tests.support.fakes.connect", CHART_CACHE=folder)
     with django_db_blocker.unblock(), made, transaction.atomic():
@@ -23,5 +23,5 @@ def _built(django_db_setup, django_db_blocker, tmp_path_factory):
 
 @pytest.fixture
 def world(_built, db):
-    """Return the world; what a test changes of its people in memory is its own, too."""
+    """Return a deep copy of the test data, so that in-memory changes to its users do not affect other tests."""
     return copy.deepcopy(_built)

@@ -1,1 +1,1 @@
-"""Measurements beside a peer in the same run: ours, peer, ratio."""
+"""Benchmarks that measure the portal and a peer in the same run: ours, peer, ratio."""

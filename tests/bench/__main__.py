@@ -1,4 +1,4 @@
-"""`make bench`: runs the measurements that are named (all by default), prints one line each, fails on a lost goal."""
+"""`make bench`: run the named benchmarks (default: all), print one line per result, fail on a missed goal."""
 
 from __future__ import annotations
 

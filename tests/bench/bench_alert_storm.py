@@ -1,4 +1,4 @@
-"""A thousand services fail at once: how many messages a mailbox and a webhook get, and how soon all are told."""
+"""A thousand services fail at once: how many messages a mailbox and a webhook get, and how soon all are reported."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from tests.support import receivers
 
 SERVICES = 1000
 MOST_MESSAGES, MOST_SECONDS = 5, 60.0
-ROUND_SECONDS = 10.0  # as often as beat asks for an evaluation
+ROUND_SECONDS = 10.0  # the interval at which Celery beat schedules an evaluation
 
 
 def measure() -> Iterator[Result]:
-    """Return the messages to each receiver within the minute, and the seconds until all alerts were told."""
+    """Return the messages to each receiver within the minute, and the seconds until all alerts were sent."""
     import django
 
     django.setup()
@@ -63,7 +63,7 @@ def _organization(url: str) -> Any:
 
 
 def _fail(organization: Any) -> None:
-    """Write the services as the watcher does that has just seen them fail."""
+    """Create the services as the watcher would record them just after they failed."""
     from django.utils import timezone
 
     from services.models import Service
@@ -80,7 +80,7 @@ def _fail(organization: Any) -> None:
 
 
 def _round() -> None:
-    """Do what beat has workers do."""
+    """Run the periodic tasks: evaluate alerts and send the due notices."""
     from anywhere.alerts.operations import evaluate, outbox
     from services.selectors import health_observations  # noqa: F401  (registers the source)
 

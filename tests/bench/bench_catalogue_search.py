@@ -1,9 +1,9 @@
 """The catalogue at 10 000 and 100 000 packages: a search with a typing error, and its first page.
 
-Figures are the time that passes; the processor time of the portal and of its connection's process in PostgreSQL is
-noted beside it, as it does not grow with what else the machine does. The peer is `helm search repo` on an index of
-10 000 packages. The packages are generated, as repositories list them: each has a word of its own and shares others,
-and one in ten has the name of a package of another repository.
+Figures are wall-clock time; the CPU time of the portal and of its PostgreSQL backend is noted too, as it does not
+grow with other load on the machine. The peer is `helm search repo` on an index of 10 000 packages. The packages are
+generated to resemble those of repositories: each has one unique word and some shared words, and one in ten has the
+same name as a package of another repository.
 """
 
 from __future__ import annotations
@@ -89,7 +89,7 @@ def _mistyped(word: str, chance: random.Random) -> str:
 
 
 def _result(name: str, took: list[tuple[float, float, float]], goal: float, peer: float | None, note: str) -> Result:
-    """Return the result of requests that each took (processor time, that of the database in it, time that passed)."""
+    """Return the result for request timings given as (total CPU time, database CPU time, wall-clock time)."""
     whole, database, passed = (percentile([one[part] for one in took], 0.95) for part in range(3))
     note = f"{note}; processor time {whole:.1f} ms, of which in the database {database:.1f} ms"
     return Result(name, passed, peer, "ms", f"≤ {goal:g} ms", passed <= goal, note)
@@ -105,7 +105,7 @@ def _timed(client: Any, database: Path, address: str) -> tuple[tuple[float, floa
 
 
 def _spent(process: Path) -> float:
-    """Return the seconds that a process has spent on processors."""
+    """Return the CPU time of a process in seconds."""
     return int(process.read_text().split()[0]) / 1e9
 
 

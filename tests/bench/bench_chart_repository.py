@@ -1,7 +1,7 @@
-"""Taking in a repository of 10 000 packages with 3 versions each, beside `helm search repo` on the same index.
+"""Import of a repository of 10 000 packages with 3 versions each, compared with `helm search repo` on its index.
 
-The goals are in processor time, so that a busy machine changes little. Each part runs in a process of its own, which
-tells its peak memory.
+The goals are in CPU time, so that other load on the machine matters little. Each part runs in its own process, which
+reports its peak memory.
 """
 
 from __future__ import annotations
@@ -65,7 +65,7 @@ WHAT = {
     "unchanged": "refresh of the same, not a byte changed",
 }
 REPOSITORIES = "apiVersion: v1\nrepositories:\n- {name: bench, url: 'http://127.0.0.1:1'}\n"
-# Prints what a program took. A program counts the peak of who started it as its own, so this is started first.
+# Prints a program's CPU time and peak memory. A child inherits its parent's peak, so this small wrapper starts it.
 USED = """
 import json, resource, subprocess, sys
 subprocess.run(sys.argv[1:], check=True, stdout=subprocess.DEVNULL)
@@ -75,7 +75,7 @@ print(json.dumps([used.ru_utime + used.ru_stime, used.ru_maxrss]))
 
 
 def write_index(path: Path, time: int) -> None:
-    """Write an index as Helm does; `time` is what builders write anew each time."""
+    """Write an index as Helm does; `time` varies the `created` timestamps, which index builders rewrite each time."""
     with path.open("w") as file:
         file.write("apiVersion: v1\nentries:\n")
         for number in range(PACKAGES):
@@ -89,7 +89,7 @@ def write_index(path: Path, time: int) -> None:
 
 
 def measure() -> Iterator[Result]:
-    """Yield processor time and memory of each import, beside those of Helm's search."""
+    """Yield CPU time and memory of each import, compared with those of Helm's search."""
     django.setup()
     from django.db import connection
     from django.test.utils import setup_databases, teardown_databases
@@ -124,7 +124,7 @@ def _compare(part: str, ours: dict[str, float], helm: tuple[float, float], size:
 
 
 def _import(url: str, environment: dict[str, str]) -> dict[str, float]:
-    """Return what a refresh takes in a process of its own."""
+    """Run a refresh in a separate process and return its CPU time and memory."""
     command = [sys.executable, "-m", "tests.bench.bench_chart_repository", url]
     ended = subprocess.run(command, env=environment, check=True, stdout=subprocess.PIPE, text=True)
     found: dict[str, float] = json.loads(ended.stdout.splitlines()[-1])
@@ -132,7 +132,7 @@ def _import(url: str, environment: dict[str, str]) -> dict[str, float]:
 
 
 def helm_search(folder: Path, *before: str) -> subprocess.CompletedProcess[bytes]:
-    """Return how `helm search repo` ended on the index in the folder; `before` is a program that runs it."""
+    """Run `helm search repo` on the index in the folder; `before` is a wrapper command."""
     (folder / "repositories.yaml").write_text(REPOSITORIES)
     places = {"HELM_REPOSITORY_CONFIG": str(folder / "repositories.yaml"), "HELM_REPOSITORY_CACHE": str(folder)}
     command = [*before, os.environ["ANYWHERE_HELM"], "search", "repo", "rows-70"]
@@ -147,7 +147,7 @@ def _search_with_helm(folder: Path) -> tuple[float, float]:
 
 
 def refresh(url: str) -> dict[str, float]:
-    """Return what one refresh of the repository at this address takes."""
+    """Refresh the repository at this URL once and return the CPU time and memory used."""
     django.setup()
     from django.db import connection
 
@@ -170,14 +170,14 @@ def refresh(url: str) -> dict[str, float]:
 
 
 def _peak() -> float:
-    """Return the most memory that this process has had, in MB."""
+    """Return the peak memory of this process, in MB."""
     found = re.search(r"VmHWM:\s+(\d+) kB", Path("/proc/self/status").read_text())
     assert found
     return int(found[1]) / 1024
 
 
 def _ticks(pid: int) -> int:
-    """Return the processor time of a process."""
+    """Return the CPU time of a process in clock ticks."""
     fields = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
     return int(fields[11]) + int(fields[12])
 

@@ -1,6 +1,6 @@
-"""From POST to done, beside `helm upgrade --install --wait` of the same chart on the same cluster, interleaved.
+"""From POST to done, compared with `helm upgrade --install --wait` of the same chart on the same cluster, interleaved.
 
-The cluster is the practice cluster with workloads that are ready at once, so what is measured is what we add.
+The cluster is the practice cluster with workloads that are ready at once, so the result is the portal's overhead.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ MEDIAN_MS, P95_MS, POST_MS = 120.0, 600.0, 80.0
 
 
 def measure() -> Iterator[Result]:
-    """Return what we add at the median and at p95, and how soon the 202 comes."""
+    """Yield the portal's median and p95 overhead, and the latency of the 202 response."""
     home = Path("/tmp") / f"anywhere-bench-{secrets.token_hex(4)}"
     portal = Portal(home, free_ports()).start()
     try:
@@ -78,7 +78,7 @@ def _practice_kubeconfig(home: Path) -> Any:
 
 
 def _click(client: Any, cluster: str, name: str, posts: list[float]) -> float:
-    """Return the milliseconds from the POST to the story's `done`, as a browser sees it."""
+    """Return the milliseconds from the POST to the `done` event, as a browser sees it."""
     started = time.perf_counter()
     body = {"package": "valkey", "name": name, "cluster": cluster, "plan": "small"}
     answer = client.post("/api/v1/organizations/home/services/", json=body)
@@ -95,7 +95,7 @@ def _click(client: Any, cluster: str, name: str, posts: list[float]) -> float:
 
 
 def _helm(kubeconfig: Path, chart: Path, values: Path, name: str) -> float:
-    """Return the milliseconds of the peer."""
+    """Return the milliseconds that plain Helm takes."""
     command = [os.environ["ANYWHERE_HELM"], "upgrade", "--install", name, str(chart), "-n", name, "--create-namespace",
                "-f", str(values), "--wait", "--kubeconfig", str(kubeconfig)]  # fmt: skip
     started = time.perf_counter()

@@ -1,6 +1,6 @@
-"""From the crash of a container to the notice on an open page, beside `kubectl get --watch` at the same moment.
+"""Time from a container's crash until an open page shows it, compared with a concurrent `kubectl get --watch`.
 
-Each service crashes once: a node starts a container again later and later. The cluster is that of $KUBECONFIG.
+Each service crashes only once, because the restart back-off grows. Runs on the cluster of $KUBECONFIG.
 """
 
 from __future__ import annotations
@@ -23,8 +23,8 @@ from tests.support.charts import deployment, write_chart
 CRASHES = int(os.environ.get("ANYWHERE_BENCH_CRASHES", "12"))
 GOAL = 1.5
 PATIENCE = 20.0
-IMAGE = "docker.io/library/python:3.13-slim"  # its date knows parts of a second
-# It comes back after a while, so that the crash is there to be seen.
+IMAGE = "docker.io/library/python:3.13-slim"  # its `date` prints fractions of a second
+# The container becomes ready again only after a delay, so that the crash stays visible.
 RUNS = (
     'test -e /state/crashed && sleep 30; touch /tmp/ready; trap "touch /state/crashed; exit 1" TERM; sleep 99999 & wait'
 )
@@ -54,7 +54,7 @@ NOTE = """
 
 
 def measure() -> Iterator[Result]:
-    """Return the seconds until the page and kubectl say that the service does not run."""
+    """Yield the seconds until the page and kubectl report that the service is not running."""
     if not os.environ.get("KUBECONFIG"):
         print("  Crash notice: left out, it needs the cluster of $KUBECONFIG", flush=True)
         return
@@ -72,7 +72,7 @@ def measure() -> Iterator[Result]:
 
 
 def _crash(taken: Any, space: str, name: str, id_: str) -> tuple[float, float]:
-    """Return the seconds from a crash until the page and kubectl tell it."""
+    """Return the seconds from a crash until the page and kubectl report it."""
     page = taken.open(f"/o/home/services/{id_}")
     page.locator(".head span.v-healthy").wait_for()
     watching = _Watch(space, name)
@@ -84,7 +84,7 @@ def _crash(taken: Any, space: str, name: str, id_: str) -> tuple[float, float]:
 
 
 class _Watch:
-    """`kubectl get pods --watch`, and when it says first that the pod is not ready."""
+    """Runs `kubectl get pods --watch` and records when it first reports the pod as not ready."""
 
     def __init__(self, space: str, name: str) -> None:
         command = ["kubectl", "-n", space, "get", "pods", "--selector", f"app={name}", "--watch", "--no-headers"]
@@ -101,7 +101,7 @@ class _Watch:
                 return
 
     def end(self) -> float:
-        """Return when it was told."""
+        """Stop the watch and return the time at which it reported the crash."""
         self.thread.join(PATIENCE)
         self.process.terminate()
         self.process.wait()

@@ -1,6 +1,6 @@
-"""The memory of a command with long output, beside the official client's `stream`, which keeps all of it.
+"""The memory of a command with long output, compared with the official client's `stream`, which keeps all of it.
 
-On the cluster of $KUBECONFIG. Each client runs in a process of its own; the figure is what its peak memory grows by.
+On the cluster of $KUBECONFIG. Each client runs in a process of its own; the figure is the growth of its peak memory.
 """
 
 from __future__ import annotations

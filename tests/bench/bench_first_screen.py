@@ -16,12 +16,12 @@ LINK = re.compile(r'(?:src|href)="(/assets/[^"]+\.(?:js|css))"')
 
 
 def compressed(file: Path) -> int:
-    """Return the bytes of a file as a server sends them with gzip."""
+    """Return the gzip-compressed size of a file in bytes."""
     return len(gzip.compress(file.read_bytes(), 9))
 
 
 def measure() -> Iterator[Result]:
-    """Return the size of what index.html names, beside that of all scripts and styles."""
+    """Yield the size of the assets that index.html references, compared with all scripts and styles."""
     page = (DIST / "index.html").read_text()
     first = [DIST / name.lstrip("/") for name in LINK.findall(page)]
     assert first, "index.html names no scripts"

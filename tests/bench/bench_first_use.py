@@ -1,4 +1,4 @@
-"""From the request until a service answers, beside another chart of the same shape and server.
+"""From the request until a service responds, compared with another chart of the same topology and server.
 
 On the cluster of $KUBECONFIG. $ANYWHERE_PEER_CHARTS is a folder with the charts to compare with, each with its
 dependencies: kafka, postgres and valkey of github.com/CloudPirates-io/helm-charts, seaweedfs of
@@ -74,7 +74,7 @@ def _compare(client: Any, pair: Pair, chart: Path) -> Result:
 
 
 def _remove(space: str) -> None:
-    """Return when no pod of the namespace runs any more."""
+    """Delete the namespace and wait until none of its pods is running."""
     kubectl("delete", "statefulsets,deployments,jobs", "--all", "-n", space, "--cascade=orphan")
     kubectl("delete", "replicasets", "--all", "-n", space, "--cascade=orphan")
     kubectl("delete", "pods", "--all", "-n", space, "--grace-period=1", seconds=PATIENCE)  # a peer may take a minute
@@ -104,7 +104,7 @@ def _install_peer(pair: Pair, chart: Path, space: str) -> float:
     try:
         _helm("upgrade", "--install", "peer", str(chart), "-n", space, *waits, *settings)
         for name in kubectl("get", "statefulsets", "-n", space, "-o", "name").split():
-            # Helm does not wait for one whose pods are only replaced when they are deleted.
+            # Helm does not wait for a StatefulSet with the OnDelete update strategy.
             ready = ("--for=jsonpath={.status.readyReplicas}", f"--timeout={PATIENCE}s")
             kubectl("wait", name, "-n", space, *ready, seconds=PATIENCE)
         return time.monotonic() - began

@@ -1,7 +1,7 @@
-"""How many charts of one ConfigMap are installed a second, beside `xargs -P8 helm upgrade --install --wait`.
+"""Installs per second of a chart with one ConfigMap, compared with `xargs -P8 helm upgrade --install --wait`.
 
-On the cluster of $KUBECONFIG, in turns, each into a namespace that is there. Nothing may be lost or done twice.
-The first round of both sides is not timed: a portal that has just started loads code and opens its connections in it.
+The sides alternate on the cluster of $KUBECONFIG, each in an existing namespace. No install may be lost or repeated.
+The first round of both sides is not timed: a newly started portal loads code and opens its connections during it.
 """
 
 from __future__ import annotations
@@ -81,14 +81,14 @@ def _portal(client: Any, archive: Path, space: str) -> float:
     end = time.monotonic() + PATIENCE
     while client.get("/api/v1/organizations/home/operations/?state=active&limit=1").json()["results"]:
         assert time.monotonic() < end, "installs do not end"
-        time.sleep(0.5)  # to look more often would be work that nobody who installs does
+        time.sleep(0.5)  # polling more often would add load that real users do not cause
     newest = client.get(f"/api/v1/organizations/home/operations/?limit={CHARTS}").json()["results"]
     ended = max(datetime.fromisoformat(one["finished_at"].replace("Z", "+00:00")) for one in newest)
     return (ended - began).total_seconds()
 
 
 def _helm(client: Any, archive: Path, space: str) -> float:
-    """Return the seconds of the peer."""
+    """Return the seconds that plain Helm takes for all installs."""
     names = "\n".join(f"c{number}" for number in range(CHARTS))
     command = [
         "xargs", f"-P{AT_ONCE}", "-I{}", os.environ["ANYWHERE_HELM"],

@@ -1,4 +1,4 @@
-"""The portal's Kubernetes client beside the plain official one: lists of 2 000 pods and GETs to a practice cluster.
+"""The portal's Kubernetes client versus the plain official one: lists of 2 000 pods and GETs to a practice cluster.
 
 Each measurement runs in a process of its own, so processor time and memory are those of the client alone.
 """
@@ -18,7 +18,7 @@ from typing import Any
 from tests.bench.result import Result
 
 PODS, LISTS, GETS, ROUNDS = 2000, 5, 300, 3
-PEERS = {  # and how many times its figures ours may be
+PEERS = {  # description, and the highest allowed ratio of our figures to the peer's
     "official": ("the official client, raw answers", 1.25),
     "dynamic": ("the official dynamic client", 1.0),
 }
@@ -26,7 +26,7 @@ READ_PODS, READ_ONE = "/api/v1/pods", "/api/v1/namespaces/default"
 
 
 def measure() -> Iterator[Result]:
-    """Return processor time and memory of both kinds of calls beside each peer."""
+    """Yield CPU time and memory of both kinds of calls, compared with each peer."""
     from practice import client
     from tests.practice.conftest import PracticeServer
 
@@ -36,7 +36,7 @@ def measure() -> Iterator[Result]:
         try:
             session = server.cluster(Path(folder))
             client.seed(server.home, session.id, PODS // 2, pods=2)
-            # in turns, so that all see the same machine
+            # interleaved, so that all clients run under the same machine load
             runs = [{name: _run(name, session.kubeconfig) for name in ("ours", *PEERS)} for _ in range(ROUNDS)]
         finally:
             server.end()

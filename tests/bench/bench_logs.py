@@ -1,9 +1,9 @@
-"""A container that writes over 5 MB a second: whether each line arrives, and how smooth the page stays that shows them.
+"""A container that logs over 5 MB a second: whether every line arrives, and how smoothly the log page renders.
 
-The peer is `kubectl logs --follow` on the same container. The cluster is that of $KUBECONFIG.
+The peer is `kubectl logs --follow` on the same container. Runs on the cluster of $KUBECONFIG.
 
-containerd splits the line that is being written when it rotates a log, and the kubelet may leave out its first part. A
-part without a number stands for one line, at most once a rotation.
+containerd splits the line that is being written when it rotates a log, and the kubelet may drop its first part. A
+fragment without a number counts as one line, at most once per rotation.
 """
 
 from __future__ import annotations
@@ -27,15 +27,15 @@ SECONDS = float(os.environ.get("ANYWHERE_BENCH_LOG_SECONDS", "40"))
 GOAL_RATE = 5.0  # MB a second
 WRITTEN = 5.25  # a little more, so that a reader who keeps up is above the goal
 GOAL_MS = 50.0
-LENGTH = 200  # of a line, with its end
-MOST_BEHIND = int(WRITTEN * 1e6 / LENGTH)  # lines that the page may have and not show yet: those of a second
+LENGTH = 200  # of a line, including the newline
+MOST_BEHIND = int(WRITTEN * 1e6 / LENGTH)  # received lines that the page may not show yet: one second's worth
 MOST_PARTS = SECONDS / 10 + 2  # a kubelet rotates every ten seconds at most
 IMAGE = "docker.io/library/python:3.13-slim"
 TEXT = (
     "2030-01-31 08:00:00,123 INFO [Worker-3] com.example.shop.OrderHandler: Handled request GET /api/orders/48213 "
     "status=200 bytes=5120 duration=12ms client=10.1.2.3 agent=Mozilla/5.0 (X11; Linux x86_64) Firefox/140.0"
 )[: LENGTH - 11]
-# Each line has its number; what is due is written at once, 20 times a second.
+# Lines are numbered; those due are written in a batch, 20 times a second.
 WRITER = f"""
 import sys, time
 begun, number, rate = time.monotonic(), 0, {WRITTEN * 1e6 / LENGTH}
@@ -59,7 +59,7 @@ FRAMES = """
   requestAnimationFrame(frame)
 })
 """
-# The page draws few of its lines and drops old ones, so their numbers are counted where it decodes them.
+# The page renders few of its lines and drops old ones, so line numbers are counted where it parses them.
 COUNTER = """
 window.logCount = { lines: 0, lost: 0, repeated: 0, last: null, parts: 0, afterPart: 0 }
 const parse = JSON.parse
@@ -94,7 +94,7 @@ COUNTED = """
 
 @dataclass
 class Read:
-    """What a reader got: numbers of lines in a row, but for those `lost`."""
+    """The numbers of lines that a reader received and missed, and the time it read for."""
 
     lines: int
     lost: int
@@ -107,7 +107,7 @@ class Read:
 
 
 def measure() -> Iterator[Result]:
-    """Return what was lost, at which speed, and the frames of the page."""
+    """Yield the lost lines, the throughput, and the frame times of the page."""
     if not os.environ.get("KUBECONFIG"):
         print("  Logs: left out, they need the cluster of $KUBECONFIG", flush=True)
         return
@@ -136,7 +136,7 @@ def measure() -> Iterator[Result]:
 
 
 def _results(name: str, ours: Read, peer: Read) -> Iterator[Result]:
-    """Return loss and speed of a reader; the peer is shown beside them and changes no goal."""
+    """Yield a reader's lost lines and throughput; the peer is shown for comparison and affects no goal."""
     note = f"of {ours.lines}; {peer.lost} of {peer.lines} by kubectl"
     yield Result(name, ours.lost, None, "lines", "0", ours.lost == 0, note)
     yield Result("The same, speed", ours.rate, peer.rate, "MB/s", f"≥ {GOAL_RATE:g} MB/s", ours.rate >= GOAL_RATE,
@@ -144,7 +144,7 @@ def _results(name: str, ours: Read, peer: Read) -> Iterator[Result]:
 
 
 def _read_by_page(before: dict[str, Any], after: dict[str, Any]) -> Read:
-    """Return what the page got between two counts, and what it has lost since it was opened."""
+    """Return the lines that the page received between two samples, and those lost since it was opened."""
     drawn = [number for number in map(_number, after["drawn"]) if number is not None]
     assert after["parts"] <= MOST_PARTS, f"{after['parts']} lines came without their numbers"
     assert after["lines"] and not after["repeated"], f"{after['repeated']} of {after['lines']} lines came twice"
@@ -158,7 +158,7 @@ def _number(text: str) -> int | None:
 
 
 def _count(texts: Iterable[str]) -> Read:
-    """Return what came in the given time, from the first line on."""
+    """Count received and lost lines for SECONDS, starting at the first numbered line."""
     numbers = map(_number, texts)
     last = next(number for number in numbers if number is not None)
     begun, count, lost, parts, after_part = time.monotonic(), 1, 0, 0, 0
@@ -177,7 +177,7 @@ def _count(texts: Iterable[str]) -> Read:
 
 
 def _stream(client: Any, service: str) -> Read:
-    """Read the portal's stream as the page does, after the lines that were there."""
+    """Read the portal's stream as the page does, skipping the existing lines."""
     address, headers = f"/api/v1/services/{service}/logs/?limit=1", {"Accept": "text/event-stream"}
 
     def texts() -> Iterator[str]:

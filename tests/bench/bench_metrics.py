@@ -1,10 +1,9 @@
-"""The metrics of a service over 24 hours in 8 panels, beside the same queries sent to Prometheus without a portal.
+"""A service's metrics over 24 hours in 8 panels, compared with the same queries sent to Prometheus without a portal.
 
-From outside a cluster the way to it is the API server's proxy, for the portal and for everybody else: that is the peer
-of the goal. The time by the address of its pod, which only the cluster's own network reaches, is told beside it.
-The portal also tells what is used now, which it reads every 15 seconds only: most rounds go without, as the peer.
-
-On the cluster of $KUBECONFIG, with the package monitoring. Its history is made up, and written into its own blocks.
+From outside a cluster, every client reaches Prometheus through the API server's proxy, so that is the peer for the
+goal. The time via the pod's IP address, which only the cluster network can reach, is reported too.
+The portal also returns current usage, but reads it only every 15 seconds: most rounds skip that, like the peer.
+Runs on the cluster of $KUBECONFIG with the package monitoring. The history is synthetic, written as TSDB blocks.
 """
 
 from __future__ import annotations
@@ -46,7 +45,7 @@ Series = tuple[str, str, Mapping[str, str], float, float]  # kind, name, labels,
 
 
 def measure() -> Iterator[Result]:
-    """Return the time of the portal's answer beside that of Prometheus, and that of the page."""
+    """Yield the portal's response time compared with that of Prometheus, and the load time of the page."""
     if not os.environ.get("KUBECONFIG"):
         print("  Metrics: left out, they need the cluster of $KUBECONFIG", flush=True)
         return
@@ -73,7 +72,7 @@ def _measure(portal: Any, client: Any, space: str) -> Iterator[Result]:
 def _compare(client: Any, service: str, asked: list[str], what: str) -> Iterator[Result]:
     address = kubectl("-n", "monitoring", "get", "pod", "prometheus-0", "-o", "jsonpath={.status.podIP}")
     access = direct_access()
-    plain = {"Accept-Encoding": "identity"}  # as the portal asks; to compress takes Prometheus longer
+    plain = {"Accept-Encoding": "identity"}  # as the portal requests it; compression slows Prometheus down
     signed = {**plain, "Authorization": f"Bearer {access.token}"} if access.token else plain
     with (
         httpx.Client(base_url=f"http://{address}:9090", headers=plain, timeout=30) as direct,
@@ -83,7 +82,7 @@ def _compare(client: Any, service: str, asked: list[str], what: str) -> Iterator
         ways = [partial(_portal, client, service), *(partial(_prometheus, one, pool, asked) for one in (direct, proxy))]
         took: list[list[float]] = [[] for _ in ways]
         for number in range(WARM_UP + ROUNDS):
-            end = int(time.time()) // 300 * 300 - 300 * (number + 1)  # another part each time, so nothing is kept
+            end = int(time.time()) // 300 * 300 - 300 * (number + 1)  # a new range each time, to avoid caches
             for turn in range(len(ways)):
                 way = (number + turn) % len(ways)
                 took[way].append(ways[way](end))
@@ -96,7 +95,7 @@ def _compare(client: Any, service: str, asked: list[str], what: str) -> Iterator
 
 
 def _portal(client: Any, service: str, end: int) -> float:
-    """Return the seconds of the portal's answer."""
+    """Return the portal's response time in seconds."""
     span = {name: f"{datetime.fromtimestamp(at, UTC):%Y-%m-%dT%H:%M:%SZ}" for name, at in _span(end).items()}
     began = time.perf_counter()
     answer = client.get(f"/api/v1/services/{service}/metrics/", params={**span, "panel": PANELS})
@@ -108,7 +107,7 @@ def _portal(client: Any, service: str, end: int) -> float:
 
 
 def _prometheus(prometheus: Any, pool: ThreadPoolExecutor, queries: list[str], end: int) -> float:
-    """Return the seconds until Prometheus has answered the same queries, as many at once."""
+    """Return the seconds until Prometheus has answered the same queries, sent concurrently."""
     span = _span(end)
 
     def ask(query: str) -> int:
@@ -127,7 +126,7 @@ def _span(end: int) -> dict[str, int]:
 
 
 def _queries(space: str, name: str, pods: list[Pod]) -> list[str]:
-    """Return what the portal asks for these panels."""
+    """Return the queries that the portal sends for these panels."""
     board = yaml.safe_load((ROOT / "helm-charts/valkey/monitoring/dashboard.yaml").read_text())["panels"]
     claims = tuple(claim for pod in pods for claim in _claims(pod))
     members = Members("|".join(pod["metadata"]["name"] for pod in pods), claims)
@@ -161,8 +160,8 @@ def _series_of(pod: Pod) -> Iterator[Series]:
 
 
 def _write_history(series: list[Series]) -> None:
-    """Write a day of values into Prometheus, as its own tool does from a file."""
-    end = int(time.time()) // EVERY * EVERY - 3 * 3600  # younger ones are in its head, which takes none from files
+    """Backfill a day of samples into Prometheus with promtool."""
+    end = int(time.time()) // EVERY * EVERY - 3 * 3600  # newer samples fall in the head block: no backfill
     lines = []
     for kind, name, labels, first, step in series:
         shown = ",".join(f"{label}={json.dumps(value)}" for label, value in labels.items())
@@ -188,7 +187,7 @@ def _page(portal: Any, service: str) -> Result:
         times = []
         for _ in range(5):
             taken.open("/o/home/catalogue")
-            time.sleep(16)  # for so long an answer is kept
+            time.sleep(16)  # until the cached response has expired
             began = time.perf_counter()
             page = taken.open(f"/o/home/services/{service}/metrics?range=24h")
             page.locator(".uplot canvas").nth(len(PANELS) - 1).wait_for()

@@ -1,4 +1,4 @@
-"""Requests per second through the reverse proxy and web, beside one ASGI process that serves Django by itself.
+"""Requests per second through the reverse proxy and web, compared with one ASGI process that serves Django by itself.
 
 Eight clients ask for a page of the catalogue, in turns of five seconds. Both use the same database and settings.
 """
@@ -43,7 +43,7 @@ def single_process(portal: Portal) -> Iterator[str]:
 
 
 async def rate(address: str, token: str) -> float:
-    """Return how many requests were answered in a second."""
+    """Return the requests per second."""
     started = time.monotonic()
 
     async def ask(session: aiohttp.ClientSession) -> int:
@@ -60,7 +60,7 @@ async def rate(address: str, token: str) -> float:
 
 
 def measure() -> Iterator[Result]:
-    """Return the median of the rounds after one that warms both up."""
+    """Yield the median of the rounds after one warm-up round."""
     with running_portal() as portal, single_process(portal) as alone:
         token = portal.token()
         rounds = [[asyncio.run(rate(at, token)) for at in (portal.address, alone)] for _ in range(ROUNDS + 1)]

@@ -1,4 +1,4 @@
-"""The list of services at 10 000 rows, worst first, beside a page of a bare ModelViewSet; queries must not grow."""
+"""The list of services at 10 000 rows, worst first, versus a page of a bare ModelViewSet; queries must not grow."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def _measure() -> Iterator[Result]:
     many = _queries(client, address)
     ours, peer = [], []
     bare = _bare_view()
-    for _ in range(PAGES):  # interleaved, so that both see the same machine
+    for _ in range(PAGES):  # interleaved, so that both run under the same machine load
         ours.append(_timed(lambda: client.get(address, headers={"Accept-Encoding": "gzip"})))
         peer.append(_timed(bare))
     p95 = percentile(ours, 0.95)

@@ -1,7 +1,7 @@
-"""Through a gate and an agent beside the direct way, on the cluster of $KUBECONFIG; and a thousand idle agents.
+"""Access through a gate and an agent versus direct access, on the cluster of $KUBECONFIG; and a thousand idle agents.
 
-All processes are on this machine and connected over the loopback interface. Both ways take turns, and the quickest run
-of each counts, for that is the one that others disturbed least.
+All processes run on one host and connect over the loopback interface. Both routes alternate, and the fastest run of
+each counts, because other load disturbed it least.
 """
 
 from __future__ import annotations
@@ -47,7 +47,7 @@ CHART = {
 
 
 def measure() -> Iterator[Result]:
-    """Return each figure beside that of the direct way."""
+    """Yield each figure compared with direct access."""
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "anywhere.web.settings")
     django.setup()
     yield from _idle_agents()
@@ -144,7 +144,7 @@ def _lists(space: str, direct: Any, tunnel: Any) -> Iterator[Result]:
 
 @contextmanager
 def _stalled(access: Any, space: str) -> Iterator[None]:
-    """Hold a connection on which a large answer was asked for and is not read."""
+    """Hold a connection open on which a large response was requested but is not read."""
     from anywhere.kubernetes.connection import Call
     from anywhere.kubernetes.transport import Transport
 
@@ -162,7 +162,7 @@ def _stalled(access: Any, space: str) -> Iterator[None]:
 
 
 def _in_turns(ours: Callable[[], None], peer: Callable[[], None]) -> tuple[float, float]:
-    """Return the seconds of the quickest run of both; the first runs warm them up."""
+    """Return the seconds of each side's fastest run, after one warm-up run."""
     found: dict[bool, list[float]] = {True: [], False: []}
     ours(), peer()
     for number in range(ROUNDS):
@@ -230,7 +230,7 @@ def _process(folder: Path, told: dict[str, Any], *arguments: object) -> Iterator
 
 
 def _told_seconds(process: subprocess.Popen[str], seconds: float = 60) -> float:
-    """Return what the agents say once they are all connected."""
+    """Wait until all agents are connected and return the seconds that they report."""
     import select
 
     assert process.stdout is not None

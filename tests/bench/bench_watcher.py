@@ -1,7 +1,7 @@
-"""A full look at 1 000 releases, and what the watcher weighs, beside `helm list` and `helm status`.
+"""A full resync of 1 000 releases and the watcher's resource use, compared with `helm list` and `helm status`.
 
 The practice cluster holds 1 000 releases of one Deployment with two pods each, and ten revisions of each. The first
-start ever reads each release once; a full resync lists everything again and judges every service.
+start ever reads each release once; a full resync lists everything again and assesses every service.
 """
 
 from __future__ import annotations
@@ -128,7 +128,7 @@ def _seeded(server: Any, folder: Path) -> Any:
 
 
 def _counted(server: Any, session: Any, prefix: str) -> tuple[int, float]:
-    """Return (calls, megabytes) of a client since the last clearing."""
+    """Return (calls, megabytes) of a client since the counts were last reset."""
     from practice import client
 
     found = client.requests(server.home, session.id)
@@ -143,7 +143,7 @@ def _clear(server: Any, session: Any) -> None:
 
 
 def _cold(server: Any, session: Any) -> list[Result]:
-    """The real process, from its start until every service is known to be healthy, and what it weighs then."""
+    """Measure the real process from its start until every service is seen as healthy, then its idle resource use."""
     from services.models import Service
 
     _clear(server, session)
@@ -182,7 +182,7 @@ def _cold(server: Any, session: Any) -> list[Result]:
 
 
 def _have_workers_evaluate_alerts() -> None:
-    """Make it look as if a worker did: without one the watcher loads what it needs to do it itself."""
+    """Fake a worker's alert evaluation; otherwise the watcher loads the code to evaluate alerts itself."""
     from django.utils import timezone
 
     from anywhere.alerts.models import Evaluation
@@ -192,7 +192,7 @@ def _have_workers_evaluate_alerts() -> None:
 
 
 def _resync(server: Any, session: Any) -> dict[str, float]:
-    """The median of some full resyncs, in this process, from connecting to the last judgement written."""
+    """Return the median of several in-process full resyncs, from connecting until the last verdict is written."""
     rounds = [asyncio.run(_one_resync(server, session)) for _ in range(ROUNDS)]
     return {key: sorted(one[key] for one in rounds)[ROUNDS // 2] for key in rounds[0]}
 
@@ -246,7 +246,7 @@ def _helm_list(server: Any, session: Any) -> dict[str, float]:
 
 
 def _helm_status(server: Any, session: Any) -> dict[str, float]:
-    """`helm status` of a sample of the releases, reckoned for all of them."""
+    """Measure `helm status` on a sample of the releases, extrapolated to all of them."""
     from services.models import Service
 
     rows = Service.objects.filter(cluster=session.row).values_list("name", "namespace")[:SAMPLE]

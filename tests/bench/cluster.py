@@ -1,4 +1,4 @@
-"""What the measurements on a real cluster share: its programs, and a portal that knows it."""
+"""Helpers for benchmarks on a real cluster: kubectl, and a portal connected to the cluster."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ PREFIX = os.environ.get("ANYWHERE_BENCH_PREFIX", "bench")
 
 
 def kubectl(*arguments: str, seconds: float = 60) -> str:
-    """Return what kubectl prints."""
+    """Run kubectl and return its standard output."""
     program = shutil.which("kubectl") or str(Path(os.environ["ANYWHERE_HELM"]).parent / "kubectl")
     return subprocess.run([program, *arguments], capture_output=True, text=True, check=True, timeout=seconds).stdout
 
 
 def direct_access() -> ClusterAccess:
-    """Return the access that $KUBECONFIG gives."""
+    """Return the connection details from $KUBECONFIG."""
     config = yaml.safe_load(Path(os.environ["KUBECONFIG"]).read_text())
     cluster, user = config["clusters"][0]["cluster"], config["users"][0]["user"]
     keys = {
@@ -42,7 +42,7 @@ def direct_access() -> ClusterAccess:
 
 @contextmanager
 def portal_on_cluster() -> Iterator[tuple[Portal, Any]]:
-    """Return a portal of its own that knows the cluster as "real", and a client that is signed in."""
+    """Yield a new portal with the cluster registered as "real", and a signed-in client."""
     home = Path("/tmp") / f"anywhere-bench-{secrets.token_hex(4)}"
     portal = Portal(home, free_ports()).start(300)
     try:
@@ -56,7 +56,7 @@ def portal_on_cluster() -> Iterator[tuple[Portal, Any]]:
 
 @contextmanager
 def some_namespace() -> Iterator[str]:
-    """Return a namespace of its own, which is removed in the end."""
+    """Yield a new namespace and delete it afterwards."""
     space = f"{PREFIX}-{secrets.token_hex(3)}"
     kubectl("create", "namespace", space)
     try:
@@ -73,7 +73,7 @@ def publish(client: Any, archive: Path) -> None:
 
 
 def install(client: Any, package: str, name: str, space: str, **more: Any) -> str:
-    """Return the id of a service once it is installed."""
+    """Install a service, wait for the operation, and return the service's ID."""
     body = {"package": package, "name": name, "cluster": "real", "namespace": space, **more}
     answer = client.post("/api/v1/organizations/home/services/", json=body)
     wait_for(client, answer)
@@ -88,7 +88,7 @@ def register(client: Any, patience: float = 300.0) -> None:
 
 
 def wait_for(client: Any, answer: Any, patience: float = 300.0) -> None:
-    """Return when the operation that was answered has succeeded."""
+    """Wait until the operation in the response has succeeded."""
     answer.raise_for_status()
     end = time.monotonic() + patience
     while (found := client.get(f"/api/v1/operations/{answer.json()['id']}/").json())["state"] != "succeeded":

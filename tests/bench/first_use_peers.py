@@ -1,7 +1,7 @@
-"""Our packages, each with a chart of others that gives the same number of the same servers.
+"""Our packages, each paired with a third-party chart that runs the same number of the same servers.
 
 Few charts of JupyterLab, Spark and MLServer work without an image or an operator of their own, and those have another
-shape or delay their first probe. So these packages also have a plain peer: our image with nothing but the server's
+topology or delay their first probe. So these packages also have a plain peer: our image with nothing but the server's
 command and a readiness probe of Kubernetes' defaults. No chart of a Spark job that needs no operator is known to us.
 """
 
@@ -33,7 +33,7 @@ class Pair:
     peer: str | dict[str, str]
     values: dict[str, Any] = field(default_factory=dict)
     peer_values: dict[str, str] = field(default_factory=dict)
-    namespace: str = ""  # the only one that the package runs in
+    namespace: str = ""  # the only namespace that the package can run in
     plan: str = "small"
 
 
@@ -82,7 +82,7 @@ SUBMIT = (
     f"--conf spark.kubernetes.container.image={SPARK} "
     "--conf spark.driver.host=$(POD_IP) --conf spark.executor.instances=1 "
     "--conf spark.kubernetes.namespace={{ .Release.Namespace }} --conf spark.kubernetes.executor.request.cores=250m "
-    "--conf spark.authenticate=true --conf spark.network.crypto.enabled=true /tmp/main.py"  # as the package has it
+    "--conf spark.authenticate=true --conf spark.network.crypto.enabled=true /tmp/main.py"  # as in our package
 )
 DRIVER = {"name": "driver", "image": SPARK, "env": _environment(PROGRAM=PROGRAM), "command": ["sh", "-c", SUBMIT]}
 PLAIN_SPARK_JOB = {
@@ -128,7 +128,7 @@ ONE_MODEL = {"models": [{"version": "1", "weight": 100, "image": MODEL, "path": 
 
 PAIRS = (
     Pair("kafka", "kafka", {"replicas": 3}, {"replicaCount": "3", "image.tag": "4.3.1"}),
-    # The peer has no controllers apart: its six servers are each broker and controller.
+    # The peer has no separate controllers: each of its six servers is both broker and controller.
     Pair("kafka", "kafka", {}, {"replicaCount": "6", "image.tag": "4.3.1"}, plan="standard"),
     Pair("postgresql", "postgres", {}, {"image.tag": "18.6"}),
     Pair("valkey", "valkey", {}, {"image.tag": "9.1.2"}),

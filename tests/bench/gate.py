@@ -44,7 +44,7 @@ def serve(told: dict[str, Any], port: int) -> None:
 
 
 async def agents(told: dict[str, Any], port: int, number: int) -> None:
-    """Run agents, and print how many seconds it took until the last one was connected, each time they all are."""
+    """Run agents; each time all are connected, print how many seconds that took."""
     with tempfile.TemporaryDirectory() as folder:
         token = Path(folder) / "token"
         token.write_text(told["token"])

@@ -1,4 +1,4 @@
-"""One measured figure beside its peer and its goal."""
+"""One measured figure with its peer's figure and its goal."""
 
 from __future__ import annotations
 

@@ -20,7 +20,7 @@ ENDED = ("succeeded", "failed", "cancelled", "superseded")
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark every test here."""
+    """Add the `browser` marker to every test in this directory."""
     for item in items:
         if Path(__file__).parent in item.path.parents:
             item.add_marker(pytest.mark.browser)
@@ -28,7 +28,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.fixture(scope="session", autouse=True)
 def quiet() -> None:
-    """Keep the log of every request out of what a failed test shows."""
+    """Keep per-request log lines out of the output of failed tests."""
     logging.getLogger("httpx2").setLevel(logging.WARNING)
 
 
@@ -48,7 +48,7 @@ def browser() -> Iterator[Browser]:
 
 @pytest.fixture(scope="session")
 def state(portal: Portal, browser: Browser) -> Any:
-    """Return what a browser keeps of somebody who has signed in."""
+    """Return the browser storage state of a signed-in user."""
     with seat(browser, portal.address) as taken:
         sign_in(taken.open("/"))
         return taken.page.context.storage_state()
@@ -62,40 +62,40 @@ def sit(portal: Portal, browser: Browser, state: Any) -> Iterator[Callable[..., 
 
 
 class Api:
-    """The API as the administrator, for what a test needs to be there before it looks."""
+    """An API client signed in as the administrator, for setting up test data."""
 
     def __init__(self, client: httpx.Client) -> None:
         self.client = client
 
     def call(self, method: str, path: str, body: Any = None) -> Any:
-        """Return the answer; a refusal fails the test."""
+        """Return the JSON response; an error status fails the test."""
         answer = self.client.request(method, f"/api/v1/{path}", json=body)
         assert answer.is_success, f"{method} {path}: {answer.status_code} {answer.text}"
         return answer.json() if answer.content else None
 
     def finished(self, operation: dict[str, Any], seconds: float = 120) -> Any:
-        """Return the operation when it has ended."""
+        """Wait for an operation to end and return it."""
         path = f"operations/{operation['id']}/"
         return wait_for(lambda: (o := self.call("GET", path))["state"] in ENDED and o, operation["kind"], seconds)
 
     def organization(self, name: str) -> str:
-        """Make an organization; gives its slug."""
+        """Create an organization and return its slug."""
         slug: str = self.call("POST", "organizations/", {"name": name, "slug": name})["slug"]
         return slug
 
     def practice(self, org: str, name: str) -> str:
-        """Create a practice cluster where pods are ready within a second; gives its id."""
+        """Create a practice cluster where pods are ready within a second; return its ID."""
         made = self.finished(self.call("POST", f"organizations/{org}/clusters/practice/", {"name": name}))
         cluster: str = made["subject"]["id"]
         self.behave(cluster, ready_seconds=1)
         return cluster
 
     def behave(self, cluster: str, **settings: Any) -> None:
-        """Tell the practice cluster how to behave from now on."""
+        """Change the settings of a practice cluster."""
         self.call("PATCH", f"clusters/{cluster}/practice/", settings)
 
     def install(self, org: str, package: str, name: str, cluster: str, plan: str = "small") -> Any:
-        """Install a service; gives the operation at once."""
+        """Request an install and return the operation without waiting for it."""
         body = {"package": package, "name": name, "cluster": cluster, "plan": plan}
         return self.call("POST", f"organizations/{org}/services/", body)
 

@@ -31,7 +31,7 @@ class PracticeServer:
         self._process: subprocess.Popen[bytes] | None = None
 
     def start(self) -> None:
-        """Start and wait until it answers."""
+        """Start the server and wait until it responds."""
         command = [
             sys.executable,
             "-m",
@@ -53,13 +53,13 @@ class PracticeServer:
             time.sleep(0.05)
 
     def end(self, how: int = signal.SIGTERM) -> None:
-        """End it with a signal and wait."""
+        """Send the server a signal and wait for it to exit."""
         assert self._process is not None
         self._process.send_signal(how)
         self._process.wait(10)
 
     def cluster(self, folder: Path, **settings: object) -> Session:
-        """A new practice cluster."""
+        """Create a practice cluster and return a session for it."""
         return Session(self.home, client.create_cluster(self.home, **settings), folder)
 
 

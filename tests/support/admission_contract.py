@@ -1,4 +1,4 @@
-"""What the API server says beforehand to a release, by dry run: the practice cluster and a real one say the same."""
+"""Contract tests for the dry run of a release: the practice cluster and a real cluster must respond alike."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ SAFE = {
 
 
 def store(replicas: int = 3, pod: Object | None = None, **security: Any) -> list[Object]:
-    """Return a release: an account, a StatefulSet whose pods run as it, with a volume each, and a Secret."""
+    """Return a release: a ServiceAccount, a StatefulSet that uses it and has a volume per pod, and a Secret."""
     labels = {"app": "store"}
     resources = {"requests": {"cpu": "10m", "memory": "16Mi"}, "limits": {"cpu": "20m", "memory": "16Mi"}}
     container = {"name": "main", "image": PAUSE, "resources": resources, "securityContext": {**SAFE, **security}}
@@ -39,7 +39,7 @@ def store(replicas: int = 3, pod: Object | None = None, **security: Any) -> list
 
 
 def against(gateways: Gateways, objects: list[Object], place: DryRunNamespace) -> dict[str, str]:
-    """Return what stands against the objects: the detail of each finding, by its code."""
+    """Return the preflight errors for the objects: the detail of each finding, by its code."""
     answers = ask(gateways.kubernetes, list(questions(objects, "store")), place)
     quotas = gateways.kubernetes.list("v1/resourcequotas", place.namespace)
     facts = Facts(None, answers, quotas, namespace_exists=not place.instead, namespace=place.namespace, release="store")
@@ -68,7 +68,7 @@ BROKEN = {
 
 
 class AdmissionContract:
-    """A test class; a subclass gives the fixtures `gateways` and `namespace` (which exists and is empty)."""
+    """Base test class; a subclass provides the fixtures `gateways` and `namespace` (which exists and is empty)."""
 
     def test_a_release_that_fits_meets_nothing_and_leaves_nothing(self, gateways: Gateways, namespace: str) -> None:
         assert against(gateways, store(), DryRunNamespace(namespace)) == {}
@@ -94,7 +94,7 @@ class AdmissionContract:
         assert against(gateways, store(), DryRunNamespace(namespace)) == {}
 
     def test_defaults_of_the_namespace_count(self, gateways: Gateways, namespace: str) -> None:
-        """What no container asks for is filled in by a LimitRange, and then counts for the quota."""
+        """A LimitRange fills in the resources that containers omit, and these count against the quota."""
         objects = store()
         container = objects[2]["spec"]["template"]["spec"]["containers"][0]
         del container["resources"]
@@ -120,7 +120,7 @@ class AdmissionContract:
         )
 
     def test_a_namespace_that_is_not_there_has_one_that_stands_in(self, gateways: Gateways, namespace: str) -> None:
-        """Quotas of the one that stands in do not count, what is wrong with the objects does."""
+        """Quotas of the substitute namespace are ignored; errors in the objects are still reported."""
         quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q", "namespace": namespace}}
         gateways.kubernetes.create({**quota, "spec": {"hard": {"pods": "0"}}})
         gateways.kubernetes.create(

@@ -1,4 +1,4 @@
-"""Chromium for tests: pages that remember what went wrong on them, and what can be asked of a page."""
+"""Chromium for tests: pages that record their errors, and helpers to inspect a page."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ AXE = ROOT / "frontend" / "node_modules" / "axe-core" / "axe.min.js"
 AXE_OPTIONS = {
     "resultTypes": ["violations"],
     "runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
-    # An experiment of axe's that takes hidden decoration (initials, key caps) for part of a name.
+    # An experimental axe rule that treats hidden decoration (initials, key caps) as part of a name.
     "rules": {"label-content-name-mismatch": {"enabled": False}},
 }
 NOT_MOVING = """
@@ -43,7 +43,7 @@ new PerformanceObserver((list) => {
 
 @contextmanager
 def chromium(*flags: str) -> Iterator[Browser]:
-    """Return a running Chromium with a profile of its own and these flags besides; it ends with the block."""
+    """Yield a running Chromium with a fresh profile and these extra flags; close it afterwards."""
     program = next(filter(None, map(shutil.which, NAMES)), None)
     assert program, "These tests need Chromium: run `make test`, which installs it or says how."
     with sync_playwright() as playwright:
@@ -54,7 +54,7 @@ def chromium(*flags: str) -> Iterator[Browser]:
 
 @dataclass
 class Seat:
-    """A page as one person has it open; `troubles` holds every complaint of the browser."""
+    """One user's open page; `troubles` collects console errors, console warnings and uncaught exceptions."""
 
     page: Page
     address: str
@@ -66,17 +66,17 @@ class Seat:
         return self.page
 
     def faults(self) -> list[str]:
-        """Return the complaints that are no refusal of the API, of which a browser tells too."""
+        """Return the recorded errors except 4xx API responses, which a browser also logs."""
         return [trouble for trouble in self.troubles if "responded with a status of 4" not in trouble]
 
     def settle(self) -> None:
-        """Return when the page has its heading, nothing is loading any more and nothing moves."""
+        """Wait until the page has its heading and has finished loading and animating."""
         self.page.locator("h1").first.wait_for()
         self.page.wait_for_function("() => !document.querySelector('.loading, .skel')")
         self.page.wait_for_function(NOT_MOVING)
 
     def shift(self) -> tuple[float, list[Any]]:
-        """Return how much moved by itself since the page was opened, and what."""
+        """Return the cumulative layout shift since the page was opened, and the individual shifts."""
         shifts = self.page.evaluate("window.shifts")
         return sum(each["value"] for each in shifts), shifts
 
@@ -102,7 +102,7 @@ class Seat:
 
 @contextmanager
 def seat(browser: Browser, address: str, *, state: Any = None, width: int = 1280, height: int = 900) -> Iterator[Seat]:
-    """Return a page in a context of its own; with a state it is signed in."""
+    """Yield a page in a new browser context; with a storage state it is signed in."""
     context: BrowserContext = browser.new_context(
         viewport={"width": width, "height": height},
         storage_state=state,
@@ -120,7 +120,7 @@ def seat(browser: Browser, address: str, *, state: Any = None, width: int = 1280
 
 
 def sign_in(page: Page) -> None:
-    """Sign in on the page that asks for it."""
+    """Fill in and submit the sign-in form."""
     page.get_by_label("Email").fill(EMAIL)
     page.get_by_label("Password").fill(PASSWORD)
     page.get_by_role("button", name="Sign in").click()

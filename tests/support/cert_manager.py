@@ -23,7 +23,7 @@ KINDS = (
 
 @contextmanager
 def cert_manager(kubectl: Kubectl, kubeconfig: str, namespace: str, folder: Path) -> Iterator[None]:
-    """Have it serve the cluster; the Secrets of ClusterIssuers are in the namespace, its log is in the folder."""
+    """Run the controller for the cluster; ClusterIssuers' Secrets are in `namespace`, the log is in `folder`."""
     program = shutil.which(PROGRAM)
     assert program, f"This test needs the program {PROGRAM} on PATH."
     command = [

@@ -40,7 +40,7 @@ class Request:
 
 @dataclass
 class Server:
-    """What any of the two is; `password` is asked for when it is set, `leads_to` redirects all but the sign-in."""
+    """Base of both servers; `password` enables authentication, `redirects` maps request paths to redirect targets."""
 
     url: str = ""
     requests: list[Request] = field(default_factory=list)
@@ -92,7 +92,7 @@ class HttpRepository(Server):
 
 @dataclass
 class OciRegistry(Server):
-    """A registry that gives tokens itself; `lists` says whether it tells its names, `realm` who gives the tokens."""
+    """A registry that issues its own tokens; `lists` enables /v2/_catalog, `realm` overrides the token endpoint."""
 
     blobs: dict[str, bytes] = field(default_factory=dict)
     tags: dict[str, dict[str, str]] = field(default_factory=dict)
@@ -101,7 +101,7 @@ class OciRegistry(Server):
     page: int = 2
 
     def push(self, name: str, data: bytes, *, tag: str = "", layers: list[dict[str, Any]] | None = None) -> str:
-        """Keep a chart under a name, as `helm push` does, and return the digest of its manifest."""
+        """Store a chart under a name, as `helm push` does, and return the digest of its manifest."""
         about = metadata_of(data)
         config = self.blob(json.dumps(about).encode(), CONFIG)
         return self.put(name, tag or about["version"].replace("+", "_"), config, [*(layers or []), self.blob(data)])
@@ -152,7 +152,7 @@ class OciRegistry(Server):
 
 @contextmanager
 def served(kept: Server) -> Iterator[Server]:
-    """Serve it on a free port."""
+    """Serve the repository or registry on a free port."""
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:  # noqa: N802

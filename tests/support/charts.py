@@ -57,7 +57,7 @@ VALUES = "replicas: 1\nimage: docker.io/library/nginx:1.29\nmemory: 64Mi\nstorag
 
 
 def deployment(container: Mapping[str, Any], **pod: Any) -> str:
-    """Return the template of a Deployment of one container; `pod` is what else its pods have."""
+    """Return the template of a Deployment of one container; `pod` holds further fields of the pod spec."""
     labels = {"app": "{{ .Release.Name }}"}
     spec = {"containers": [{"name": "main", **container}], **pod}
     workload = {

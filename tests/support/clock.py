@@ -1,4 +1,4 @@
-"""Clocks for operations: one on which waiting takes no time, and that of the database being set."""
+"""Clocks for operation tests: one that skips waits, and a simulated jump of the database's clock."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from anywhere.operations.models import Operation
 
 
 class SkippingClock(Clock):
-    """Goes forward by what is waited for, and by nothing else."""
+    """A clock that advances only by the time waited for, without sleeping."""
 
     def __init__(self) -> None:
         self.seconds = 0.0
@@ -22,7 +22,7 @@ class SkippingClock(Clock):
         return self.seconds
 
     def wait(self, event: threading.Event, seconds: float) -> None:
-        """Count the seconds, unless the event is set."""
+        """Advance the clock by `seconds`, unless the event is set."""
         if not event.is_set():
             self.seconds += seconds
 

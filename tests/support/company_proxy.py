@@ -1,4 +1,4 @@
-"""The way from a company's network to a portal: an HTTP proxy with a password, then a front that ends TLS."""
+"""The route from a corporate network to a portal: an authenticating HTTP proxy, then a TLS terminator."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ LOGIN = b"Basic " + b64encode(b"me:p@ss")
 
 @contextmanager
 def company_proxy(host: str, ports: Mapping[str, int], certificate: Path) -> Iterator[str]:
-    """Return the proxy's address with name and password.
+    """Yield the proxy's URL, including user name and password.
 
-    It leads to the NAME:PORT in `ports` alone. Each answers with the certificate as the file has it at that moment, and
-    is served without TLS by a port of the loopback interface.
+    The proxy connects only to the NAME:PORT keys of `ports`. It terminates TLS with the current content of the
+    certificate file and forwards plain traffic to the mapped loopback port.
     """
 
     class Connection(socketserver.StreamRequestHandler):
         """One CONNECT, and all that follows it."""
 
         def handle(self) -> None:
-            """Refuse it, or copy both ways until one end closes."""
+            """Reject the request, or copy data both ways until one end closes."""
             head = b""
             while (line := self.rfile.readline()).strip():
                 head += line
@@ -55,6 +55,6 @@ def _carry(client: socket.socket, port: int, certificate: Path) -> None:
     with tls.wrap_socket(client, server_side=True) as here, socket.create_connection(("127.0.0.1", port)) as there:
         while True:
             for source in select.select([here, there], [], [])[0]:
-                if not (data := source.recv(65536)):  # more than a record of TLS, so that nothing is left unseen
+                if not (data := source.recv(65536)):  # more than a TLS record, so nothing stays buffered
                     return
                 (there if source is here else here).sendall(data)

@@ -1,4 +1,4 @@
-"""A person at a console, as the browser is one: over a WebSocket of the portal."""
+"""A console client that uses the portal's WebSocket as the browser does."""
 
 from __future__ import annotations
 
@@ -31,11 +31,11 @@ class ConsolePerson:
         self.socket.send_binary(text.encode())
 
     def tell(self, **facts: Any) -> None:
-        """Send something about the console itself."""
+        """Send a JSON control message."""
         self.socket.send(json.dumps(facts))
 
     def read(self, pattern: str, seconds: float = 30) -> str:
-        """Return what matches the pattern once it is printed."""
+        """Wait until the output matches the pattern and return the match."""
         end = time.monotonic() + seconds
         while not (found := re.search(pattern, self.printed)):
             assert time.monotonic() < end, f"no {pattern!r} in {self.printed!r}, {self.told}"
@@ -43,7 +43,7 @@ class ConsolePerson:
         return found[0]
 
     def end(self) -> dict[str, Any]:
-        """Return why the console ended, once it has."""
+        """Wait until the console ends and return the reason."""
         while self._take():
             pass
         last: dict[str, Any] = self.told[-1]

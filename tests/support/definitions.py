@@ -1,4 +1,4 @@
-"""Kinds that a cluster of the tests does not know, without the checks of the real ones."""
+"""Stub custom resource definitions for test clusters, without the validation of the real ones."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ ANYTHING = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
 def definition(
     group: str, name: str, plural: str, scope: str = "Namespaced", versions: Sequence[str] = ("v1",)
 ) -> dict:
-    """Return the definition of a kind that takes anything and has a status; the first version is stored."""
+    """Return a CRD that accepts any fields and has a status subresource; the first version is the storage version."""
     return {
         "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
         "metadata": {
@@ -34,7 +34,7 @@ def definition(
 
 @contextmanager
 def defined(kubectl: Kubectl, wanted: Sequence[dict]) -> Iterator[None]:
-    """Have the cluster know these kinds; those it knows already are left as they are, the others removed in the end."""
+    """Install the missing CRDs and delete them afterwards; existing CRDs are left unchanged."""
     made = [one for one in wanted if not kubectl("get", "crd", one["metadata"]["name"], "-o", "name", check=False)]
     try:
         for one in made:

@@ -1,18 +1,18 @@
-"""How the workers of pytest-xdist share the files: `-p tests.support.distribution`, beside `-n`."""
+"""Distribution of test files among pytest-xdist workers: use `-p tests.support.distribution` with `-n`."""
 
 from __future__ import annotations
 
 import pytest
 from xdist.scheduler import LoadFileScheduling
 
-# Each takes a minute or two: begun last, it would be waited for by all other workers.
+# Each takes a minute or two: if it started last, all other workers would wait for it.
 LONGEST = (
     "tests/api/test_description.py",
     "tests/anywhere/cli/",
     "tests/charts/test_rendering.py",
     "tests/anywhere/launcher/test_run.py",
     "tests/anywhere/launcher/test_upgrade.py",
-    "tests/services/watcher/",  # these mostly wait, so they go well beside others
+    "tests/services/watcher/",  # these mostly wait, so they run well in parallel with others
     "tests/services/live/",
 )
 
@@ -27,6 +27,6 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> LoadFileScheduling:
-    """Return what gives a whole file to a worker, in the order of the collection."""
+    """Return a scheduler that assigns whole files to workers, in collection order."""
     config.option.loadscopereorder = False  # it would put the files with the most tests first
     return LoadFileScheduling(config, log)

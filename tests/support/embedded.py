@@ -24,14 +24,14 @@ from anywhere.launcher.program import Program
 from anywhere.launcher.valkey import Valkey
 
 MARK = "tests"
-# Waits for the end of its input, then for that of the last process with the folder in its environment.
+# Waits for EOF on stdin, then until the last process with the folder in its environment has exited.
 # PostgreSQL overwrites its environment with its title, and may still write a file while the folder is removed.
 REMOVE = """
 read -r _
 for _ in $(seq 60); do grep -qs "$0" /proc/[0-9]*/environ || break; sleep 0.5; done
 for _ in $(seq 30); do rm -rf "$0" && break; sleep 0.5; done
 """
-OURS = "ANYWHERE_TEST_DATABASE_URL"  # the server that was started here, not one that a person gave
+OURS = "ANYWHERE_TEST_DATABASE_URL"  # the server that was started here, not one that the user supplied
 
 
 def pytest_configure() -> None:
@@ -65,18 +65,18 @@ def start_servers() -> None:
 
 
 def _remove_in_the_end(home: Home) -> None:
-    """Have a process remove the folder when this one has ended, in whatever way: its end closes the pipe."""
+    """Start a process that removes the folder when this process exits in any way, which closes the pipe."""
     waits = subprocess.Popen(
         ["sh", "-c", REMOVE, home.path],
         stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True,
     )  # fmt: skip
-    atexit.register(waits.poll)  # refers to it until then: an object that is gone would have closed the pipe
+    atexit.register(waits.poll)  # keeps a reference until exit: garbage collection would close the pipe
 
 
 def _keep_apart(worker: str) -> None:
     """Give a worker of pytest-xdist its own folder, its own numbered database of Valkey, and a PostgreSQL of its own.
 
-    Transactions are numbered for a whole server, so a long one of another worker would count in what a test sees.
+    Transaction IDs are server-wide, so another worker's long transaction would affect what a test sees.
     """
     number = worker.removeprefix("gw")
     if not number.isdigit():

@@ -43,7 +43,7 @@ def organization(slug: str = "", **members: User) -> Organization:
 
 
 def client(person: User | None = None) -> APIClient:
-    """Return a client with a token of the person, or of nobody."""
+    """Return an API client with the person's token, or an anonymous client."""
     made = APIClient()
     if person is not None:
         _, token = actions.create_token(person, "test", None)
@@ -70,7 +70,7 @@ def package(name: str = "", owner: Provider | None = None, version: str = "1.0.0
 
 
 def cluster(owner: Organization, name: str = "", **fields: Any) -> Cluster:
-    """Return a registered cluster that was seen lately."""
+    """Return a registered cluster that is reachable."""
     facts = {"state": ClusterState.REGISTERED, "server": "https://192.0.2.10:6443", "reachable": True}
     return Cluster.objects.create(organization=owner, name=name or f"cluster-{next(_number)}", **(facts | fields))
 
@@ -88,7 +88,7 @@ def service(owner: Organization, name: str = "", **fields: Any) -> Service:
 
 
 def repository(owner: Organization, name: str = "", **fields: Any) -> Repository:
-    """Return a repository of charts that was never read."""
+    """Return a repository of charts that was never refreshed."""
     name = name or f"repository-{next(_number)}"
     of = Provider.objects.create(organization=owner, slug=name, name=name, is_repository=True)
     facts = {"kind": "http", "url": "https://charts.example.org"}
@@ -96,14 +96,14 @@ def repository(owner: Organization, name: str = "", **fields: Any) -> Repository
 
 
 def price(of: Package, **fields: Any) -> Price:
-    """Return a price that holds from tomorrow on."""
+    """Return a price that takes effect tomorrow."""
     facts = {"currency": "EUR", "since": timezone.now() + timedelta(days=1)}
     facts |= dict.fromkeys(("per_hour", "per_cpu_hour", "per_memory_hour", "per_storage_month"), 1)
     return Price.objects.create(package=of, **(facts | fields))
 
 
 def support_request(owner: Organization, of: Package, **fields: Any) -> SupportRequest:
-    """Return an open request for support with a service of the package, which is made."""
+    """Return an open support request for a newly created service of the package."""
     facts = {"shows_logs": True, "expires_at": timezone.now() + timedelta(days=1)}
     row = service(owner, package=of)
     return SupportRequest.objects.create(organization=owner, provider=of.provider, service=row, **(facts | fields))

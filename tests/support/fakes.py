@@ -53,7 +53,7 @@ def _now() -> str:
 
 
 def simple_commands(namespace: str, pod: str, command: list[str]) -> simulated.SimulatedResult:
-    """Return what a command says: a few shell words do what they say, any other program counts as done."""
+    """Simulate a command: a few shell built-ins behave as usual, any other program succeeds."""
     return simulated.simulate(command)
 
 
@@ -108,7 +108,7 @@ class FakeCluster:
     counter: Iterator[int] = field(default_factory=lambda: itertools.count(1))
 
     def called(self, verb: str, what: str) -> None:
-        """Note a call, and raise the failure planned for it."""
+        """Record a call, and raise the failure planned for it."""
         self.calls.append((verb, what))
         if not self.reachable:
             raise Unreachable("The cluster does not answer.")
@@ -120,7 +120,7 @@ class FakeCluster:
         self.failures.setdefault(verb, []).append(error)
 
     def put(self, obj: Object) -> Object:
-        """Return the stored object: uid, resourceVersion and generation filled in, workloads ready when so told."""
+        """Store and return an object with uid, resourceVersion and generation set; ready if `becomes_ready`."""
         ref = Ref.of(obj)
         key: Key = (ref.api_version, ref.kind, ref.namespace, ref.name)
         old = self.objects.get(key)
@@ -220,7 +220,7 @@ class FakeKubernetes:
         accept: str = "application/json",
         timeout: float | None = None,
     ) -> Any:
-        """Return the answer of a raw call; the fake knows GET of one object and /readyz, /version."""
+        """Return the response to a raw request; supports GET of one object, /readyz and /version."""
         self._enter("request", f"{method} {path}")
         if path == "/version":
             return {"gitVersion": self.cluster.git_version, "platform": "linux/amd64"}
@@ -276,7 +276,7 @@ class FakeKubernetes:
         return found[:maximum]
 
     def apply(self, obj: Object, *, field_manager: str = MANAGER, dry_run: bool = False, force: bool = False) -> Object:
-        """Return the object, merged over the one that is there."""
+        """Merge the object over the stored one and return the result."""
         self._enter("apply", str(Ref.of(obj)))
         self._needs_namespace(obj)
         old = self.cluster.objects.get(self._key(Ref.of(obj)))
@@ -313,7 +313,7 @@ class FakeKubernetes:
     def delete(
         self, ref: Ref, *, propagation: str = "Background", uid: str | None = None, grace_seconds: int | None = None
     ) -> bool:
-        """Return whether it was there."""
+        """Delete the object; return whether it existed."""
         self._enter("delete", str(ref))
         found = self.cluster.objects.get(self._key(ref))
         if found and uid and found["metadata"].get("uid") != uid:
@@ -337,7 +337,7 @@ class FakeKubernetes:
         seconds: float = 60.0,
         on_line: Callable[[str], None] | None = None,
     ) -> ExecResult:
-        """Return what `commands` of the cluster answers; the pod must be there and have the container."""
+        """Return the result of the cluster's `commands`; the pod must exist and have the container."""
         self._enter("run", f"{namespace}/{pod} {' '.join(command)}")
         found = self.get(Ref("v1", "Pod", pod, namespace))
         names = [one["name"] for one in (found.get("spec") or {}).get("containers") or []]
@@ -394,11 +394,11 @@ class FakeKubernetes:
         return AccountToken(f"fake-token-{next(self.cluster.counter)}", ends.strftime("%Y-%m-%dT%H:%M:%SZ"))
 
     def api_versions(self) -> Lines:
-        """Return the built-in ones."""
+        """Return the built-in API versions and kinds."""
         return sorted({v for v, _ in RESOURCES} | {f"{v}/{k}" for v, k in RESOURCES})
 
     def is_namespaced(self, api_version: str, kind: str) -> bool:
-        """Return what the table of built-in kinds says; NotFound for others."""
+        """Return whether a built-in kind is namespaced; raise NotFound for other kinds."""
         if (api_version, kind) not in RESOURCES:
             raise NotFound(f"The cluster does not know {api_version} {kind}.")
         return RESOURCES[api_version, kind].namespaced
@@ -435,12 +435,12 @@ class FakeHelm:
         is_upgrade: bool = False,
         server: bool = False,
     ) -> list[Object]:
-        """Return what `render` gives."""
+        """Return the objects from `render`."""
         self._enter("template", request.release)
         return copy.deepcopy(self.cluster.render(request))
 
     def explain(self, request: ReleaseRequest, kube_version: str | None = None) -> h.Explanation:
-        """Return what `render` gives as the chart's own objects."""
+        """Return the objects from `render` as the chart's own objects."""
         return h.Explanation(self.template(request, kube_version))
 
     def begin_install(self, request: ReleaseRequest) -> list[Object] | None:
@@ -448,10 +448,10 @@ class FakeHelm:
         return None
 
     def warm_up(self, request: ReleaseRequest) -> None:
-        """Return: a fake needs no time to begin."""
+        """Do nothing: a fake needs no warm-up."""
 
     def install_or_upgrade(self, request: ReleaseRequest, should_abort: Callable[[], bool] = h.never) -> Release:
-        """Return the new revision, its objects stored."""
+        """Store the rendered objects and return the new revision."""
         self._enter("install_or_upgrade", request.release)
         with self.cluster.lock:
             kept = self._kept(request.release, request.namespace)
@@ -510,9 +510,9 @@ class FakeHelm:
         return self._store(name, namespace, objects, values, f"Rollback to {revision}")
 
     def uninstall(self, name: str, namespace: str, *, keep_history: bool = False, timeout_seconds: int = 120) -> bool:
-        """Return whether there was a release; its objects are gone but those its manifest marks as kept.
+        """Delete a release's objects, except those its manifest marks as kept; return whether it existed.
 
-        Claims made from templates are not among them.
+        Claims created from volume claim templates are not part of the manifest.
         """
         self._enter("uninstall", name)
         kept = self.cluster.releases.pop((namespace, name), [])
@@ -576,13 +576,13 @@ class FakeHelm:
         return copy.deepcopy(self.cluster.release_values[namespace, name, revision or kept[-1].revision])
 
     def delete_record(self, name: str, namespace: str, revision: int) -> None:
-        """Return when the revision is forgotten."""
+        """Delete the record of a revision."""
         self._enter("forget", name)
         kept = self._kept(name, namespace)
         kept[:] = [release for release in kept if release.revision != revision]
 
     def mark_failed(self, name: str, namespace: str, revision: int, why: str) -> Release:
-        """Return the revision, failed if it was pending."""
+        """Mark the revision as failed if it is pending, and return it."""
         self._enter("mark_failed", name)
         kept = self._kept(name, namespace)
         for index, release in enumerate(kept):
@@ -623,12 +623,12 @@ class FakeConnector:
         self.helm = helm
 
     def cluster(self, server: str) -> FakeCluster:
-        """Return the cluster behind an address, made when first asked for."""
+        """Return the cluster behind an address, created on first use."""
         return self.clusters.setdefault(server, FakeCluster())
 
     @contextmanager
     def connect(self, access: ClusterAccess, *, cancelled: Callable[[], bool] = never_cancelled) -> Iterator[Gateways]:
-        """Return both fakes for the cluster of an access."""
+        """Yield both fake gateways for the cluster at `access.server`."""
         cluster = self.cluster(access.server)
         helm: HelmGateway = self.helm(cluster, cancelled)
         yield Gateways(FakeKubernetes(cluster, cancelled), helm)

@@ -1,4 +1,4 @@
-"""Networks behind firewalls that let connections pass one way. They are network namespaces: only root makes them."""
+"""Networks behind one-way firewalls. They are network namespaces, so creating them requires root."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ with socket.socket() as client:
 
 @dataclass(frozen=True)
 class Inside:
-    """What is known inside the network: the address of the server there, and how a program is run in it."""
+    """A network namespace: the address of its server, and how to run a program in it."""
 
     address: str
     name: str
 
     @property
     def enter(self) -> tuple[str, ...]:
-        """Return the words before a command that runs in the network."""
+        """Return the prefix that runs a command in the network."""
         return ("ip", "netns", "exec", self.name)
 
     def processes(self) -> set[int]:
@@ -40,9 +40,9 @@ class Inside:
 
 @contextmanager
 def firewall(host: str, port: int) -> Iterator[Inside]:
-    """Return a network with an address of its own for a server; from this machine that address never answers.
+    """Yield a network in which a server has its own address; that address is unreachable from the host.
 
-    Connections go out of the network freely.
+    Outbound connections are allowed.
     """
     with _network(
         "-A INPUT -i eth0 -m conntrack --ctstate ESTABLISHED -j ACCEPT",
@@ -54,7 +54,7 @@ def firewall(host: str, port: int) -> Iterator[Inside]:
 
 @contextmanager
 def without_a_way_out() -> Iterator[Inside]:
-    """Return a network that takes connections from this machine, and drops every one that is begun in it."""
+    """Yield a network that accepts connections from the host and drops all outbound connections."""
     with _network(
         "-A OUTPUT -o eth0 -m conntrack --ctstate ESTABLISHED -j ACCEPT",
         "-A OUTPUT -o eth0 -j DROP",
@@ -64,7 +64,7 @@ def without_a_way_out() -> Iterator[Inside]:
 
 @contextmanager
 def _network(*rules: str) -> Iterator[Inside]:
-    """Return a network with these rules of iptables, in which {address} is its own."""
+    """Yield a network with these iptables rules, in which {address} stands for the network's own address."""
     name, net = f"inside-{secrets.token_hex(2)}", _free_net()
     inside = Inside(f"{net}.2", name)
     _run("ip", "netns", "add", name)
@@ -82,11 +82,11 @@ def _network(*rules: str) -> Iterator[Inside]:
             _run(*inside.enter, *command.split())
         yield inside
     finally:
-        _run("ip", "netns", "delete", name)  # its end of the cable goes with it, and so does the other
+        _run("ip", "netns", "delete", name)  # this also deletes both ends of the veth pair
 
 
 def _free_net() -> str:
-    """Return the first three numbers of addresses that no other network here has."""
+    """Return the first three octets of a subnet that no local interface uses."""
     used = _run("ip", "-4", "addr")
     return secrets.choice([f"10.250.{number}" for number in range(256) if f"10.250.{number}." not in used])
 

@@ -1,4 +1,4 @@
-"""Processes of the `anywhere` command without its start: forks of one that has imported the command already.
+"""Run the `anywhere` command without its startup cost, by forking a process that has already imported it.
 
 Each is a process of its own, with its own environment, files and exit code; only the imports, which take longer than
 most commands, are done once a test run.
@@ -30,7 +30,7 @@ def _start_server() -> None:
 
 
 def run(arguments: Sequence[str], env: Mapping[str, str], stdin: str, seconds: float) -> Done:
-    """Run the command as subprocess.run does with text that it captures."""
+    """Run the command like subprocess.run with captured text output."""
     _start_server()
     with tempfile.TemporaryDirectory() as folder:
         files = [os.path.join(folder, name) for name in ("stdin", "stdout", "stderr")]

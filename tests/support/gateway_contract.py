@@ -1,4 +1,4 @@
-"""What both gateways promise, whoever stands behind them: fakes, the practice cluster, a real one."""
+"""Contract tests for both gateways, run against the fakes, the practice cluster and a real cluster."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ def running_pod(
     spec = {"terminationGracePeriodSeconds": 0, "automountServiceAccountToken": False, "containers": [container]}
     pod = {
         "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "one", "namespace": namespace}, "spec": spec,
-        "status": {"phase": "Running"},  # a real cluster says so itself
+        "status": {"phase": "Running"},  # a real cluster sets the status itself
     }  # fmt: skip
     end = time.monotonic() + seconds
     while True:
@@ -85,7 +85,7 @@ def running_pod(
 
 
 class KubernetesContract:
-    """A test class; a subclass gives the fixtures `gateways` and `namespace` (which exists and is empty)."""
+    """Base test class; a subclass provides the fixtures `gateways` and `namespace` (which exists and is empty)."""
 
     def test_an_object_is_created_read_listed_and_deleted(self, gateways: Gateways, namespace: str) -> None:
         kubernetes = gateways.kubernetes
@@ -203,7 +203,7 @@ class KubernetesContract:
 
 
 class HelmContract:
-    """A test class; a subclass gives `gateways`, `namespace`, `chart` (values: replicas, image) and `make_busy`."""
+    """Base test class; a subclass provides `gateways`, `namespace`, `chart` (values: replicas, image), `make_busy`."""
 
     def request(self, namespace: str, chart: Path, **values: object) -> ReleaseRequest:
         """Return a request for the release "web"."""
@@ -318,7 +318,7 @@ data: {kind: PersistentVolumeClaim}
 
 
 class RealHelmContract(HelmContract):
-    """What only a Helm with a real program and a real API shows."""
+    """Further tests that need the real Helm binary and a real API."""
 
     def test_claims_that_are_marked_survive_an_uninstall(self, gateways: Gateways, namespace: str, chart: Path) -> None:
         helm, kubernetes = gateways.helm, gateways.kubernetes

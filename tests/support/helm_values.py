@@ -1,4 +1,4 @@
-"""Cases of values files and `--set` options, with what Helm makes of each; all that reads values is held to them."""
+"""Values files and `--set` options with Helm's result for each; all code that reads values is tested against them."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ GOOD_FILES = [param for param in FILES if "values" in param.values[0]]
 
 
 def write_files(case: dict[str, Any], folder: Path) -> Path:
-    """Return the folder, with the files that a case names."""
+    """Write the files of a case into the folder and return the folder."""
     for name, text in case["files"].items():
         (folder / name).write_bytes(text.encode())
     return folder
@@ -36,7 +36,7 @@ def as_json(value: Any) -> Any:
 
 
 class Helm:
-    """The real Helm, with a chart that says which values it was given."""
+    """The real Helm, with a chart that prints the values it was given."""
 
     def __init__(self, program: str, folder: Path) -> None:
         self.program, self.chart = program, folder / "sample"

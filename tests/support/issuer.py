@@ -17,7 +17,7 @@ from tests.support.http_server import listening
 
 
 class Issuer:
-    """Signs tokens of runs; `asked` counts the requests for its keys."""
+    """Signs tokens for CI runs; `asked` counts the requests for its keys."""
 
     def __init__(self, address: str) -> None:
         self.address, self.asked = address, 0
@@ -34,7 +34,7 @@ class Issuer:
         return {"keys": self.keys}
 
     def token(self, audience: str, key: Any = None, **claims: Any) -> str:
-        """Return the signed token of a run of a job on GitHub; claims take the place of the usual ones."""
+        """Return a signed token for a GitHub job run; `claims` override the defaults."""
         now = int(time.time())
         usual = {
             "iss": self.address, "aud": audience, "iat": now, "exp": now + 300, "repository": "acme/shop",

@@ -1,4 +1,4 @@
-"""The schemas of Kubernetes' own kinds, those of kubernetes-validate, read once and not for every object."""
+"""The schemas of built-in Kubernetes kinds from kubernetes-validate, loaded once instead of per object."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ SCHEMAS = resources.files("kubernetes_validate") / "kubernetes-json-schema"
 
 
 def validate(item: Mapping[str, Any], version: str) -> None:
-    """Raise jsonschema's ValidationError when this version of Kubernetes knows no such object, or not all its keys."""
+    """Raise jsonschema's ValidationError when the object is invalid or has unknown keys in this Kubernetes version."""
     api = re.sub(r"^([^./]*)(?:\.[^/]*)?/", r"\1-", item["apiVersion"])  # "rbac.authorization.k8s.io/v1" is "rbac-v1"
     _validator(version, f"{item['kind'].lower()}-{api}").validate(item)
 

@@ -1,4 +1,4 @@
-"""A reader of the logs of a service, as a browser is one."""
+"""A client that reads a service's log stream as a browser does."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.models import Service
 
 
 class Reader:
-    """Reads as a browser does, and goes on after a cut where it was."""
+    """Reads the event stream, and resumes from the last event ID after a disconnect."""
 
     def __init__(self, service: Service, token: str, query: str = "") -> None:
         self.address = f"/api/v1/services/{service.pk}/logs/?{query}"
@@ -37,7 +37,7 @@ class Reader:
         self.parts = None
 
     async def read(self, until: Callable[[], bool] = lambda: False, seconds: float = 20) -> None:
-        """Read until the claim is true, or the stream is over."""
+        """Read until the condition is true or the stream ends."""
         if self.parts is None:
             self.answer = await self.ask()
             assert self.answer.status_code == 200, self.answer.content
@@ -60,6 +60,6 @@ class Reader:
         self.gaps += data.get("gaps", [])
 
     async def more(self, count: int = 100) -> None:
-        """Read so many lines more."""
+        """Read at least `count` more lines."""
         seen = len(self.lines)
         await self.read(lambda: len(self.lines) > seen + count)

@@ -1,4 +1,4 @@
-"""A TLS server that behaves as oddly as a test tells it to."""
+"""A TLS server whose responses, including faulty ones, are scripted by the test."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ Speak = Callable[["Conversation"], None]
 
 
 class Conversation:
-    """One accepted connection: what was asked, and ways to answer."""
+    """One accepted connection: its latest request, and methods to respond."""
 
     def __init__(self, sock: ssl.SSLSocket, number: int) -> None:
         self.sock = sock
@@ -28,7 +28,7 @@ class Conversation:
         self.request = b""
 
     def hear(self) -> bytes:
-        """Return the next request's head and body as they came, empty at the end."""
+        """Return the raw head and body of the next request; empty when the connection is closed."""
         data = b""
         while b"\r\n\r\n" not in data:
             part = self.sock.recv(65536)
@@ -46,13 +46,13 @@ class Conversation:
         return self.request
 
     def answer(self, status: str, body: bytes, *headers: str, kind: str = "application/json") -> None:
-        """Answer as a proper server does."""
+        """Send a well-formed HTTP response."""
         head = [f"HTTP/1.1 {status}", f"Content-Type: {kind}", f"Content-Length: {len(body)}", *headers]
         self.sock.sendall("\r\n".join(head).encode() + b"\r\n\r\n" + body)
 
 
 class OddServer:
-    """Listens on the loopback address; `speak` decides what each connection is told."""
+    """Listens on the loopback address; `speak` handles each connection."""
 
     def __init__(self, folder: Path, speak: Speak, name: str = "odd.test", address: str = "127.0.0.1") -> None:
         self.ca, certificate = make_certificates(folder, name)
@@ -71,7 +71,7 @@ class OddServer:
 
     @property
     def url(self) -> str:
-        """Return its URL."""
+        """Return the server's URL."""
         return f"https://{self.address}:{self.port}"
 
     def _serve(self) -> None:
@@ -101,7 +101,7 @@ class OddServer:
             conversation.sock.sendall(bytes([byte]))
 
     def close(self) -> None:
-        """End it."""
+        """Stop the server."""
         self.ended.set()
         self.listener.close()
 
@@ -109,7 +109,7 @@ class OddServer:
 def make_certificates(folder: Path, name: str, issuer: str = "") -> tuple[bytes, Path]:
     """Return a CA's certificate (PEM) and the file with a server's certificate and key it signed.
 
-    With an issuer the CA is not its own root: another one, which nobody gets, signed it.
+    With an issuer, the CA is an intermediate, signed by a root that is not returned.
     """
     now = datetime.datetime.now(datetime.UTC)
     ca_key, key = ec.generate_private_key(ec.SECP256R1()), ec.generate_private_key(ec.SECP256R1())

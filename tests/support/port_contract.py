@@ -1,4 +1,4 @@
-"""What a forwarded port of a pod promises, whether the practice cluster or a real one forwards it."""
+"""Contract tests for pod port forwarding, run against the practice cluster and a real cluster."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ GROUP = "rbac.authorization.k8s.io"
 
 
 class PortContract:
-    """A test class; a subclass gives the fixtures `access`, `gateways` and `namespace` (which exists and is empty)."""
+    """Base test class; a subclass provides the fixtures `access`, `gateways` and `namespace` (existing, empty)."""
 
     def test_a_server_in_a_pod_answers_through_its_port(
         self, access: ClusterAccess, gateways: Gateways, namespace: str
@@ -54,7 +54,7 @@ class PortContract:
         for verbs in ([], ["get"], ["create"]):
             rules = [{"apiGroups": [""], "resources": ["pods/portforward"], "verbs": verbs}] if verbs else []
             gateways.kubernetes.apply({**role, "rules": rules}, force=True)
-            time.sleep(0.3)  # until the API server knows
+            time.sleep(0.3)  # until the API server has picked up the role
             with pytest.raises(Forbidden):
                 asyncio.run(get(visitor, pod, PORT))
         both = [{"apiGroups": [""], "resources": ["pods/portforward"], "verbs": ["get", "create"]}]
@@ -63,7 +63,7 @@ class PortContract:
 
 
 async def patient_get(access: ClusterAccess, pod: str) -> bytes:
-    """Return the answer once the server has begun to listen."""
+    """Retry until the server listens, and return its response."""
     for _ in range(60):
         try:
             return await get(access, pod, PORT)
@@ -73,7 +73,7 @@ async def patient_get(access: ClusterAccess, pod: str) -> bytes:
 
 
 async def get(access: ClusterAccess, pod: str, port: int) -> bytes:
-    """Return all that a server of HTTP says to a request."""
+    """Send an HTTP request through a forwarded port and return the whole response."""
     async with ClusterStream(access) as cluster, cluster.port(pod, port) as connection:
         await connection.write(b"GET /index.html HTTP/1.0\r\n\r\n")
         received = b""

@@ -29,7 +29,7 @@ OF_THE_TEST_RUN = ("DATABASE_URL", "REDIS_URL", "ANYWHERE_SECRET_KEY", "ANYWHERE
 
 @dataclass
 class Portal:
-    """One portal; `start` returns when it says that it is ready."""
+    """One portal; `start` returns when the launcher reports that it is ready."""
 
     home: Path
     port: int
@@ -38,7 +38,7 @@ class Portal:
     started_in: float = 0.0
     root: Path = ROOT  # the checkout whose code it runs
     program: Sequence[str | Path] = (sys.executable, "-m", "anywhere.launcher")
-    shell: Mapping[str, str] | None = None  # what the program inherits, instead of this run's environment
+    shell: Mapping[str, str] | None = None  # the environment to inherit, instead of this run's
 
     @property
     def address(self) -> str:
@@ -51,7 +51,7 @@ class Portal:
         return (self.home / "output").read_text() if (self.home / "output").exists() else ""
 
     def start(self, seconds: float = 120) -> Portal:
-        """Start it, and return when it is ready."""
+        """Start the portal and wait until it is ready."""
         self.home.mkdir(parents=True, exist_ok=True)
         inherited = os.environ if self.shell is None else self.shell
         given = {name: value for name, value in inherited.items() if name not in OF_THE_TEST_RUN}
@@ -78,7 +78,7 @@ class Portal:
         return self
 
     def stop(self, number: int = signal.SIGINT, seconds: float = 15) -> float:
-        """Stop it as Ctrl-C does; gives the seconds it took."""
+        """Stop the portal as Ctrl-C does; return the seconds it took."""
         if self.process is None or self.process.poll() is not None:
             return 0.0
         begun = time.monotonic()
@@ -96,7 +96,7 @@ class Portal:
             try:
                 state = (entry / "stat").read_text().rsplit(")", 1)[1].split()[0]
                 ours = mark in (entry / "environ").read_bytes().split(b"\0")
-                ours = ours or os.readlink(entry / "cwd") == str(self.home / "valkey")  # it writes over its environment
+                ours = ours or os.readlink(entry / "cwd") == str(self.home / "valkey")  # Valkey overwrites its environ
                 if ours and state != "Z":
                     found[int(entry.name)] = (entry / "cmdline").read_bytes().replace(b"\0", b" ").decode().strip()
             except OSError:
@@ -108,7 +108,7 @@ class Portal:
         return sorted(pid for pid, command in self.processes().items() if re.search(pattern, command))
 
     def is_ready(self) -> bool:
-        """Return whether it answers and says that it is ready."""
+        """Return whether the portal's /readyz succeeds."""
         try:
             return httpx.get(f"{self.address}/readyz").is_success
         except httpx.TransportError:
@@ -128,10 +128,10 @@ class Portal:
 
 @contextmanager
 def running_portal(*, is_first_start: bool = False, **environment: str) -> Iterator[Portal]:
-    """Return a running portal with a home of its own among this run's files, which is removed in the end.
+    """Yield a running portal with its own temporary home, which is removed afterwards.
 
-    It has started once before, as making a database takes most of a first start. Portals that meet on one cluster need
-    a first start of their own: copies share the ids of their organizations.
+    The home is copied from a portal that has started once, as creating the database takes most of a first start.
+    Portals that share a cluster need `is_first_start`, because copies have the same organization IDs.
     """
     home = Path(os.environ["ANYWHERE_TEST_HOME"]) / f"portal-{secrets.token_hex(4)}"
     if not is_first_start:
@@ -145,7 +145,7 @@ def running_portal(*, is_first_start: bool = False, **environment: str) -> Itera
 
 
 def _home_after_a_start() -> Path:
-    """Return the home of a portal that has started and ended, which all processes of a test run copy."""
+    """Return the home of a portal that was started and stopped once; all processes of a test run copy it."""
     home = Path(os.environ["ANYWHERE_TEST_HOME"]) / "portal"
     with home.with_suffix(".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

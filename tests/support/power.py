@@ -34,8 +34,8 @@ def off(kind: str, name: str = "") -> Iterator[None]:
 def _keep_routes(node: str) -> None:
     """Add a fallback for each route of this host through a node; it stays while the node is off.
 
-    A tool that removes the route to a node's pods sends what clients still address to them to the default gateway.
-    With the fallback these connections get no answer, as in a real network. It goes when the cluster's interface goes.
+    If the tool removes the route to a node's pods, traffic that clients still send to them goes to the default gateway.
+    With the fallback it gets no response, as in a real network. The fallback is removed with the cluster's interface.
     """
     api = client.CoreV1Api(config.new_client_from_config(os.environ["KUBECONFIG"]))
     address = next(one.address for one in api.read_node(node).status.addresses if one.type == "InternalIP")

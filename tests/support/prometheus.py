@@ -13,15 +13,15 @@ Series = list[tuple[Mapping[str, str], float]]
 
 
 class FakePrometheus:
-    """Answers with `series`, by a text that is in the expression; the last one that fits counts.
+    """Responds with `series`, keyed by a substring of the expression; the last match wins.
 
-    `present` are names of metrics that have series, whatever an expression about them gives.
+    `present` holds the names of metrics that have series, regardless of what an expression on them returns.
     """
 
     def __init__(self) -> None:
         self.series: dict[str, Series] = {}
         self.present: set[str] = set()
-        self.broken: set[str] = set()  # texts of expressions that it refuses
+        self.broken: set[str] = set()  # substrings of expressions to reject
         self.longest = 10**9
         self.away: GatewayError | None = None
         self.queries: list[str] = []

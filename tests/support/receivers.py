@@ -1,4 +1,4 @@
-"""Receivers of messages on the loopback address: a mail server and an HTTP server that keep what they get."""
+"""Receivers of messages on the loopback address: a mail server and an HTTP server that record what they receive."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.support.http_server import listening
 
 @dataclass
 class Mailbox:
-    """A mail server; `refuses` is its answer to a message, instead of taking it. `on_mail` precedes its OK."""
+    """A mail server; if set, `refuses` is the reply that rejects each message. `on_mail` runs before the OK reply."""
 
     port: int = 0
     mails: list[EmailMessage] = field(default_factory=list)
@@ -25,7 +25,7 @@ class Mailbox:
     on_mail: Callable[[], None] = lambda: None
 
     async def handle_DATA(self, server: Any, session: Any, envelope: Any) -> str:  # noqa: N802
-        """Take a mail."""
+        """Accept or reject a message."""
         if self.refuses:
             return self.refuses
         self.mails.append(message_from_bytes(envelope.content, policy=policy.default))
@@ -66,7 +66,7 @@ class Request:
 
 @dataclass
 class Hook:
-    """An HTTP server; `status` and `answer` are what it says, `on_request` is called before."""
+    """An HTTP server; it responds with `status` and `answer`, after calling `on_request`."""
 
     url: str = ""
     requests: list[Request] = field(default_factory=list)

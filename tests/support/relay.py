@@ -1,4 +1,4 @@
-"""A TCP relay, as a load balancer or a shaky network is one: it leads to the first of several servers that answers."""
+"""A TCP relay that simulates a load balancer or a flaky network; it connects to the first reachable server."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ Address = tuple[str, int]
 
 @contextmanager
 def relay(targets: Sequence[Address], host: str = "127.0.0.1", port: int = 0, *, loses: bytes = b"") -> Iterator[int]:
-    """Return the port it listens at; the first answer to something with the bytes `loses` does not arrive."""
+    """Yield the listening port; the response to the first request that contains `loses` is dropped."""
     lost: list[bytes] = []
 
     class Connection(socketserver.BaseRequestHandler):
-        """One connection, and the one to a server that belongs to it."""
+        """One client connection and its upstream connection."""
 
         def handle(self) -> None:
             """Copy both ways until both ends have finished sending."""
@@ -46,7 +46,7 @@ def relay(targets: Sequence[Address], host: str = "127.0.0.1", port: int = 0, *,
                 target.shutdown(socket.SHUT_WR)
 
     class Server(socketserver.ThreadingTCPServer):
-        """Connections that are still open do not hold up its end."""
+        """A server whose shutdown does not wait for open connections."""
 
         daemon_threads = True
         allow_reuse_address = True
@@ -59,10 +59,10 @@ def relay(targets: Sequence[Address], host: str = "127.0.0.1", port: int = 0, *,
 
 
 def first_that_answers(targets: Sequence[Address]) -> socket.socket | None:
-    """Return a connection to the first server that takes one."""
+    """Return a connection to the first server that accepts it."""
     for target in targets:
         with suppress(OSError):
             found = socket.create_connection(target, 5)
-            found.settimeout(None)  # a silent connection stays
+            found.settimeout(None)  # an idle connection stays open
             return found
     return None

@@ -13,7 +13,7 @@ from anywhere.launcher.places import ROOT
 from tests.support.portal import Portal
 
 IMAGE = "docker.io/library/postgres:18.6"
-# Writes to both with what it was given; ready once both have answered.
+# Writes to the database and the cache with the bound credentials; ready once both have responded.
 SHOP = """\
 set -eu
 d=/bindings/database c=/bindings/cache
@@ -93,7 +93,7 @@ def write(root: Path) -> Path:
         "shop/values.yaml": f"image: {IMAGE}\nbindings: {{database: '', cache: ''}}\n",
         "shop/values.schema.json": SCHEMA,
         "shop/package.yaml": PACKAGE,
-        # Rendered for what it asks for, a package has to stand by itself.
+        # A package is rendered to compute its resource requests, so it must render on its own.
         "shop/plans/small.yaml": "bindings: {database: database, cache: cache}\n",
         "shop/shop.sh": SHOP,
         "shop/templates/deployment.yaml": DEPLOYMENT,
@@ -106,7 +106,7 @@ def write(root: Path) -> Path:
 
 
 def publish(portal: Portal, root: Path) -> None:
-    """Publish both in a running portal, as its administrator would by `manage.py ensure_ready --only-charts`."""
+    """Publish the chart and the stack in a running portal with `manage.py ensure_ready --only-charts`."""
     process = portal.find(r"granian|gunicorn|celery")[0]
     given = (Path("/proc") / str(process) / "environ").read_bytes().split(b"\0")
     environment = dict(entry.decode().split("=", 1) for entry in given if b"=" in entry)

@@ -1,4 +1,4 @@
-"""How the servers of a test run end."""
+"""Cleanup of the servers of a test run."""
 
 from __future__ import annotations
 

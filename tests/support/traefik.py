@@ -15,7 +15,7 @@ INGRESS_CONTROLLER = "traefik.io/ingress-controller"
 
 @contextmanager
 def traefik(kubeconfig: str, folder: Path, *options: str) -> Iterator[None]:
-    """Have it serve the cluster with these options; its log is in the folder."""
+    """Run Traefik for the cluster with these options; its log is in the folder."""
     program = shutil.which("traefik")
     assert program, "These tests need the program traefik on PATH."
     command = [program, "--global.checknewversion=false", "--log.level=INFO", *options]

@@ -57,7 +57,7 @@ def operation_title(kind: str, name: str, state: str = "succeeded", *, applied: 
 
 
 def verdict_word(verdict: str) -> str:
-    """Return what a verdict is called."""
+    """Return the label of a verdict."""
     return exported("components/verdict", f"verdictLabels.{verdict}")
 
 

@@ -1,1 +1,1 @@
-"""What makes things happen in a practice cluster: one reconciler per kind, one queue per cluster."""
+"""The controllers of a practice cluster: one reconciler per kind, one queue per cluster."""

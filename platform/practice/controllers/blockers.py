@@ -1,4 +1,4 @@
-"""What keeps the containers of a pod from running: images, volumes, missing settings."""
+"""Reasons why a pod's containers cannot start: missing images, volumes or configuration."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ def missing_images(cluster: SimulatedCluster, pod: Obj) -> list[Obj]:
 
 
 def fail_pull(cluster: SimulatedCluster, entry: Entry, pod: Obj, broken: list[Obj]) -> float:
-    """Write a failed pull, or after one the wait for the next; returns the seconds until then."""
+    """Set ErrImagePull, or ImagePullBackOff after it; return the seconds until the next attempt."""
     names = {c["name"]: c for c in broken}
     rows = [
         r
@@ -81,7 +81,7 @@ def _values(entry: Entry) -> Obj:
 
 
 def config_problem(cluster: SimulatedCluster, pod: Obj) -> dict[str, str]:
-    """Return the containers whose environment names something missing, with the kubelet's message."""
+    """Return the kubelet's message for each container whose environment has a missing reference."""
     found: dict[str, str] = {}
     space = pod["metadata"]["namespace"]
     for one in everyone(pod):
@@ -98,7 +98,7 @@ def config_problem(cluster: SimulatedCluster, pod: Obj) -> dict[str, str]:
 
 
 def fail_config(cluster: SimulatedCluster, pod: Obj, missing: dict[str, str]) -> None:
-    """Write that containers cannot be made for what is missing."""
+    """Set CreateContainerConfigError on the containers with a missing reference."""
     changed = False
     for group in ("initContainerStatuses", "containerStatuses"):
         for row in pod["status"].get(group) or []:

@@ -24,7 +24,7 @@ def _base(container: Obj) -> Obj:
 
 
 def waiting(container: Obj, reason: str, message: str = "") -> Obj:
-    """Return the status of a container that waits."""
+    """Return the status of a waiting container."""
     state = {"reason": reason, **({"message": message} if message else {})}
     return _base(container) | {
         "image": container["image"],
@@ -52,7 +52,7 @@ def running(container: Obj, now: str) -> Obj:
 
 
 def not_ready(status: Obj, spec: Obj, now: str) -> None:
-    """Write that the containers are not ready."""
+    """Set the pod's Ready and ContainersReady conditions to False."""
     names = " ".join(c["name"] for c in spec["containers"])
     for kind in ("Ready", "ContainersReady"):
         pods.set_condition(
@@ -61,7 +61,7 @@ def not_ready(status: Obj, spec: Obj, now: str) -> None:
 
 
 def make_ready(status: Obj, now: str) -> None:
-    """Write that all containers are ready."""
+    """Mark all containers as ready."""
     for row in status["containerStatuses"]:
         row["ready"] = True
     for kind in ("Ready", "ContainersReady"):
@@ -69,7 +69,7 @@ def make_ready(status: Obj, now: str) -> None:
 
 
 def completed(status: Obj, now: str) -> None:
-    """Write that the pod ran to its end."""
+    """Set the readiness conditions of a pod that has succeeded or failed."""
     for kind in ("Ready", "ContainersReady"):
         pods.set_condition(
             status, kind, "False", now, "PodCompleted" if status["phase"] == "Succeeded" else "PodFailed"
@@ -77,7 +77,7 @@ def completed(status: Obj, now: str) -> None:
 
 
 def terminate(row: Obj, code: int, now: str) -> None:
-    """Write that a container ended."""
+    """Mark a container as terminated."""
     began = (row["state"].get("running") or {}).get("startedAt", now)
     row.update(
         ready=False,
@@ -95,14 +95,14 @@ def terminate(row: Obj, code: int, now: str) -> None:
 
 
 def crash(pod: Obj, code: int, now: str) -> None:
-    """Write that the containers ended with an error."""
+    """Mark the containers as terminated with an error."""
     for row in pod["status"]["containerStatuses"]:
         terminate(row, code, now)
     not_ready(pod["status"], pod["spec"], now)
 
 
 def is_waiting(row: Obj) -> bool:
-    """Return whether a container waits to be started again."""
+    """Return whether a container is in CrashLoopBackOff."""
     return (row["state"].get("waiting") or {}).get("reason") == BACK_OFF
 
 
@@ -131,12 +131,12 @@ def ended_at(row: Obj) -> str:
 
 
 def back_off(restarts: int) -> float:
-    """Return the seconds to wait before the next start, after this many starts."""
+    """Return the back-off in seconds after this many restarts."""
     return float(min(10 * 2 ** min(restarts, 6), _LONGEST))
 
 
 def wait_for_restart(pod: Obj, seconds: float) -> None:
-    """Write that the containers wait for their next start."""
+    """Put the containers into CrashLoopBackOff."""
     meta = pod["metadata"]
     for row in pod["status"]["containerStatuses"]:
         row["lastState"] = row["state"]
@@ -148,7 +148,7 @@ def wait_for_restart(pod: Obj, seconds: float) -> None:
 
 
 def restart(pod: Obj, now: str) -> None:
-    """Write that the containers were started again."""
+    """Mark the containers as restarted."""
     for row in pod["status"]["containerStatuses"]:
         row.update(
             restartCount=row["restartCount"] + 1, containerID=_new_id(), started=True,
@@ -157,7 +157,7 @@ def restart(pod: Obj, now: str) -> None:
 
 
 def will_crash(cluster: SimulatedCluster, pod: Obj) -> bool:
-    """Return whether a pod's containers are to end with an error after their start."""
+    """Return whether a pod's containers will crash after they start."""
     return cluster.settings.fail == "crash_loop" or any(images.crashes(c["image"]) for c in pod["spec"]["containers"])
 
 
@@ -167,13 +167,13 @@ def everyone(pod: Obj) -> list[Obj]:
 
 
 def path_of(pod: Obj, one: Obj) -> str:
-    """Return how events name a container."""
+    """Return the `fieldPath` by which events refer to a container."""
     kind = "initContainers" if one in (pod["spec"].get("initContainers") or []) else "containers"
     return f"spec.{kind}{{{one['name']}}}"
 
 
 def record_pulling(cluster: SimulatedCluster, pod: Obj) -> None:
-    """Tell that the images are pulled."""
+    """Record a Pulling event for each container."""
     for one in everyone(pod):
         events.record(
             cluster, pod, "Normal", "Pulling", f'Pulling image "{one["image"]}"', "kubelet", path_of(pod, one)
@@ -181,7 +181,7 @@ def record_pulling(cluster: SimulatedCluster, pod: Obj) -> None:
 
 
 def record_started(cluster: SimulatedCluster, pod: Obj, one: Obj) -> None:
-    """Tell that a container was started."""
+    """Record the Pulled, Created and Started events of a container."""
     path, image = path_of(pod, one), one["image"]
     rows = pod["status"].get("containerStatuses") or []
     if any(row["name"] == one["name"] and row["restartCount"] for row in rows):
@@ -196,7 +196,7 @@ def record_started(cluster: SimulatedCluster, pod: Obj, one: Obj) -> None:
 
 
 def run_init(cluster: SimulatedCluster, pod: Obj, now: str) -> int | None:
-    """Run the init containers; returns the place of the one that failed, or None."""
+    """Run the init containers; return the index of the one that failed, or None."""
     for at, one in enumerate(pod["spec"].get("initContainers") or []):
         record_started(cluster, pod, one)
         row = running(one, now)
@@ -214,7 +214,7 @@ def run_init(cluster: SimulatedCluster, pod: Obj, now: str) -> int | None:
 
 
 def end_init(pod: Obj, failed: int, now: str) -> None:
-    """Write that an init container failed and waits for its next start."""
+    """Put a failed init container into CrashLoopBackOff."""
     row, meta = pod["status"]["initContainerStatuses"][failed], pod["metadata"]
     row["restartCount"] = row["restartCount"] + 1
     row["lastState"] = row["state"]

@@ -29,7 +29,7 @@ def _target(pod: Obj) -> str:
 
 
 def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Make the missing pods, replace one outdated one at a time, and write the status."""
+    """Create missing pods, replace outdated pods one at a time, and write the status."""
     owner = entry.obj()
     template, mark = owner["spec"]["template"], template_hash(owner["spec"]["template"])
     nodes = [e.obj() for e in cluster.store.each("nodes")]

@@ -1,4 +1,4 @@
-"""Deployments: one ReplicaSet for each template, and the roll from one to the next."""
+"""Deployments: one ReplicaSet per pod template, and the rollout from one to the next."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _BY = "deployment-controller"
 
 
 def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Bring the ReplicaSets to what the Deployment asks for, and write its status."""
+    """Reconcile the ReplicaSets with the Deployment's spec, and write its status."""
     deployment = entry.obj()
     sets = [e.obj() for e in cluster.store.owned(entry.uid, SETS) if not e.terminating]
     if not entry.terminating and deployment["spec"].get("paused"):

@@ -1,4 +1,4 @@
-"""The garbage collector: what goes when its owner goes."""
+"""The garbage collector: deletes the dependents of deleted owners."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from practice.store import Entry
 
 
 def collect(cluster: SimulatedCluster, gone: Entry) -> None:
-    """Delete what only a removed object owned; take its reference from the rest."""
+    """Delete a removed object's dependents; those with another owner only lose the owner reference."""
     for one in cluster.store.owned(gone.uid):
         if one.terminating:
             continue
@@ -22,7 +22,7 @@ def collect(cluster: SimulatedCluster, gone: Entry) -> None:
 
 
 def finish(cluster: SimulatedCluster, entry: Entry) -> bool:
-    """Carry on a deletion that waits for its dependents; True when the object is gone or waits on."""
+    """Continue a foreground deletion; return True when the object is gone or still waits for dependents."""
     obj = entry.obj()
     finalizers = obj["metadata"].get("finalizers") or []
     if FOREGROUND not in finalizers:

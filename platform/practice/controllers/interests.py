@@ -1,4 +1,4 @@
-"""Who must look again when an object changes that is not its own and not owned by it."""
+"""Which objects to reconcile when an object changes, besides the object itself and its owners."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def key_of(entry: Entry) -> Key:
 
 
 class Interests:
-    """Finds them in one cluster's store."""
+    """Finds the objects affected by a change in one cluster's store."""
 
     def __init__(self, store: Store) -> None:
         self._store = store

@@ -1,4 +1,4 @@
-"""Jobs that run pods to their end, and CronJobs that make Jobs."""
+"""Jobs, which run pods to completion, and CronJobs, which create Jobs."""
 
 from __future__ import annotations
 
@@ -127,7 +127,7 @@ def _expire(cluster: SimulatedCluster, entry: Entry, job: Obj) -> None:
 
 
 def reconcile_cron(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Make a Job when its time has come, and forget old ones."""
+    """Create a Job when one is due, and delete Jobs beyond the history limits."""
     cron = entry.obj()
     spec, status = cron["spec"], cron.get("status") or {}
     if entry.terminating:

@@ -52,7 +52,7 @@ UNBLOCKING = {"pods", "persistentvolumeclaims", "nodes", "storageclasses.storage
 
 
 class Manager:
-    """Runs the reconcilers of one cluster, each key once at a time."""
+    """Runs the reconcilers of one cluster, one key at a time."""
 
     def __init__(self, cluster: SimulatedCluster) -> None:
         self.cluster = cluster
@@ -63,7 +63,7 @@ class Manager:
         cluster.store.listeners.append(self._follow)
 
     def start(self) -> None:
-        """Queue every object and begin to work."""
+        """Queue every object and start the reconcile loop."""
         self.resync()
         self._task = asyncio.get_running_loop().create_task(self._run())
 
@@ -74,7 +74,7 @@ class Manager:
         self._state.cancel_timers()
 
     def resync(self) -> None:
-        """Put everything there is into the queue."""
+        """Queue every object that has a reconciler."""
         for key in RECONCILERS:
             for entry in self.cluster.store.each(key):
                 self._state.mark((key, entry.namespace, entry.name))

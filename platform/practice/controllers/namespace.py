@@ -1,4 +1,4 @@
-"""Namespaces with what every one holds, their quotas' usage, and custom resource definitions."""
+"""Namespaces and their default objects, quota usage, and custom resource definitions."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def _empty(cluster: SimulatedCluster, entry: Entry) -> None:
 
 
 def reconcile_quota(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Write what a namespace uses of its quota."""
+    """Write a namespace's usage to the status of its ResourceQuota."""
     found = entry.obj()
     hard = found["spec"].get("hard") or {}
     used = quota.used(cluster.store, entry.namespace, set(hard), found)
@@ -64,7 +64,7 @@ def reconcile_quota(cluster: SimulatedCluster, entry: Entry) -> None:
 
 
 def reconcile_definition(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Accept the names of a custom resource definition and call it established."""
+    """Accept the names of a custom resource definition and mark it as Established."""
 
     def accept(obj: Obj) -> None:
         status, now, spec = obj.setdefault("status", {}), stamp(), obj["spec"]

@@ -1,4 +1,4 @@
-"""The kubelet: takes a pod from bound to ready, to its end, or to what keeps it from there."""
+"""The kubelet: moves a pod from scheduled to ready or completed, or reports what blocks it."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ BLOCKED_SECONDS = 2.0
 
 
 def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Take a pod one step further."""
+    """Advance a pod by one step of its lifecycle."""
     pod = entry.obj()
     if entry.terminating:
         _stop(cluster, entry, pod)
@@ -132,7 +132,7 @@ def _run(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
     for kind in ("PodReadyToStartContainers", "Initialized"):
         pods.set_condition(status, kind, "True", now)
     containers.not_ready(status, spec, now)
-    # The moment "started" counts what a crash or the end of a job waits for.
+    # A crash and the completion of a job are timed from "started".
     cluster.controllers.forget(entry.uid, "started")
     cluster.controllers.moment(entry.uid, "started")
     if pace(cluster) == 0 and not containers.will_crash(cluster, pod) and spec["restartPolicy"] == "Always":

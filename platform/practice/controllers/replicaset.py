@@ -1,4 +1,4 @@
-"""ReplicaSets: as many pods as asked for."""
+"""ReplicaSets: keep the desired number of pods."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ AT_ONCE = 50
 
 
 def adopt(cluster: SimulatedCluster, owner: Obj, selector: Obj, reference: Obj) -> None:
-    """Take in the pods that match a selector and have no controller."""
+    """Adopt the pods that match a selector and have no controller."""
     for entry in list(cluster.store.each("pods", owner["metadata"]["namespace"])):
         if entry.owners or entry.terminating or not selector_matches(selector, entry.labels):
             continue
@@ -38,7 +38,7 @@ def rank(pod: Obj) -> tuple[int, int, int]:
 
 
 def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Make or remove pods until there are as many as asked for, and write the status."""
+    """Create or delete pods to match the desired replicas, and write the status."""
     owner = entry.obj()
     spec, refusal = owner["spec"], None
     reference = pods.owner_reference("apps/v1", "ReplicaSet", owner)

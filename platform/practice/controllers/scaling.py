@@ -1,4 +1,4 @@
-"""Autoscalers, which stay at what is there within their bounds, and disruption budgets."""
+"""Autoscalers, which only clamp the current replicas to their bounds, and disruption budgets."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _RETRY_SECONDS = 15.0
 
 
 def reconcile_autoscaler(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Hold a workload within the bounds, and write the status."""
+    """Keep a workload's replicas within the autoscaler's bounds, and write the status."""
     scaler = entry.obj()
     spec = scaler["spec"]
     reference = spec["scaleTargetRef"]
@@ -68,7 +68,7 @@ def reconcile_autoscaler(cluster: SimulatedCluster, entry: Entry) -> None:
 
 
 def reconcile_budget(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Write how many pods a budget lets go."""
+    """Write how many disruptions a PodDisruptionBudget allows."""
     spec = entry.obj()["spec"]
     chosen = [
         p

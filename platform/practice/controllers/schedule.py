@@ -39,7 +39,7 @@ def _number(text: str) -> int:
 
 
 def next_time(schedule: str, after: float) -> float | None:
-    """Return the first moment after another that a schedule names (in UTC), or None when it names none."""
+    """Return the first scheduled time (in UTC) after `after`, or None when there is none."""
     parts = _NAMED.get(schedule, schedule).split()
     if len(parts) != 5:
         return None
@@ -65,7 +65,7 @@ def next_time(schedule: str, after: float) -> float | None:
 
 
 def latest_time(schedule: str, after: float, now: float) -> float | None:
-    """Return the last moment that a schedule named between two moments, or None when there was none."""
+    """Return the last scheduled time between `after` and `now`, or None when there was none."""
     for back in _WINDOWS:
         found, moment = None, next_time(schedule, max(after, now - back))
         while moment and moment <= now:

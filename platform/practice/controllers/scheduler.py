@@ -1,4 +1,4 @@
-"""The scheduler: which node a pod fits on, or why none."""
+"""The scheduler: picks a node for a pod, or explains why none fits."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _NOT_HELPFUL = "Preemption is not helpful for scheduling"
 
 
 def node_refusal(spec: Obj, node: Obj) -> str:
-    """Return why a node refuses a pod by its labels and taints, empty when it does not."""
+    """Return why a node's labels or taints exclude a pod, or "" when they do not."""
     labels = node["metadata"].get("labels") or {}
     taints = [*(node.get("spec", {}).get("taints") or [])]
     if node.get("spec", {}).get("unschedulable"):
@@ -146,7 +146,7 @@ def unschedulable(nodes: int, why: str, after: Counter[str]) -> str:
 
 
 def unbindable(cluster: SimulatedCluster, why: str) -> str:
-    """Return the message for a pod whose volumes keep it from every node; its odd end is the real scheduler's."""
+    """Return the message for a pod that its volumes make unschedulable; the real scheduler has the odd ending too."""
     return f"0/{cluster.store.count('nodes')} nodes are available: {why}. not found"
 
 
@@ -182,7 +182,7 @@ def _volumes_refuse(cluster: SimulatedCluster, pod: Obj) -> tuple[str, list[Entr
 
 
 def schedule(cluster: SimulatedCluster, entry: Entry, bind: Callable[[Obj, str], None]) -> None:
-    """Bind a pod to a node, ask for its volumes there first, or say why it cannot run."""
+    """Bind a pod to a node, first requesting its volumes there, or report why it is unschedulable."""
     pod = entry.obj()
     why, unbound = _volumes_refuse(cluster, pod)
     node, sentence = ("", unbindable(cluster, why)) if why else place(cluster, pod)

@@ -1,4 +1,4 @@
-"""StatefulSets: numbered pods with their own claims, made and replaced one by one."""
+"""StatefulSets: numbered pods with their own claims, created and replaced one by one."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ Pods = dict[int, tuple[Entry, Obj]]
 
 
 def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Make, replace or remove one pod at a time (all at once when parallel), and write the status."""
+    """Create, replace or remove one pod at a time (all at once when parallel), and write the status."""
     owner = entry.obj()
     revision = f"{owner['metadata']['name']}-{template_hash(owner['spec']['template'])}"
     if not entry.terminating:
@@ -34,7 +34,7 @@ def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
 
 
 def numbered(cluster: SimulatedCluster, owner: Obj) -> Pods:
-    """Return the pods of a set by their number."""
+    """Return the pods of a StatefulSet by ordinal."""
     found: Pods = {}
     stem = owner["metadata"]["name"] + "-"
     for entry in cluster.store.owned(owner["metadata"]["uid"], "pods"):

@@ -1,4 +1,4 @@
-"""Pods made from templates, and the marks that tell one template from another."""
+"""Pods created from templates, and the hashes that identify templates."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _SAFE = "bcdfghjklmnpqrstvwxz2456789"
 
 
 def template_hash(template: Obj) -> str:
-    """Return ten letters that stay the same for the same template."""
+    """Return a stable ten-character hash of a template."""
     digest = hashlib.sha256(repr(_sorted(template)).encode()).digest()
     return "".join(_SAFE[byte % len(_SAFE)] for byte in digest[:10])
 
@@ -28,7 +28,7 @@ def _sorted(value: object) -> object:
 
 
 def same_template(one: Obj, two: Obj, label: str = "pod-template-hash") -> bool:
-    """Return whether two templates are equal but for the mark a controller put on them."""
+    """Return whether two templates are equal, ignoring the controller's hash label."""
     return _unmarked(one, label) == _unmarked(two, label)
 
 
@@ -48,7 +48,7 @@ def make_pod(
     labels: dict[str, str] | None = None,
     component: str = "replicaset-controller",
 ) -> Entry:
-    """Create a pod for a controller and tell of it; raises what the API refused it for, after telling that too."""
+    """Create a controller's pod and record an event; if the API rejects the pod, record that and re-raise."""
     meta = template.get("metadata") or {}
     space = owner["metadata"]["namespace"]
     pod: Obj = {
@@ -65,7 +65,7 @@ def make_pod(
 
 
 def create_pod(cluster: SimulatedCluster, owner: Obj, space: str, pod: Obj, component: str) -> Entry:
-    """Store a controller's pod with the event its kind of controller writes."""
+    """Store a controller's pod and record the event that this kind of controller emits."""
     name, kind = pod["metadata"]["name"], owner["kind"]
     stateful = kind == "StatefulSet"
     try:

@@ -1,4 +1,4 @@
-"""Claims and volumes: provisioning, growing, protection while in use, and going with the claim."""
+"""Claims and volumes: provisioning, expansion, protection while in use, and reclaiming."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _CLASSES = "storageclasses.storage.k8s.io"
 
 
 def reconcile_claim(cluster: SimulatedCluster, entry: Entry) -> None:
-    """Bind a pending claim, grow a bound one, let an unused one go."""
+    """Bind a pending claim, expand a bound one, or release a terminating one that no pod uses."""
     claim = entry.obj()
     if entry.terminating:
         _release(cluster, entry, claim)

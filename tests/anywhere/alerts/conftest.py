@@ -1,4 +1,4 @@
-"""An organization whose alerts are evaluated by a clock of the test."""
+"""An organization whose alerts are evaluated on a clock that the test controls."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.support import factories
 
 @dataclass
 class World:
-    """An organization, and the time there; the portal has run for a while."""
+    """An organization and its simulated time; the portal has been running for a while."""
 
     organization: Organization
     now: datetime = field(default_factory=timezone.now)
@@ -36,7 +36,7 @@ class World:
         type(service).objects.filter(pk=service.pk).update(observed_at=self.now, **fields)
 
     def told(self) -> list[tuple[str, str]]:
-        """Return (event, title) of all that was written to the outbox, in order."""
+        """Return (event, title) of every entry in the outbox, in order."""
         rows = NoticeEntry.objects.filter(alert__organization=self.organization).order_by("created_at", "alert__title")
         return list(rows.values_list("event", "alert__title"))
 

@@ -54,7 +54,7 @@ def acme(alice: Any) -> Any:
 
 @pytest.fixture
 def carry_out() -> Callable[[Any], Operation]:
-    """Return a function that lets a worker carry out an operation and gives it as it ended."""
+    """Return a function that runs an operation as a worker would and returns its final row."""
 
     def run(operation: Any) -> Operation:
         key = operation["id"] if isinstance(operation, dict) else str(operation.pk)

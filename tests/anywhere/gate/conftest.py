@@ -65,7 +65,7 @@ class Gate:
 
 
 def answer(conversation: Conversation) -> None:
-    """Answer as an API server does: who the token belongs to, a large list, and a version."""
+    """Respond like an API server to a SelfSubjectReview, a large list request and a version request."""
     while asked := conversation.hear():
         if b"selfsubjectreviews" in asked.split(b"\r\n")[0]:
             if GOOD.encode() in asked:
@@ -83,12 +83,12 @@ def answer(conversation: Conversation) -> None:
 
 
 class World:
-    """What a test needs of all sides."""
+    """The API server, gates and agents of one test."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
         self.api = OddServer(folder, answer)
-        # In its own network the cluster has an address that nobody can reach from here.
+        # The cluster's internal address, which is not reachable from here.
         self.access = ClusterAccess("https://10.96.0.1:443", self.api.ca, tls_server_name="odd.test")
         self.expected = {"one": ExpectedAgent(self.access, frozenset({user_name("one", "")}))}
         self.gates: list[Gate] = []

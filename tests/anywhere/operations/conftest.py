@@ -16,7 +16,7 @@ Work = Callable[[Run], Any]
 
 @pytest.fixture
 def kind() -> Iterator[Callable[..., str]]:
-    """Return a function that registers work under a new kind and gives its name."""
+    """Return a function that registers a handler under a new kind and returns the kind's name."""
     before = dict(registry._handlers)
 
     def register(work: Work, **options: Any) -> str:
@@ -32,7 +32,7 @@ def kind() -> Iterator[Callable[..., str]]:
 
 @pytest.fixture
 def in_thread() -> Callable[..., threading.Thread]:
-    """Return a function that runs work beside the test and closes its database connection."""
+    """Return a function that runs work in a thread and then closes the thread's database connection."""
     from django.db import connection
 
     def start(function: Callable[..., Any], *args: Any) -> threading.Thread:

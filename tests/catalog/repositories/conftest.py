@@ -28,7 +28,7 @@ def registry():
 
 @pytest.fixture
 def repository(db):
-    """Return a function that makes the row of a repository."""
+    """Return a function that creates a Repository row."""
 
     def make(url: str, name: str = "charts", **fields: object) -> Repository:
         kind = "oci" if url.startswith("oci://") else "http"

@@ -42,7 +42,7 @@ def portal() -> Iterator[Portal]:
 
 @pytest.fixture(scope="module")
 def fresh() -> Iterator[Portal]:
-    """Return a portal that knows no cluster, for tests that connect one; all but a file's last remove it again."""
+    """Return a portal without clusters, for tests that connect one; all but a module's last test remove it again."""
     with running_portal(is_first_start=True) as started:
         yield started
 
@@ -58,7 +58,7 @@ def aw(portal: Portal, kubeconfig: str, tmp_path_factory: pytest.TempPathFactory
 
 @pytest.fixture(scope="session")
 def viewer(portal: Portal, aw: CommandLine) -> str:
-    """Return the token of a person who may only look."""
+    """Return the token of a person who has the viewer role."""
     organization = aw.json("organizations", "list")[0]["slug"]
     with portal.client() as owner:
         body = {**VIEWER, "role": "viewer"}
@@ -72,7 +72,7 @@ def viewer(portal: Portal, aw: CommandLine) -> str:
 
 @pytest.fixture(scope="session")
 def kubectl(kubeconfig: str) -> Callable[..., str]:
-    """Return kubectl on the cluster as its administrator, for looking from outside."""
+    """Return a function that runs kubectl as the cluster's administrator, bypassing the portal."""
     program = shutil.which("kubectl") or str(Path(find_helm()).parent / "kubectl")
 
     def run(*arguments: str, stdin: str = "", check: bool = True) -> str:
@@ -88,9 +88,9 @@ def kubectl(kubeconfig: str) -> Callable[..., str]:
 
 @pytest.fixture
 def name(kubectl: Callable[..., str], aw: CommandLine) -> Iterator[str]:
-    """Return a name of this test's own, for a service and its namespace; the namespace is removed in the end.
+    """Return a unique name for a service and its namespace; the namespace is deleted after the test.
 
-    On a cluster that several people test on, $ANYWHERE_CLUSTER_PREFIX tells whose it is.
+    On a shared cluster, $ANYWHERE_CLUSTER_PREFIX identifies the namespace's owner.
     """
     chosen = f"{os.environ.get('ANYWHERE_CLUSTER_PREFIX', 't')}-{secrets.token_hex(3)}"
     yield chosen
@@ -106,7 +106,7 @@ def api(portal: Portal, aw: CommandLine) -> Api:
 
 
 def publish(api: Api, archive: Path) -> None:
-    """Publish a chart as somebody else's would be."""
+    """Publish a chart as a third-party provider."""
     body = {"archive": base64.b64encode(archive.read_bytes()).decode()}
     ended = api.ended(api.call("POST", "providers/others/versions/", body)["id"], 60)
     assert ended["state"] == "succeeded", ended["error"]
@@ -114,7 +114,7 @@ def publish(api: Api, archive: Path) -> None:
 
 @pytest.fixture
 def package(api: Api, tmp_path: Path, kubectl: Callable[..., str]) -> Iterator[Callable[[Callable[..., Path]], str]]:
-    """Return a function that makes a chart, publishes it as somebody else's would be, and gives its name."""
+    """Return a function that builds a chart, publishes it as a third-party provider, and returns its name."""
     made: list[str] = []
 
     def make_and_publish(make: Callable[[Path, str], Path]) -> str:
@@ -137,7 +137,7 @@ def free_port() -> int:
 
 @pytest.fixture(scope="session")
 def forward(kubeconfig: str) -> Callable[..., Any]:
-    """Return a context manager that brings a Service's port to this machine, as the Connect page says."""
+    """Return a context manager that forwards a Service's port to localhost, as the Connect page describes."""
     program = shutil.which("kubectl") or str(Path(find_helm()).parent / "kubectl")
 
     @contextmanager

@@ -19,7 +19,7 @@ REGISTRY = os.environ.get("ANYWHERE_TEST_REGISTRY", "localhost:5000")  # where t
 
 
 def run(*command: str | Path, seconds: float = 600, **options: Any) -> str:
-    """Return what a command prints."""
+    """Run a command and return its standard output."""
     answer = subprocess.run(
         [str(part) for part in command], capture_output=True, text=True, timeout=seconds, check=False, **options
     )
@@ -30,7 +30,7 @@ def run(*command: str | Path, seconds: float = 600, **options: Any) -> str:
 @pytest.fixture(scope="session")
 def image() -> str:
     """Return the tag of the portal's image, built and pushed to where the cluster's nodes pull from."""
-    if os.environ.get("ANYWHERE_TEST_IMAGE_TAG"):  # one that an earlier run has built and pushed
+    if os.environ.get("ANYWHERE_TEST_IMAGE_TAG"):  # an image that an earlier run built and pushed
         return os.environ["ANYWHERE_TEST_IMAGE_TAG"]
     tag = f"test-{secrets.token_hex(4)}"
     environment = {**os.environ, "PUSH": f"docker://{REGISTRY}/anywhere/anywhere:{tag}"}
@@ -39,7 +39,7 @@ def image() -> str:
 
 
 def finished(client: httpx.Client, operation: dict[str, Any], seconds: float = 180) -> dict[str, Any]:
-    """Return an operation once it has succeeded."""
+    """Wait for an operation to succeed and return it."""
 
     def final() -> dict[str, Any] | None:
         answer = client.get(f"/api/v1/operations/{operation['id']}/")

@@ -1,4 +1,4 @@
-"""A service on a practice cluster, for what is read from its pods."""
+"""A service on a practice cluster, for tests that read from its pods."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def practice(server: PracticeServer, tmp_path: Path, log_rate: int) -> Iterator[
 
 @pytest.fixture
 def service(practice: Session, settings: Any, tmp_path: Path) -> Service:
-    """Return a service without pods, beside a pod that is none of its own."""
+    """Return a service without pods; its namespace has an unrelated pod."""
     settings.RUN_DIR, settings.CHART_CACHE = tmp_path / "run", tmp_path / "charts"
     config = yaml.safe_load(practice.kubeconfig.read_text())["clusters"][0]["cluster"]
     acme = factories.organization("acme", owner=factories.user("alice@example.com"))

@@ -76,11 +76,11 @@ spec:
 
 
 class Killed(BaseException):
-    """The worker is gone, in the middle of what it did: no `except` and no `finally` that writes."""
+    """Simulates a worker killed mid-operation: no `except` or `finally` block writes anything."""
 
 
 def render(request: ReleaseRequest) -> list[dict[str, Any]]:
-    """Return what the chart would: a StatefulSet with volumes, and the Secret applications bind to."""
+    """Return the chart's rendered objects: a StatefulSet with volumes, and the binding Secret."""
     name, values = request.release, request.values
     labels = {"app.kubernetes.io/instance": name}
     claim = {
@@ -111,25 +111,25 @@ def render(request: ReleaseRequest) -> list[dict[str, Any]]:
 
 @dataclass
 class Cell(fakes.FakeCluster):
-    """A cluster on which something happens before a given call."""
+    """A fake cluster that can run a callback before a given call."""
 
     render: Callable[[ReleaseRequest], list[dict[str, Any]]] = render
     at: int = 0  # the number of the call, 0 for never
     happens: Callable[[], None] = lambda: None
     applied: list[dict[str, Any]] = field(default_factory=list)  # the values of every apply by Helm
     requests: list[ReleaseRequest] = field(default_factory=list)
-    rendered: list[dict[str, Any]] = field(default_factory=list)  # what a revision that was begun would have applied
-    dies_applying: bool = False  # helm is killed when its record is written and its objects are not
+    rendered: list[dict[str, Any]] = field(default_factory=list)  # the manifest of a pending revision
+    dies_applying: bool = False  # helm is killed after it writes the release record, before it applies objects
 
     def called(self, verb: str, what: str) -> None:
-        """Note the call; at its time let happen what is planned."""
+        """Record the call; run the planned callback first if it is due."""
         if self.at and len(self.calls) + 1 == self.at:
             self.at = 0
             self.happens()
         super().called(verb, what)
 
     def plan(self, at: int, happens: Callable[[], None]) -> None:
-        """Have something happen before the call of this number, counted from now on."""
+        """Schedule a callback to run before the `at`-th call from now."""
         self.at, self.happens = len(self.calls) + at, happens
 
     def verbs(self) -> list[str]:
@@ -141,7 +141,7 @@ class Cell(fakes.FakeCluster):
         return [release.status for release in self.releases.get((name, name), [])]
 
     def begin(self, name: str, description: str, updated: str = "", owner: str = "") -> Release:
-        """Return a revision that somebody's Helm has begun and not ended; it keeps the labels of the one before."""
+        """Add and return a pending revision, as an unfinished Helm run leaves; it inherits the previous labels."""
         kept = self.releases.setdefault((name, name), [])
         owner = owner or (kept[-1].owner if kept else "")
         status = "pending-upgrade" if kept else "pending-install"
@@ -153,7 +153,7 @@ class Cell(fakes.FakeCluster):
 
 
 class MortalHelm(fakes.FakeHelm):
-    """A Helm that notes what it applies, and can be killed in the middle of it."""
+    """A fake Helm that records the values it applies and can be killed mid-apply."""
 
     cluster: Cell
 
@@ -172,7 +172,7 @@ class MortalHelm(fakes.FakeHelm):
         return done
 
     def uninstall(self, name: str, namespace: str, **options: Any) -> bool:
-        """Return whether there was a release; one that dies here leaves it `uninstalling`, without our mark."""
+        """Return whether there was a release; a kill here leaves it `uninstalling`, without our description."""
         if self.cluster.dies_applying:
             self.cluster.dies_applying = False
             self._enter("uninstall", name)
@@ -193,50 +193,50 @@ class World:
     cell: Cell
 
     def install(self, name: str = "db", **options: Any) -> tuple[Service, Operation]:
-        """Return a new service and the operation that installs it, not begun yet."""
+        """Return a new service and its install operation, not yet started."""
         return service_requests.request_install(
             self.organization, self.owner, cluster=self.cluster, version=self.version, name=name, namespace=name,
             **options,
         )  # fmt: skip
 
     def installed(self, name: str = "db", **options: Any) -> Service:
-        """Return a service that runs."""
+        """Install a service and return it."""
         service, operation = self.install(name, **options)
         assert work(operation) == "succeeded"
         return Service.objects.get(pk=service.pk)
 
     def change(self, service: Service, **body: Any) -> Operation:
-        """Return the operation of a change, not begun yet."""
+        """Request a change and return its operation, not yet started."""
         return service_requests.request_change(service, self.owner, body)
 
 
 def work(operation: Operation) -> str:
-    """Return the state a worker left the operation in."""
+    """Run the operation as a worker would and return its resulting state."""
     return runner.run(str(operation.pk), SkippingClock())
 
 
 def work_until_killed(operation: Operation) -> None:
-    """Return when the worker that took the operation was killed, its lease run out."""
+    """Run the operation until its worker is killed, then expire its lease."""
     with pytest.raises(Killed):
         work(operation)
     due(operation)
 
 
 def due(operation: Operation) -> None:
-    """Let the operation's lease and pauses be over."""
+    """Expire the operation's lease and clear its retry delay."""
     held = Operation.objects.filter(pk=operation.pk).exclude(state="queued")
     held.update(lease_expires_at=Now() - timedelta(seconds=1), next_attempt_at=None)
 
 
 def let_pass(operation: Operation, seconds: float) -> None:
-    """Have the operation be waiting for so much longer."""
+    """Simulate that the operation has been waiting for `seconds` longer."""
     earlier = {name: F(name) - timedelta(seconds=seconds) for name in ("started_at", "deadline_at")}
     Operation.objects.filter(pk=operation.pk).update(**earlier)
     due(operation)
 
 
 def finish(operation: Operation, attempts: int = 8) -> Operation:
-    """Return the operation once it has ended, taken up again as often as it was put back."""
+    """Run the operation until it ends, resuming it whenever it is requeued, and return it."""
     for _ in range(attempts):
         work(operation)
         operation.refresh_from_db()
@@ -275,7 +275,7 @@ def world(settings: Any, tmp_path: Any, monkeypatch: pytest.MonkeyPatch, cell: C
 
 
 def inventory() -> dict[str, Any]:
-    """Return what was seen of a cluster with room."""
+    """Return the inventory of a cluster with free capacity."""
     room = {"cpu": 8.0, "memory": 32 * 2**30, "pods": 100, "gpu": 0}
     none = {"cpu": 0.0, "memory": 0, "pods": 0, "gpu": 0}
     node = {"name": "n1", "zone": "a", "ready": True, "roles": [], "allocatable": room, "requested": none}

@@ -64,7 +64,7 @@ class Place:
         return service
 
     def service(self, name: str) -> Service:
-        """Return a service that is wanted, with nothing installed yet."""
+        """Create a service row without installing its release."""
         owner = self.row.organization
         package = factories.package()
         return Service.objects.create(
@@ -83,7 +83,7 @@ class Place:
 def place(
     practice_server: PracticeServer, tmp_path: Path, transactional_db: None, settings: Any
 ) -> Iterator[Callable[..., Place]]:
-    """Return a maker of registered practice clusters."""
+    """Return a factory of registered practice clusters."""
     settings.RUN_DIR, settings.CHART_CACHE = tmp_path / "run", tmp_path / "charts"
     made: list[Session] = []
 
@@ -147,7 +147,7 @@ class Running:
         self._loop.run_until_complete(work())
 
     def stop(self) -> None:
-        """Return when it has ended."""
+        """Stop the watcher and wait for its thread; re-raise its failure, if any."""
         if self._thread.is_alive() and self._task is not None:
             self._loop.call_soon_threadsafe(self._task.cancel)
         self._thread.join(20)
@@ -158,7 +158,7 @@ class Running:
 
 @pytest.fixture
 def watch() -> Iterator[Callable[..., Running]]:
-    """Return a starter of watchers, which all end with the test."""
+    """Return a function that starts a watcher; all watchers are stopped after the test."""
     started: list[Running] = []
 
     def start(intervals: Intervals = QUICK) -> Running:
@@ -172,7 +172,7 @@ def watch() -> Iterator[Callable[..., Running]]:
 
 @pytest.fixture
 def until() -> Callable[..., Service]:
-    """Return a waiter for a service to have a verdict (and a code)."""
+    """Return a function that waits until a service has a verdict (and a health code)."""
 
     def wait(service: Service, verdict: str, code: str | None = None, seconds: float = 20.0) -> Service:
         ends = time.monotonic() + seconds
