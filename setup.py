@@ -1,6 +1,6 @@
-"""Puts what a running portal reads besides its code into the wheel: charts, the browser app, the pinned Helm.
+"""Adds the portal's runtime data files to the wheel: charts, the browser app, the pinned Helm.
 
-They lie in anywhere/files at the same places as in the repository; anywhere.lib.installation finds them there.
+They go into anywhere/files at the same paths as in the repository; anywhere.lib.installation finds them there.
 ANYWHERE_PRACTICE=0 leaves the package of the practice cluster out.
 """
 
@@ -34,7 +34,7 @@ class BuildWithFiles(build_py):
         if self.editable_mode:
             super().run()
             return
-        shutil.rmtree(self.build_lib, ignore_errors=True)  # modules of an earlier build that are gone by now
+        shutil.rmtree(self.build_lib, ignore_errors=True)  # drop stale modules of an earlier build
         super().run()
         build_browser_app()
         target = Path(self.build_lib) / "anywhere" / "files"

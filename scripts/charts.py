@@ -1,11 +1,11 @@
-"""Writes what of a chart follows from form.yaml and values.yaml: its schema and the table of values in its README.
+"""Generates a chart's values schema and the table of values in its README from form.yaml and values.yaml.
 
     charts.py write [NAME…]   write them, for all charts or those named
-    charts.py check [NAME…]   say which are not as they would be written; ends with 1 when there are any
+    charts.py check [NAME…]   list the files that are out of date; exits with 1 when there are any
 
-form.yaml is the schema of the values as a person writes it: `use: NAME` takes a field of helm-charts/fields.yaml, and
-the keys beside it win; `form` makes a field of the form; defaults come from values.yaml; the order is the file's.
-`words` beside a pattern say what is wanted, as the end of "This has to be …".
+form.yaml is the hand-written schema of the values: `use: NAME` includes a field of helm-charts/fields.yaml, and its
+sibling keys override it; `form` makes a form field; defaults come from values.yaml; the order is the file's.
+`words` next to a pattern describes the expected value, completing "This has to be …".
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ def _node(node: Mapping[str, Any], fields: Mapping[str, Any], values: Any, count
         made["properties"] = {
             key: _node(child, fields, inner.get(key, OPEN), count) for key, child in made["properties"].items()
         }
-        # A null takes a value away, and templates count on all of them. A plain "required" would say: fill this in.
+        # A null removes a value, and templates rely on all of them. A plain "required" would ask the user for input.
         # Secrets may be missing: the portal keeps them apart from the other values.
         needed = [key for key, child in made["properties"].items() if key in inner and not child.get("writeOnly")]
         if needed:
@@ -65,10 +65,10 @@ def _node(node: Mapping[str, Any], fields: Mapping[str, Any], values: Any, count
 
 
 def _worded(node: dict[str, Any]) -> dict[str, Any]:
-    """Return the schema of a value with words in the place of its pattern.
+    """Return a value's schema with its pattern's error replaced by the `words` description.
 
-    Validators print a pattern as it is, and the value with it, which may be a secret. A constant they print as what the
-    value must be, and nothing more. That no value is taken for being the words themselves, they are excluded as well.
+    Validators print the raw pattern together with the value, which may be a secret. For a `const` they print only the
+    expected constant. The description itself is excluded too, so that it is not accepted as a value.
     """
     if "words" not in node:
         return node
@@ -134,7 +134,7 @@ def table(built: Mapping[str, Any]) -> str:
 
 
 def written(name: str) -> dict[Path, str]:
-    """Return the files of a chart as they are to be."""
+    """Return the expected content of a chart's generated files."""
     built = schema(name)
     readme = CHARTS / name / "README.md"
     text = readme.read_text()
@@ -148,7 +148,7 @@ def written(name: str) -> dict[Path, str]:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Write or check the files of the charts named; 0 when all is as it is to be."""
+    """Write or check the files of the named charts; return 0 unless a check finds outdated files."""
     if not arguments or arguments[0] not in {"write", "check"}:
         print(__doc__, file=sys.stderr)
         return 2

@@ -24,7 +24,7 @@ PYTEST = (sys.executable, "-m", "pytest", "-q")
 PORTALS = os.environ.get("ANYWHERE_TEST_PORTALS", "1")  # processes, each with a portal, for the tests on a cluster
 QUICK = "not slow and not portal"
 APART = ("cluster", "browser", "bench", "package")  # folders of tests that `make test` does not run with the others
-CONTRACTS = (  # of the long ones
+CONTRACTS = (  # a subset of the long tests
     "tests/anywhere/launcher/test_upgrade.py", "tests/api/test_description.py", "tests/anywhere/cli/test_commands.py",
 )  # fmt: skip
 TIMES = "--durations=15"
@@ -33,32 +33,32 @@ LIFE = "tests/cluster/path/test_life.py"
 THROUGH_PORTAL = {"stacks": STACKS, "life": LIFE}  # suites that install by the portal, not by Helm alone
 OUTAGES = "tests/cluster/path/test_outages.py"
 CHARTS = "tests/cluster/charts"
-# Those that stacks and bindings stand on; the images of the others take longer to make than all tests of these.
+# The charts that stacks and bindings depend on; building the others' images takes longer than all tests of these.
 BASIC_CHARTS = ("postgresql", "valkey", "kafka", "object-store")
 FAULTS = ("tests/cluster/path", "tests/cluster/test_stacks.py", "tests/cluster/test_watcher.py")
-# Of each chart's suite, in minutes: what it may take on two cores for three nodes.
+# Time limit of each chart's suite in minutes, with three nodes on two cores.
 LIMITS = {
     "cassandra": 90, "jupyter": 40, "kafka": 90, "model-server": 45, "object-store": 60, "postgresql": 75, "spark": 75,
     "spark-job": 45, "valkey": 75, "plans": 120, "promises": 60,
     "any-uid": 60, "monitoring": 35, "stacks": 60, "life": 30,
 }  # fmt: skip
-CLEANUP = 180  # seconds for a check that took too long to end on its own
+CLEANUP = 180  # seconds that a timed-out check gets to exit on its own
 TESTS_FAILED, NOTHING_COLLECTED = 1, 5  # codes of pytest; with any other one not all tests were run
 FAILED = re.compile(r"^(?:FAILED|ERROR) ([^\s:]+\.py)\S*")  # a line of pytest's short summary
 TAIL_LINES = 120  # lines of a failed check repeated at the end
 AGAIN = ("test", "long", "contracts", "cluster")  # groups that share the machine with others
-FEW = 3  # files that may be run again: more of them failing is no accident
-INTERRUPTED = 130  # what a shell says of a command that Ctrl-C ended
+FEW = 3  # most files that are rerun: more failing files are no accident
+INTERRUPTED = 130  # the shell's exit code for Ctrl-C
 
 
 @dataclass(frozen=True)
 class Check:
-    """One command; `needs` is a path without which there is nothing to check, `minutes` what it may take.
+    """One command; `needs` is a path that must exist, `minutes` is the time limit.
 
-    Checks of one `lane` run one after the other and the lanes of a group beside each other: they mostly wait. Those
+    Checks in one `lane` run in sequence, and a group's lanes run in parallel, since they mostly wait. Checks
     without a lane follow, with the machine to themselves.
     When tests of a few files failed in a group of AGAIN, those files are run once more with the machine to themselves,
-    and the summary tells of both runs.
+    and the summary reports both runs.
     """
 
     title: str
@@ -70,12 +70,12 @@ class Check:
 
 
 def start_of(chart: str) -> str:
-    """Return how the names of a chart's test files begin."""
+    """Return the prefix of a chart's test file names."""
     return f"test_{chart.replace('-', '_')}"
 
 
 def spread(workers: str) -> Sequence[str]:
-    """Return pytest's options to run files in so many processes."""
+    """Return pytest's options to distribute files over `workers` processes."""
     return ("-n", workers, "-p", "tests.support.distribution") if workers != "1" else ()
 
 
@@ -214,7 +214,7 @@ def interrupt(*_: object) -> None:
 
 
 def alone(before: Outcome) -> Outcome:
-    """Run the files of failed tests again, nothing beside them; the closing line tells of both runs."""
+    """Rerun the failed test files with nothing else running; the closing line reports both runs."""
     print(f"\n── Output of {before.check.title}:", *before.output, sep="\n")
     marks = before.check.command[len(PYTEST) :]
     marks = marks[marks.index("-m") :] if "-m" in marks else ()
@@ -224,7 +224,7 @@ def alone(before: Outcome) -> Outcome:
 
 
 def run(check: Check, prefix: str = "") -> Outcome:
-    """Run one check with its output shown, each line behind the prefix."""
+    """Run one check and show its output, with `prefix` before each line."""
     if not (ROOT / check.needs).exists():
         return Outcome(check, 1, f"{check.needs} is not there", 0.0)
     if interrupted.is_set():
@@ -248,11 +248,11 @@ def run(check: Check, prefix: str = "") -> Outcome:
     output: list[str] = []
     limit = 60 * check.minutes
     over = [
-        threading.Timer(limit, process.send_signal, [signal.SIGINT]),  # it still cleans up and says where it stood
+        threading.Timer(limit, process.send_signal, [signal.SIGINT]),  # it can still clean up and report its progress
         threading.Timer(limit + CLEANUP, process.kill),
     ]
     for timer in over:
-        timer.daemon = True  # a check that is given up does not wait for its limit
+        timer.daemon = True  # an abandoned check does not wait for its time limit
         timer.start()
     assert process.stdout is not None
     for line in process.stdout:

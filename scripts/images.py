@@ -4,8 +4,8 @@
     images.py --registry URL    ask this mirror for all of them, such as http://localhost:5000
     images.py --digests         print the digest of every listed tag instead: what goes into image.digest
 
-A newer tag has the same shape (as many numbers, the same words between and behind them). Ends with 1 when there is any,
-with 2 when a registry could not be asked.
+A newer tag has the same shape (as many numbers, the same text between and after them). Exits with 1 when there is any,
+with 2 when a registry could not be queried.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ class Image:
 
 
 class RegistryUnreachable(Exception):
-    """A registry did not answer what it was asked."""
+    """A request to a registry failed."""
 
 
 def listed(path: Path = LIST) -> list[Image]:
@@ -74,7 +74,7 @@ class Registry:
         self.address, self.client = address.rstrip("/"), client
 
     def tags(self, repository: str) -> list[str]:
-        """Return all tags of a repository. Raises Unreachable."""
+        """Return all tags of a repository. Raise RegistryUnreachable on failure."""
         found: list[str] = []
         path: str | None = f"/v2/{repository}/tags/list?n=1000"
         for _ in range(PAGES):
@@ -86,7 +86,7 @@ class Registry:
         return found
 
     def digest(self, repository: str, tag: str) -> str:
-        """Return the digest of a tag. Raises Unreachable."""
+        """Return the digest of a tag. Raise RegistryUnreachable on failure."""
         answer = self._get(f"/v2/{repository}/manifests/{tag}", repository, {"Accept": MANIFESTS})
         return answer.headers.get("docker-content-digest", "")
 
@@ -113,7 +113,7 @@ class Registry:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Print what is newer, or the digests; 0 when nothing is, 1 when something is, 2 when one was not reached."""
+    """Print newer tags, or the digests; return 1 when a newer tag exists, 2 when a registry failed, else 0."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--registry", help="a mirror to ask for all images")
     parser.add_argument("--digests", action="store_true", help="print the digests of the listed tags")

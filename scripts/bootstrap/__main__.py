@@ -20,7 +20,7 @@ def newer_python():
 
 
 def main():
-    """Run the steps of the asked command; 0 when the machine is ready."""
+    """Run the steps of the given command; return 0 when the machine is ready."""
     if sys.version_info < NEEDED:
         other = newer_python()
         if other:

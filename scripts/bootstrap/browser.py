@@ -12,7 +12,7 @@ HOW = "Install Chromium (Debian, Ubuntu: apt-get install chromium; Fedora: dnf i
 
 
 def provide_chromium(progress: Progress) -> str | None:
-    """Install Chromium from Debian's packages when we may; None when the best one to be had is on PATH."""
+    """Install Chromium from Debian's packages if permitted; None when the best available build is on PATH."""
     found = next(filter(shutil.which, NAMES), None)
     may_install = os.geteuid() == 0 and shutil.which("apt-get")
     if found == SHELL or (found and not (may_install and is_offered(SHELL))):

@@ -25,7 +25,7 @@ def make_environment(places: Places, progress: Progress) -> str | None:
 
 
 def works(python: Path) -> bool:
-    """Return whether the virtual environment's Python still leads to an installed one."""
+    """Return whether the virtual environment's Python still resolves to an installed interpreter."""
     try:
         return python.resolve(strict=True).is_file() and (python.parent / "pip").exists()
     except OSError:
@@ -38,7 +38,7 @@ def install_packages(places: Places, files: list[str], stamp: str, progress: Pro
     digest = hashlib.sha256()
     for path in requirements:
         digest.update(path.read_bytes())
-    # The stamp lies in the environment: a new environment starts without it.
+    # The stamp is stored in the environment, so a new environment starts without it.
     stamp_file = places.venv / f".installed-{stamp}"
     write_paths(places)
     if stamp_is(stamp_file, digest.hexdigest()):

@@ -1,4 +1,4 @@
-"""Where things lie: the repository, its virtual environment and ANYWHERE_HOME."""
+"""Locations of the repository, its virtual environment and ANYWHERE_HOME."""
 
 import os
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ class Places:
     root: Path
     venv: Path
     home: Path
-    maker: Path | None = None  # the Python that makes environments, where it is not that of `venv`
+    maker: Path | None = None  # the Python that creates environments, if not that of `venv`
 
     @property
     def bin(self) -> Path:
@@ -23,7 +23,7 @@ class Places:
 
     @property
     def stamps(self) -> Path:
-        """Return the folder that remembers what was done already."""
+        """Return the folder of the stamp files that record completed steps."""
         return self.home / "stamps"
 
     @property
@@ -45,5 +45,5 @@ def here() -> Places:
 
 
 def absolute(path: Path) -> Path:
-    """Return the path from the repository's root when it is relative."""
+    """Resolve a relative path against the repository's root."""
     return path if path.is_absolute() else ROOT / path

@@ -16,7 +16,7 @@ COMMANDS = ("run", "test", "tools", "helm", "node")
 
 
 def carry_out(arguments: list[str]) -> int:
-    """Do the steps of the command; `run` then becomes the launcher."""
+    """Run the command's steps; `run` then execs the launcher."""
     if len(arguments) != 1 or arguments[0] not in COMMANDS:
         print(f"usage: python3 scripts/bootstrap {'|'.join(COMMANDS)}", file=sys.stderr)
         return 2

@@ -1,1 +1,1 @@
-"""The `anywhere` command: what the browser does, from a shell. Needs only the REST API."""
+"""The `anywhere` command: the browser app's features from a shell. Needs only the REST API."""

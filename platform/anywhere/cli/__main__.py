@@ -1,4 +1,4 @@
-"""Start of the `anywhere` command."""
+"""Entry point of the `anywhere` command."""
 
 from __future__ import annotations
 
@@ -76,7 +76,7 @@ app.add_typer(operations.app, name="operations")
 app.add_typer(organizations.app, name="organizations")
 
 
-UsageFault: type[Exception] = typer.BadParameter.__mro__[1]  # what a wrong command line raises
+UsageFault: type[Exception] = typer.BadParameter.__mro__[1]  # raised for an invalid command line
 
 
 def _version(wanted: bool) -> None:
@@ -99,7 +99,7 @@ def common(
 
 
 def main() -> None:
-    """Run the command; every error becomes a sentence and an exit code."""
+    """Run the command; turn every error into a message and an exit code."""
     terminal.prepare()
     given, client = connect.divided(sys.argv[1:])
     arguments = [a for a in given if a != "--json"]

@@ -57,7 +57,7 @@ def list_alerts(all_: All = False) -> None:
 
 
 def _where(alert: dict[str, Any]) -> str:
-    """Return what an alert is about: its service, else its cluster."""
+    """Return the name of an alert's service, or else of its cluster."""
     return str((alert["service"] or alert["cluster"] or {"name": ""})["name"])
 
 
@@ -67,7 +67,7 @@ def _source(alert: dict[str, Any]) -> str:
 
 
 def _metrics(client: Client, alert: dict[str, Any]) -> str:
-    """Return where the service's metrics around the begin of the alert are, "" without any."""
+    """Return a link to the service's metrics around the start of the alert; "" when there are none."""
     part = alert.get("metrics")
     if not part or not alert["service"]:
         return ""
@@ -124,7 +124,7 @@ def mute(
 
 
 def _end(duration: str, until: str) -> datetime:
-    """Return when a mute ends; what has no time zone is meant by the clock of this machine."""
+    """Return when a mute ends; a time without a zone is local time."""
     if until:
         return moment(until)
     given = length(duration)
@@ -146,7 +146,7 @@ def mutes() -> None:
 
 
 def _muted(client: Client, found: dict[str, Any]) -> str:
-    """Return what a mute matches, with names; an id stays where its thing is gone."""
+    """Describe what a mute matches by name; a deleted service or cluster is shown by its id."""
     parts = [", ".join(found["severity"]), found["package"]]
     parts += [_name(client, f"{noun}s/{found[noun]}/", found[noun]) for noun in ("service", "cluster") if found[noun]]
     return " · ".join(filter(None, parts)) or "everything"
@@ -203,7 +203,7 @@ def quiet(
 
 
 def _parse_quiet_hours(hours: str, time_zone: str, person: str) -> dict[str, str]:
-    """Return quiet hours as the API takes them."""
+    """Parse quiet hours into the API's format."""
     given = re.fullmatch(r"(\d\d:\d\d)-(\d\d:\d\d)", hours)
     if given is None:
         raise errors.no_quiet_hours(hours)

@@ -30,7 +30,7 @@ def login(
         bool, typer.Option("--password-stdin", help="Read the password from standard input.")
     ] = False,
 ) -> None:
-    """Sign in; a token is kept for the next commands."""
+    """Sign in; a token is saved for later commands."""
     password = files.read_password() if password_stdin else typer.prompt("Password", hide_input=True)
     if not password:
         raise errors.password_missing()
@@ -50,14 +50,14 @@ def login(
 
 
 def _organization(client: Client) -> str:
-    """Return the organization the person worked in last, or "" when they are in none."""
+    """Return the organization the user last worked in; "" when they belong to none."""
     me = client.get("account/")
     first = me["organizations"][0]["slug"] if me["organizations"] else ""
-    return me.get("organization") or first  # an older portal does not tell
+    return me.get("organization") or first  # older portals omit this field
 
 
 def fill_time_zone(client: Client, me: dict[str, Any]) -> str:
-    """Return the time zone of the account; one that has none gets that of this machine."""
+    """Return the account's time zone, first setting it to this machine's if it is empty."""
     if me.get("time_zone") == "" and (zone := own_time_zone()):
         me = client.edit("PATCH", "account/", lambda now: {"time_zone": now["time_zone"] or zone})
     return str(me.get("time_zone", ""))

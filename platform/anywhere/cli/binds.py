@@ -1,4 +1,4 @@
-"""Services named to be bound to: --bind, and the list of those that can be."""
+"""Service bindings: the --bind option and the list of bindable services."""
 
 from __future__ import annotations
 
@@ -27,9 +27,9 @@ HOW = "See: anywhere services bindable --cluster CLUSTER"
 def with_bindings(
     client: Client, form: Mapping[str, Any], where: Mapping[str, str], binds: Sequence[str], values: dict[str, Any]
 ) -> dict[str, Any]:
-    """Return the values with the services of --bind in them; `where` is the cluster and namespace of the new service.
+    """Return the values with the --bind services added; `where` is the new service's cluster and namespace.
 
-    Each goes to the value that takes a binding of its type; raise CliError where none does, or several do.
+    Each service goes into the value that accepts its binding type; raise CliError unless exactly one value does.
     """
     offered = _offered(client, **where)
     fields = dict(_fields(form["schema"], form["schema"]))
@@ -72,7 +72,7 @@ def _offered(client: Client, cluster: str, namespace: str) -> list[dict[str, Any
 
 
 def _fields(root: Mapping[str, Any], node: Mapping[str, Any], above: str = "") -> Iterator[tuple[str, str]]:
-    """Yield (path, type it takes) of the values that name a binding."""
+    """Yield (path, accepted type) for each value that refers to a binding."""
     for key, below in (node.get("properties") or {}).items():
         field = resolved(root, below) if isinstance(below, Mapping) else {}
         form = field.get("x-form") or {}

@@ -29,7 +29,7 @@ def search(
     category: Annotated[str, typer.Option(help="Only this category.")] = "",
     badge: Annotated[list[str] | None, typer.Option(help=f"Only with this badge: {', '.join(BADGES)}.")] = None,
 ) -> None:
-    """Search the catalogue; without words, list it. Packages of one name are one row: `publishers` lists them."""
+    """Search the catalogue, or list it. Packages with the same name share a row: `publishers` lists them."""
     answer = connected().get(PACKAGES, q=text, category=category, badge=badge or [], grouped="true", limit=200)
     if output.options.json:
         output.document(answer["results"])
@@ -48,7 +48,7 @@ def search(
 
 @app.command("publishers")
 def publishers(name: Annotated[str, typer.Argument(help="The name of packages, such as postgresql.")]) -> None:
-    """List the packages of one name: your organizations' and curated ones first, deprecated ones last."""
+    """List the packages with a given name: your organizations' and curated ones first, deprecated ones last."""
     found = connected().pages(PACKAGES, name=name)
     if output.options.json:
         output.document(found)
@@ -58,7 +58,7 @@ def publishers(name: Annotated[str, typer.Argument(help="The name of packages, s
 
 
 def _name(card: dict, *, in_full: bool = False) -> str:
-    """Return what installs the package: with its provider where the name alone may mean another one."""
+    """Return the name to install the package by, prefixed with its provider if the bare name may be ambiguous."""
     is_clear = card["provider"]["slug"] == "anywhere" or not (in_full or card["publishers"] > 1)
     return card["name"] if is_clear else f"{card['provider']['slug']}/{card['name']}"
 
@@ -159,7 +159,7 @@ def approve(package: PackageName) -> None:
 def decline(
     package: PackageName, message: Annotated[str, typer.Option(help="Why; its publisher reads it.")] = ""
 ) -> None:
-    """Do not list a package for everybody, or no longer; for administrators of the portal."""
+    """Decline or revoke the public listing of a package; for administrators of the portal."""
     _listed(connected().post(f"{package_address(package)}decline/", {"message": message}))
 
 

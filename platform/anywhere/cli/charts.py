@@ -1,4 +1,4 @@
-"""A chart on this machine as the archive that the portal takes: a folder is packed, an archive is read."""
+"""Loads a local chart as an archive for upload: a folder is packed, an archive is read as is."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from anywhere.cli import errors
 from anywhere.lib import helm_yaml, text_files
 from anywhere.lib.chart_archive import pack
 
-ALWAYS_IGNORED = (".git/", "templates/.?*")  # the second one is Helm's
+ALWAYS_IGNORED = (".git/", "templates/.?*")  # the second is Helm's default rule
 
 
 def archive(path: Path) -> bytes:
-    """Return the bytes of a chart; the same files give the same bytes. CliError says what is wrong with the path."""
+    """Return a chart as a reproducible archive; raise CliError when the path cannot be used."""
     try:
         return _packed(path) if path.is_dir() else path.read_bytes()
     except OSError as error:
@@ -44,7 +44,7 @@ def _missing_dependencies(chart: Mapping[str, Any], files: Mapping[str, bytes]) 
 
 
 def _files(folder: Path) -> Iterator[tuple[str, Path]]:
-    """Yield (path in the chart, file) of all that .helmignore leaves."""
+    """Yield (path in the chart, file) for every file that .helmignore does not exclude."""
     ignore = folder / ".helmignore"
     lines = text_files.decode(ignore.read_bytes()).splitlines() if ignore.is_file() else []
     rules = [line.strip() for line in (*ALWAYS_IGNORED, *lines) if line.strip() and not line.lstrip().startswith("#")]
@@ -61,7 +61,7 @@ def _files(folder: Path) -> Iterator[tuple[str, Path]]:
 
 
 def is_ignored(name: str, is_folder: bool, rules: list[str]) -> bool:
-    """Return whether .helmignore leaves a path out, by Helm's rules: `!` leaves out what does not match."""
+    """Return whether .helmignore excludes a path, by Helm's rules: `!` excludes paths that do not match."""
     for rule in rules:
         is_negative = rule.startswith("!")
         only_folders = rule.endswith("/")
@@ -74,7 +74,7 @@ def is_ignored(name: str, is_folder: bool, rules: list[str]) -> bool:
 
 
 def _matches(name: str, rule: str) -> bool:
-    """Return whether a pattern fits: the whole path when it has a slash, else the last part."""
+    """Return whether a pattern matches: the whole path if the pattern has a slash, else the base name."""
     subject = name if "/" in rule else name.rpartition("/")[2]
     parts = re.split(r"(\*|\?|\[[^\]]*\])", rule.removeprefix("/"))
     wild = {"*": "[^/]*", "?": "[^/]"}

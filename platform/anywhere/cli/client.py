@@ -1,4 +1,4 @@
-"""The REST API as the command uses it: JSON in and out, problems as errors, server-sent events as an iterator."""
+"""The CLI's REST client: JSON in and out, problem documents as errors, server-sent events as an iterator."""
 
 from __future__ import annotations
 
@@ -19,22 +19,22 @@ from anywhere.cli.errors import FAILED, NOT_FOUND, TIMED_OUT, CliError, of_probl
 FINAL = {"succeeded", "failed", "cancelled", "superseded"}
 TIMEOUT = httpx.Timeout(30, connect=10)
 EDIT_ATTEMPTS = 3
-QUIET_ATTEMPTS = 4  # before a person is shown what is waited for
+QUIET_ATTEMPTS = 4  # failed attempts before the user is told about the wait
 SILENT_SECONDS = 15.0  # after which an event stream counts as broken
 SILENT_CLUSTER_SECONDS = 75.0  # longer than the portal waits for a cluster, so that its error arrives
-UNAVAILABLE = (502, 503, 504)  # what a proxy or the portal answers while it starts
+UNAVAILABLE = (502, 503, 504)  # returned by a proxy or the portal during startup
 
 
 def package_address(package: str) -> str:
-    """Return the address of a package, called `name` or `provider/name`, below that of the API."""
+    """Return the API path of a package given as `name` or `provider/name`."""
     provider, _, name = package.rpartition("/")
     start = f"providers/{quote(provider, safe='')}" if provider else "catalog"
     return f"{start}/packages/{quote(name, safe='')}/"
 
 
 def reference_of(package: dict[str, Any]) -> str:
-    """Return what names a package for certain; a portal of the version before does not tell the provider."""
-    provider = package.get("provider")  # a card has its name, too
+    """Return a package's unambiguous `provider/name`; the previous portal version omits the provider."""
+    provider = package.get("provider")  # on a card, an object that also has the name
     slug = provider["slug"] if isinstance(provider, dict) else provider
     return f"{slug}/{package['name']}" if slug else package["name"]
 
@@ -49,8 +49,8 @@ class Client:
         headers = {"Accept": "application/json", "User-Agent": "anywhere-cli"}
         if config.token:
             headers["Authorization"] = f"Bearer {config.token}"
-        self.fetch: Callable[[dict[str, Any]], None] | None = None  # has the chart fetched that a refusal misses
-        self.retry_until = 0.0  # by the monotonic clock: until then a server that is away is asked again
+        self.fetch: Callable[[dict[str, Any]], None] | None = None  # called on package.not_fetched
+        self.retry_until = 0.0  # monotonic time until which an unavailable server is retried
         self.http = httpx.Client(base_url=config.server.rstrip("/") + "/api/v1/", headers=headers, timeout=TIMEOUT)
 
     # calls
@@ -58,15 +58,15 @@ class Client:
     def call(
         self, method: str, path: str, body: Any = None, params: dict[str, Any] | None = None, seen: int | None = None
     ) -> Any:
-        """Return the answer's JSON; a problem becomes a CliError. POST and PATCH carry a key and may be repeated.
+        """Return the response's JSON; raise CliError for a problem. POST and PATCH carry a key and may be retried.
 
-        `seen` is the generation of the service that the request goes by: it is refused when there is a newer one.
-        A chart that is still in its repository is fetched, and the request made again.
+        `seen` is the service generation the request is based on: the request is refused if there is a newer one.
+        If a chart has not been fetched from its repository yet, fetch it and repeat the request.
         """
         return self._fetching(lambda: self._call(method, path, body, params, None if seen is None else f'"{seen}"'))
 
     def edit(self, method: str, path: str, changed: Callable[[Any], Any]) -> Any:
-        """Return the answer to what `changed` makes of the document at the address; of a newer one, if there is one."""
+        """GET the document, send `changed(document)` and return the response; retry on a concurrent change."""
 
         def once() -> Any:
             found = self._send("GET", path, None, None, {})
@@ -85,9 +85,9 @@ class Client:
         self, method: str, path: str, body: Any, wanted: Mapping[str, Any] | None = None,
         fields_of: Callable[[Any], Mapping[str, Any]] = dict,
     ) -> Any:  # fmt: skip
-        """Return the answer to a body; raise CliError when somebody else sets one of its fields at the same moment.
+        """Send the body and return the response; raise CliError when one of its fields is changed concurrently.
 
-        Where body and document differ in shape, `wanted` are the fields as they are to become, and `fields_of` reads
+        If body and document differ in shape, `wanted` holds the desired field values and `fields_of` extracts
         them from the document.
         """
         own = body if wanted is None else wanted
@@ -135,7 +135,7 @@ class Client:
         raise AssertionError("unreachable")
 
     def _here(self, address: str) -> str:
-        """Return a link of an answer as an address of the server one signed in to: the token goes nowhere else."""
+        """Rewrite a link from a response to point at the signed-in server, so that the token goes nowhere else."""
         parts = urlsplit(address)
         if not parts.netloc:
             return address
@@ -159,7 +159,7 @@ class Client:
         return body
 
     def get(self, path: str, **params: Any) -> Any:
-        """Return the JSON of a GET, or the text of a table."""
+        """Return the JSON of a GET, or the text of a CSV response."""
         return self.call("GET", path, params={k: v for k, v in params.items() if v not in (None, "")})
 
     def post(self, path: str, body: Any = None, seen: int | None = None) -> Any:
@@ -167,7 +167,7 @@ class Client:
         return self.call("POST", path, body if body is not None else {}, seen=seen)
 
     def act(self, service: dict[str, Any], verb: str, body: Any = None) -> Any:
-        """Return the operation that does something to a service, unless somebody has changed it since it was read."""
+        """Request an action on a service and return the operation; refused if the service changed since it was read."""
         return self.post(f"services/{service['id']}/{verb}/", body, seen=service["desired"]["generation"])
 
     def pages(self, path: str, **params: Any) -> list[Any]:
@@ -184,7 +184,7 @@ class Client:
 
     @property
     def org(self) -> str:
-        """Return the organization's path; the only one when none was chosen."""
+        """Return the organization's API path; default to the user's only organization."""
         if not self.config.organization:
             own = self.pages("organizations/")
             if len(own) != 1:
@@ -200,7 +200,7 @@ class Client:
         raise errors.not_found("cluster", name)
 
     def only_cluster(self) -> Any:
-        """Return the cluster of an organization that has one."""
+        """Return the organization's only cluster."""
         known = list(self.pages(f"{self.org}clusters/"))
         if len(known) != 1:
             raise errors.cluster_needed([one["name"] for one in known])
@@ -216,16 +216,16 @@ class Client:
             raise errors.not_found("package", name, f"Search for it: anywhere catalog search {name}") from None
 
     def form(self, package: str, version: str) -> Any:
-        """Return the install form of a version: its schema, its values, and where its secrets are."""
+        """Return the install form of a version: its schema, its values and the paths of its secrets."""
         return self.get(f"{package_address(package)}versions/{quote(version, safe='')}/form/")
 
     def service(self, name: str, cluster: str = "", namespace: str = "", state: str = "present") -> Any:
-        """Return the service of this name or id; where several have the name, cluster and namespace decide."""
+        """Return the service with this name or id; cluster and namespace disambiguate duplicate names."""
         rows = self.pages(f"{self.org}services/", cluster=cluster, state=state)
         return self._only("service", name, rows, namespace)
 
     def stack(self, name: str, cluster: str = "", namespace: str = "") -> Any:
-        """Return the stack of this name or id; where several have the name, cluster and namespace decide."""
+        """Return the stack with this name or id; cluster and namespace disambiguate duplicate names."""
         return self._only("stack", name, self.pages(f"{self.org}stacks/", cluster=cluster), namespace)
 
     @staticmethod
@@ -254,7 +254,7 @@ class Client:
     def events(self, operation_id: str, until: float) -> Iterator[dict[str, Any]]:
         """Yield the events of an operation as they happen, until it ends; raise CliError when the time is up.
 
-        A stream that breaks and a portal that restarts are waited for: the operation continues without them.
+        Reconnect after a broken stream or a portal restart: the operation continues regardless.
         """
         last = 0
         self.retry_until = until
@@ -270,7 +270,7 @@ class Client:
                         last = event["seq"]
                         yield event
             except (httpx.TransportError, TimeoutError):
-                pass  # asked again below
+                pass  # retried below
             if self.operation(operation_id)["state"] in FINAL:
                 return
             time.sleep(0.5)
@@ -279,9 +279,9 @@ class Client:
     # logs
 
     def logs(self, service_id: str, **params: Any) -> Iterator[tuple[str, Any]]:
-        """Yield (event, data) of the logs of a service until they end; a broken connection continues where it was.
+        """Yield (event, data) from a service's logs until they end; resume after a broken connection.
 
-        Logs that are not followed end with a CliError when several connections in a row bring no lines.
+        Without follow, raise CliError when several connections in a row deliver no lines.
         """
         last, attempt, follows = "", 0, params.get("follow") != "false"
         silence = SILENT_SECONDS if follows else SILENT_CLUSTER_SECONDS
@@ -295,7 +295,7 @@ class Client:
                     if "data" in message:
                         yield message["event"], json.loads(message["data"])
             except httpx.TransportError:
-                pass  # asked again below
+                pass  # retried below
             attempt += 1
             if attempt == QUIET_ATTEMPTS and not follows:
                 raise errors.logs_incomplete(self.config.server)
@@ -308,7 +308,7 @@ class Client:
     def _messages(
         self, path: str, last: str, params: dict[str, Any] | None = None, silence: float = SILENT_SECONDS
     ) -> Iterator[dict[str, str]]:
-        """Yield the messages after `last` from one connection, the empty ones too: they are signs of life."""
+        """Yield the messages after `last` from one connection, including the empty keep-alive messages."""
         headers = {"Accept": "text/event-stream"} | ({"Last-Event-ID": last} if last else {})
         timeout = httpx.Timeout(10, read=silence)
         with self.http.stream("GET", path, params=params, headers=headers, timeout=timeout) as answer:

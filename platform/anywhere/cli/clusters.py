@@ -39,7 +39,7 @@ def add(
     wait: Annotated[bool, typer.Option(help="Wait until it is connected.")] = True,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,
 ) -> int:
-    """Connect a cluster by a kubeconfig."""
+    """Connect a cluster using a kubeconfig."""
     client = connected()
     if practice:
         operation = client.post(f"{client.org}clusters/practice/", {"name": name})
@@ -133,7 +133,7 @@ def _print(cluster: dict[str, Any]) -> None:
 
 
 def _lifetime(credential: dict[str, Any]) -> str:
-    """Return how long a credential is valid, which for a renewed one is how long the portal may be off."""
+    """Return a credential's remaining lifetime; if it is renewed automatically, the portal may be down that long."""
     expires_at, now = parse_time(credential.get("expires_at")), datetime.now(UTC)
     if expires_at is None:
         return ""

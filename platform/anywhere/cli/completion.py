@@ -1,4 +1,4 @@
-"""What a shell offers when Tab is pressed after a name: services, stacks, clusters and packages of the organization."""
+"""Shell completion of names: the organization's services, stacks, clusters and packages."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from anywhere.cli.auth import connected
 from anywhere.cli.client import Client
 from anywhere.cli.errors import CliError
 
-QUICK = 3.0  # seconds: who presses Tab does not wait longer
+QUICK = 3.0  # seconds: nobody waits longer after pressing Tab
 
 
 def _names(path: Callable[[Client], str]) -> Callable[[str], list[str]]:
-    """Return a function that gives the names at an address; none when the server does not answer or refuses."""
+    """Return a completer for the names at an API path; it offers none when the request fails."""
 
     def complete(incomplete: str) -> list[str]:
         try:

@@ -1,4 +1,4 @@
-"""Where the command keeps which server it talks to, and its token: one file that only its owner reads."""
+"""The CLI's configuration: the server and the token, in one file readable only by its owner."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def load() -> Config:
 
 
 def save(config: Config) -> Path:
-    """Return the file the configuration was written to, mode 0600."""
+    """Write the configuration with mode 0600 and return the file's path."""
     file = path()
     file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     temporary = file.with_suffix(".new")

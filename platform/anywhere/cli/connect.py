@@ -1,4 +1,4 @@
-"""`anywhere connect`: addresses and credentials of a service, a port of this machine that leads to it, its clients."""
+"""`anywhere connect`: a service's endpoints and credentials, port forwarding and local clients."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ NAMED = re.compile(r"\{(\w+)\}")
 
 
 def divided(arguments: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Return a command line as it is parsed: ours, where `--forward` may stand alone, and the client's from --exec."""
+    """Split a command line into our arguments (`--forward` may have no value) and the client's, from --exec on."""
     given: list[str] = list(arguments)
     rest: list[str] = []
     if "connect" not in given:
@@ -67,7 +67,7 @@ def connect(
         typer.Option("--exec", help="Start a signed-in local client, such as psql, and forward a port while it runs."),
     ] = False,
 ) -> int:
-    """Show how to connect, or bring the service to this machine: no kubeconfig is needed for that.
+    """Show how to connect to a service, or forward a local port to it; no kubeconfig is needed.
 
     With --json the credentials are included, and asking for them is recorded.
     """
@@ -110,7 +110,7 @@ def _credentials(client: Client, service: dict[str, Any]) -> dict[str, str]:
 
 
 class _Forwarding:
-    """A service brought to this machine."""
+    """Port forwarding from this machine to a service."""
 
     def __init__(self, client: Client, service: dict[str, Any], endpoint: str, port: str) -> None:
         self.client, self.service = client, service
@@ -118,7 +118,7 @@ class _Forwarding:
         self.endpoint, self.port = endpoint, _port(port)
 
     def run(self, program: list[str] | None) -> int:
-        """Return the exit code: of the program, which may be an empty list for the package's first client."""
+        """Forward ports, run `program` if given, and return the exit code; [] means the package's first client."""
         if program is None:
             with self._opened(self.endpoint) as (forwarder, listeners):
                 return self._wait(forwarder, listeners)
@@ -145,7 +145,7 @@ class _Forwarding:
 
     @contextmanager
     def _opened(self, endpoint: str) -> Iterator[tuple[Forwarder, list[PortListener]]]:
-        from anywhere.cli.forward import Forwarder, listen  # takes a while to import, which few commands need
+        from anywhere.cli.forward import Forwarder, listen  # slow to import, and few commands need it
 
         ports = self.offer["ports"]
         chosen = endpoint or (ports[0]["endpoint"] if ports else "")
@@ -162,7 +162,7 @@ class _Forwarding:
             forwarder.close()
 
     def _wait(self, forwarder: Forwarder, listeners: list[PortListener]) -> int:
-        """Return when the person or the portal ends it."""
+        """Block until the user or the portal ends the forwarding."""
         self._introduce(listeners)
         try:
             while not forwarder.ended.wait(0.5):
@@ -212,7 +212,7 @@ def _fill(text: str, facts: Mapping[str, str]) -> str:
 
 
 def _facts(listener: PortListener, secrets: Mapping[str, str]) -> dict[str, str]:
-    """Return what stands for the names in a client's words: the entries of the binding, and where it is here."""
+    """Return the values of a client's placeholders: the binding's entries, and the local host and port."""
     from anywhere.cli.forward import HOST
 
     named = {key.replace("-", "_").replace(".", "_"): value for key, value in secrets.items()}
@@ -220,14 +220,14 @@ def _facts(listener: PortListener, secrets: Mapping[str, str]) -> dict[str, str]
 
 
 def _variables(facts: Mapping[str, str], secrets: Mapping[str, str]) -> dict[str, str]:
-    """Return the variables that every program gets."""
+    """Return the environment variables that every client program gets."""
     named = {f"ANYWHERE_SERVICE_{re.sub(r'[^A-Za-z0-9]', '_', key).upper()}": text for key, text in secrets.items()}
     return {**named, "ANYWHERE_HOST": facts["host"], "ANYWHERE_PORT": facts["port"]}
 
 
 @contextmanager
 def _file(text: str, facts: Mapping[str, str]) -> Iterator[str]:
-    """Return the path of a file that only its owner can read, removed afterwards; "" for no text."""
+    """Yield the path of a temporary file readable only by its owner; "" when there is no text."""
     if not text:
         yield ""
         return
@@ -239,7 +239,7 @@ def _file(text: str, facts: Mapping[str, str]) -> Iterator[str]:
 
 
 def _start(command: list[str], environment: Mapping[str, str]) -> int:
-    """Return a program's exit code. Ctrl+C is its own to take: in psql it stops a query."""
+    """Run a program and return its exit code. The program handles Ctrl+C itself: in psql it cancels a query."""
     former = signal.signal(signal.SIGINT, lambda *_: None)
     try:
         code = subprocess.run(command, env=dict(environment), check=False).returncode

@@ -23,7 +23,7 @@ from anywhere.cli.completion import Namespace, ServiceName
 from anywhere.cli.errors import FAILED
 from anywhere.cli.services import Cluster
 
-SILENT_SECONDS = 45.0  # the server gives a sign of life every ten
+SILENT_SECONDS = 45.0  # the server sends a heartbeat every ten seconds
 CHUNK = 32 * 1024
 ENDS = {
     "idle": "The console was closed, as it was idle for too long.",
@@ -92,7 +92,7 @@ class _Session:
         return int(ended["exit_code"] or 0)
 
     def _talk(self) -> dict[str, Any]:
-        """Return why the console ended; what it prints is printed meanwhile."""
+        """Print the console's output until it ends; return the reason it ended."""
         while True:
             try:
                 kind, data = self.socket.recv_data()
@@ -128,18 +128,18 @@ class _Session:
             self.send_control(end=True)
 
     def send_control(self, **facts: Any) -> None:
-        """Send something about the console itself."""
+        """Send a control message."""
         with suppress(websocket.WebSocketException, OSError):
             self.socket.send(json.dumps(facts))
 
     def resize(self, *_: object) -> None:
-        """Tell the size of the terminal; from a thread, since a signal may interrupt what is being sent."""
+        """Send the terminal size from a thread, since the signal may interrupt a send in progress."""
         threading.Thread(target=self.send_control, kwargs=_size(), daemon=True).start()
 
 
 @contextmanager
 def _raw_terminal(on_resize: Any) -> Iterator[None]:
-    """Pass every key on as it is, also Ctrl-C, and tell when the window changes; all is as before in the end."""
+    """Put the terminal in raw mode (Ctrl-C is passed on too) and report resizes; restore it on exit."""
     import termios
     import tty
 

@@ -1,4 +1,4 @@
-"""What a publisher corrects of a chart without changing it: card, install form, Connect page."""
+"""A publisher's corrections to a package's card, install form and Connect page; the chart stays unchanged."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def read(name: str) -> dict[str, Any]:
 
 
 def _print(package: str, found: dict[str, Any]) -> None:
-    """Print the corrections as YAML, and as comments what they are laid over."""
+    """Print the corrections as YAML, with the settings they apply to as comments."""
     if output.options.json:
         output.document(found)
         return

@@ -1,4 +1,4 @@
-"""Changing a service from the command: a merge patch, its plan, and the questions before it."""
+"""Changing a service from the CLI: the merge patch, its plan, and the prompts before it."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ ATTEMPTS = 5
 
 
 def patch(client: Client, service: dict[str, Any], body: dict[str, Any]) -> Any:
-    """Return the operation of a change. What others change at the same moment stays, unless it is the same value."""
+    """Patch a service and return the operation. Concurrent changes are kept; a change to the same value conflicts."""
     seen = service["desired"]["generation"]
     for attempt in range(1, ATTEMPTS + 1):
         try:
@@ -32,7 +32,7 @@ def patch(client: Client, service: dict[str, Any], body: dict[str, Any]) -> Any:
 
 
 def _collides(edits: list[dict[str, Any]], body: Mapping[str, Any]) -> bool:
-    """Return whether one of the edits changed what the body changes too; one that says nothing may have."""
+    """Return whether any edit overlaps the body's changes; an edit that lists no changes counts as overlapping."""
     own = {("value", path) for path in _paths(body.get("values") or {})}
     own |= {(what, "") for what in ("plan", "version") if body.get(what)}
     for edit in edits:
@@ -61,7 +61,7 @@ def _paths(values: Mapping[str, Any], above: str = "") -> Iterator[str]:
 def takes_plan_size(client: Client, service: dict[str, Any], body: dict[str, Any], option: bool | None) -> bool:
     """Return whether to use the sizes of the new plan: from the command line, else by asking the user.
 
-    Where nobody can answer, the sizes are kept, and the command says so.
+    When no prompt is possible, keep the sizes and say so.
     """
     if option is not None:
         return option
@@ -80,9 +80,9 @@ def takes_plan_size(client: Client, service: dict[str, Any], body: dict[str, Any
 
 
 def plan(client: Client, address: str, body: dict[str, Any], timeout: float) -> int:
-    """Print what a change of the service or stack at an address would do; return REFUSED when it would be refused."""
+    """Print the plan of a change to the service or stack at `address`; return REFUSED if it would be refused."""
     question = client.post(f"{address}plan/", body)
-    quiet, output.options.json = output.options.json, True  # the answer matters, not how it was found
+    quiet, output.options.json = output.options.json, True  # show the result, not the progress
     try:
         operation = output.watch(client, question, timeout)
     finally:

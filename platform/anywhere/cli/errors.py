@@ -1,4 +1,4 @@
-"""How the command ends: its exit codes and the errors that lead to them."""
+"""The CLI's exit codes and errors."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 DONE, FAILED, USAGE, NOT_FOUND, REFUSED, TIMED_OUT = 0, 1, 2, 3, 4, 5
-INTERRUPTED = 130  # as a shell tells of Ctrl-C
+INTERRUPTED = 130  # the shell's exit code for Ctrl-C
 CHANGED_MEANWHILE = "request.changed_meanwhile"
 
 
@@ -21,7 +21,7 @@ class CliError(Exception):
 
 
 def of_problem(status: int, problem: dict[str, Any]) -> CliError:
-    """Return the error of an answer that is a problem document."""
+    """Convert a problem document into a CliError."""
     if status == 404:
         code = NOT_FOUND
     elif status in (400, 401, 403, 409, 412, 413, 415, 422, 428, 429):
@@ -50,37 +50,37 @@ def quoted(value: Any) -> str:
 
 
 def not_signed_in() -> CliError:
-    """Return the error of a command before the first login."""
+    """Return the error for a command run before the first login."""
     return CliError("Not signed in", "Run: anywhere login --server URL --email YOU --password-stdin", REFUSED)
 
 
 def server_unreachable(server: str, cause: Exception, exit_code: int) -> CliError:
-    """Return the error of a server that did not answer."""
+    """Return the error for a server that did not answer."""
     return CliError("The server cannot be reached", f"{server}: {cause}", exit_code)
 
 
 def logs_incomplete(server: str) -> CliError:
-    """Return the error of logs whose stream breaks again and again."""
+    """Return the error for a log stream that keeps breaking."""
     return CliError("The logs are not complete", f"The connection to {server} ended before they did. Retry.")
 
 
 def server_moved(address: str) -> CliError:
-    """Return the error of a server that redirects to another address: the token is not sent there."""
+    """Return the error for a server that redirects to another address: the token is not sent there."""
     return CliError("The server has moved", f"It redirects to {address or 'none'}. Sign in there.", REFUSED)
 
 
 def not_anywhere(status: int) -> CliError:
-    """Return the error of a server that answers with something other than JSON."""
+    """Return the error for a server that answers with something other than JSON."""
     return CliError("This is not an Anywhere server", f"It responded {status} without JSON.")
 
 
 def invalid_address(server: str) -> CliError:
-    """Return the error of an address without a scheme."""
+    """Return the error for an address without a scheme."""
     return CliError("The server's address must begin with https:// or http://", server, USAGE)
 
 
 def password_missing() -> CliError:
-    """Return the error of a login without a password."""
+    """Return the error for a login without a password."""
     return CliError("The password is missing", "Pass it on standard input with --password-stdin.", USAGE)
 
 
@@ -88,79 +88,79 @@ def password_missing() -> CliError:
 
 
 def not_found(noun: str, name: str, hint: str = "") -> CliError:
-    """Return the error of a name that no cluster, service or the like has."""
+    """Return the error for an unknown name of a cluster, service or similar object."""
     return CliError(f"There is no such {noun}", f"No {noun} is called {name}. {hint}".strip(), NOT_FOUND)
 
 
 def changed_meanwhile(fields: Iterable[str]) -> CliError:
-    """Return the error of an edit whose fields somebody else has just changed."""
+    """Return the error for an edit whose fields somebody else has just changed."""
     detail = f"Nothing was saved: somebody else changed {', '.join(fields)}. Review it, and run the command again."
     return of_problem(412, {"code": CHANGED_MEANWHILE, "title": "This was changed in the meantime", "detail": detail})
 
 
 def ambiguous(noun: str, choices: Iterable[str], hint: str) -> CliError:
-    """Return the error of a name that several have, with what tells them apart."""
+    """Return the error for an ambiguous name, listing the choices."""
     return CliError(f"Several {noun}s have this name", f"{', '.join(choices)}. {hint}", USAGE)
 
 
 def cluster_needed(names: Sequence[str]) -> CliError:
-    """Return the error of a person with several clusters, or none, who chose none."""
+    """Return the error for a missing --cluster when there is not exactly one cluster."""
     if names:
         return CliError("Choose a cluster", f"Choose one with --cluster: {', '.join(names)}.", USAGE)
     return CliError("There is no cluster yet", "Connect one first: anywhere clusters join NAME --run.", USAGE)
 
 
 def organization_needed(names: Iterable[str]) -> CliError:
-    """Return the error of a person in several organizations, or none, who chose none."""
+    """Return the error for a missing --org when the user is not in exactly one organization."""
     return CliError("Choose an organization", f"Choose one with --org: {', '.join(names) or 'none'}.", USAGE)
 
 
 def invitation_not_found(organization: str) -> CliError:
-    """Return the error of an organization that has not invited the person."""
+    """Return the error for an organization that has not invited the person."""
     return CliError("There is no such invitation", f"{organization} has not invited you.", NOT_FOUND)
 
 
-# what was asked for
+# invalid requests
 
 
 def no_terminal_here() -> CliError:
-    """Return the error of a console at a terminal of Windows."""
+    """Return the error for an interactive console in a Windows terminal."""
     detail = "Open it in the browser, in WSL, or pipe its input."
     return CliError("A console cannot be opened at this terminal", detail, REFUSED)
 
 
 def client_without_exec(program: str) -> CliError:
-    """Return the error of a client that is named without --exec."""
+    """Return the error for a client that is named without --exec."""
     return CliError("Unexpected arguments", f"To start {program} here put --exec before it.", USAGE)
 
 
 def client_missing(service: str) -> CliError:
-    """Return the error of --exec without a program, for a service whose package names none."""
+    """Return the error for --exec without a program, for a service whose package names none."""
     return CliError("The client is missing", f"The package of {service} names none: put one after --exec.", USAGE)
 
 
 def client_in_quotes(words: str) -> CliError:
-    """Return the error of a client that is given with its arguments as one word."""
+    """Return the error for a client and its arguments passed as a single argument."""
     detail = f"Remove the outer quotes: --exec {words}"
     return CliError("The client and its arguments were passed as one argument", detail, USAGE)
 
 
 def client_not_installed(program: str, install: str, service: str) -> CliError:
-    """Return the error of a client that this machine does not have, with how to get it."""
+    """Return the error for a client that this machine does not have, with how to get it."""
     how = f"{install} " if install else ""
     detail = f"{how}Or use the one in the service: anywhere console {service}"
     return CliError(f"{program} is not installed here", detail, NOT_FOUND)
 
 
 def nothing_to_forward(service: str, endpoint: str, known: Iterable[str]) -> CliError:
-    """Return the error of a service without the address that is to be forwarded."""
+    """Return the error for a service that lacks the endpoint to forward."""
     named = f"no address {endpoint}" if endpoint else "no address yet"
     has = ", ".join(sorted(known))
     return CliError("Nothing to forward", f"{service} has {named}.{f' It has: {has}.' if has else ''}", NOT_FOUND)
 
 
 def port_taken(port: int, cause: OSError, is_fixed: bool) -> CliError:
-    """Return the error of a port of this machine that cannot be listened on."""
+    """Return the error for a local port that cannot be bound."""
     why = (
         "The service redirects its clients to this exact port. Stop what uses it."
         if is_fixed
@@ -170,105 +170,105 @@ def port_taken(port: int, cause: OSError, is_fixed: bool) -> CliError:
 
 
 def invalid_port(text: str) -> CliError:
-    """Return the error of a number that is no port."""
+    """Return the error for an invalid port number."""
     return CliError("This is not a port", f"{text}: ports are numbers from 1 to 65535.", USAGE)
 
 
 def nothing_to_change(flags: str) -> CliError:
-    """Return the error of a change without any flag that changes something."""
+    """Return the error for a change without any flag that changes something."""
     return CliError("Nothing to change", f"Add {flags}.", USAGE)
 
 
 def no_earlier_revision(service: str) -> CliError:
-    """Return the error of a rollback of a service that was never changed."""
+    """Return the error for a rollback of a service that was never changed."""
     return CliError("There is no earlier revision", f"{service} has one revision only.", REFUSED)
 
 
 def procedure_not_found(service: str, procedure: str, known: Iterable[str]) -> CliError:
-    """Return the error with the procedures that the service has."""
+    """Return the error for an unknown procedure, listing the service's procedures."""
     detail = f"{service} has no procedure {procedure}. It has: {', '.join(known) or 'none'}."
     return CliError("There is no such procedure", detail, NOT_FOUND)
 
 
 def no_pages(service: str) -> CliError:
-    """Return the error of a service without a web page."""
+    """Return the error for a service without a web page."""
     detail = f"None of its ports speaks HTTP, as far as its package says. Try: anywhere services connect {service}"
     return CliError(f"{service} has no web page", detail, NOT_FOUND)
 
 
 def confirmation_needed(title: str, danger: str) -> CliError:
-    """Return the error of a dangerous command that cannot ask."""
+    """Return the error for a dangerous command that cannot prompt for confirmation."""
     return CliError(f"{title} needs a confirmation", f"{danger} Add --yes to confirm.", REFUSED)
 
 
 def not_confirmed() -> CliError:
-    """Return the error of a dangerous command that the person declined."""
+    """Return the error for a dangerous command that the person declined."""
     return CliError("Nothing was done", "You did not confirm.", REFUSED)
 
 
 def monitoring_options_conflict() -> CliError:
-    """Return the error of several changes of a cluster's monitoring at once."""
+    """Return the error for mutually exclusive monitoring options."""
     return CliError("These options are mutually exclusive", "Specify one of --install, --use and --forget.", USAGE)
 
 
 def not_a_prometheus_address(text: str) -> CliError:
-    """Return the error of a Prometheus that is named in another form."""
+    """Return the error for a malformed Prometheus address."""
     detail = f"Write NAMESPACE/SERVICE:PORT, such as monitoring/prometheus-operated:9090, instead of {quoted(text)}."
     return CliError("This is not the address of a Prometheus", detail, USAGE)
 
 
 def kubeconfig_missing(offers_practice: bool) -> CliError:
-    """Return the error of a cluster without a kubeconfig."""
+    """Return the error for a cluster without a kubeconfig."""
     other = ", or --practice for a practice cluster" if offers_practice else ""
     return CliError("The kubeconfig is missing", f"Add --kubeconfig FILE{other}.", USAGE)
 
 
 def shell_missing() -> CliError:
-    """Return the error of a machine that cannot run the script itself."""
+    """Return the error for a machine that cannot run the script itself."""
     return CliError(
         "There is no shell here", "Leave out --run, and run the printed command where kubectl works.", USAGE
     )
 
 
 def join_ended(cluster: str, state: str) -> CliError:
-    """Return the error of a command to connect a cluster that ended before a cluster came."""
+    """Return the error for a join that ended before a cluster connected."""
     return CliError(f"The command for {cluster} is {state}", f"Get a new one: anywhere clusters join {cluster}", FAILED)
 
 
 def join_waits(title: str, exit_code: int) -> CliError:
-    """Return the error of a wait that ends before a cluster came, while the command stays valid."""
+    """Return the error for a wait that ended before a cluster connected; the join command stays valid."""
     return CliError(title, "The command stays valid: for 30 minutes from its creation, or until it is used.", exit_code)
 
 
 def without_needs_stack(package: str) -> CliError:
-    """Return the error of members to leave out of a single service."""
+    """Return the error for --without on a package that is not a stack."""
     return CliError("There are no members to leave out", f"{package} is one service; --without is for stacks.", USAGE)
 
 
 def stack_without_hooks() -> CliError:
-    """Return the error of a time limit for hooks that a stack does not have."""
+    """Return the error for --hook-timeout on a stack."""
     return CliError("A stack has no hooks", "--hook-timeout is for packages.", USAGE)
 
 
 def stack_without_labels() -> CliError:
-    """Return the error of labels for a stack."""
+    """Return the error for labels for a stack."""
     return CliError("A stack has no labels", "Label its services: anywhere services label NAME team=payments", USAGE)
 
 
 def no_label(text: str) -> CliError:
-    """Return the error of a label that cannot be read."""
+    """Return the error for a label that cannot be read."""
     detail = f"{text}: write team=payments to set a label, and team- to remove it from a service."
     return CliError("Invalid label", detail, USAGE)
 
 
 def portal_not_installed(module: str) -> CliError:
-    """Return the error of an environment with the client only."""
+    """Return the error for an environment with the client only."""
     detail = f"Only the client is installed ({module} is missing). Install the package anywhere, which has both."
     return CliError("The portal is not installed here", detail, USAGE)
 
 
 def watch_ended(title: str, operation_id: str, exit_code: int) -> CliError:
-    """Return the error of a command that stops watching an operation, which continues."""
+    """Return the error for a command that stops watching an operation, which continues."""
     return CliError(title, f"The operation continues. Watch it: anywhere operations watch {operation_id}", exit_code)
 
 
@@ -276,19 +276,19 @@ def watch_ended(title: str, operation_id: str, exit_code: int) -> CliError:
 
 
 def dependencies_missing(names: Iterable[str], folder: str) -> CliError:
-    """Return the error of a chart without the subcharts that it lists."""
+    """Return the error for a chart without the subcharts that it lists."""
     detail = f"charts/ does not have {', '.join(names)}. Run: helm dependency build {folder}"
     return CliError("Subcharts are missing", detail, USAGE)
 
 
 def no_run_token(cause: str) -> CliError:
-    """Return the error of a CI system that did not give the token of the run."""
+    """Return the error for a CI system that did not issue the run's OIDC token."""
     detail = f"GitHub did not answer as expected ({cause}). The job needs the permission id-token: write."
     return CliError("There is no OIDC token", detail, REFUSED)
 
 
 def upload_not_finished(seconds: int, exit_code: int) -> CliError:
-    """Return the error of a chart that is still being checked when the time is up."""
+    """Return the error for a chart that is still being checked when the time is up."""
     detail = (
         f"It is still being checked after {seconds} s. Run the command again: the same chart is not published twice."
     )
@@ -299,27 +299,27 @@ def upload_not_finished(seconds: int, exit_code: int) -> CliError:
 
 
 def no_length(text: str) -> CliError:
-    """Return the error of a length of time that cannot be read."""
+    """Return the error for an invalid duration."""
     return CliError("Invalid duration", f"{text}: write it as 30m, 8h or 2d.", USAGE)
 
 
 def no_quiet_hours(text: str) -> CliError:
-    """Return the error of quiet hours that cannot be read."""
+    """Return the error for quiet hours that cannot be read."""
     return CliError("Invalid quiet hours", f"{text}: write them as 22:00-07:00, or off.", USAGE)
 
 
 def time_zone_unknown() -> CliError:
-    """Return the error of a machine whose time zone has no IANA name."""
+    """Return the error for a machine whose time zone has no IANA name."""
     return CliError("The time zone of this machine is not known", "Name one: --time-zone Europe/Berlin", USAGE)
 
 
 def no_stages(text: str) -> CliError:
-    """Return the error of stages that cannot be read."""
+    """Return the error for stages that cannot be read."""
     return CliError("Invalid stages", f"{text}: write percentages that increase to 100, such as 5,25,100.", USAGE)
 
 
 def no_window(text: str) -> CliError:
-    """Return the error of hours that cannot be read."""
+    """Return the error for an invalid time window."""
     return CliError("Invalid time window", f"{text}: write them as sat,sun 02:00-05:00 Europe/Berlin.", USAGE)
 
 
@@ -327,13 +327,13 @@ def no_window(text: str) -> CliError:
 
 
 def binding_needs_value(service: str, fields: Iterable[str]) -> CliError:
-    """Return the error of a service that could be bound to several values."""
+    """Return the error for a service that could be bound to several values."""
     options = " or ".join(f"--bind {field}={service}" for field in fields)
     return CliError("Several values accept this service", f"Choose one: {options}.", USAGE)
 
 
 def binding_without_value(service: str, path: str, known: str) -> CliError:
-    """Return the error of a service that no value, or not the named one, accepts."""
+    """Return the error for a service that no value, or not the named one, accepts."""
     at = f" at {path}" if path else ""
     detail = f"No value{at} accepts {service}. Values for bindings: {known or 'none'}."
     return CliError("This service cannot be used here", detail, USAGE)
@@ -343,5 +343,5 @@ def binding_without_value(service: str, path: str, known: str) -> CliError:
 
 
 def unreadable(title: str, name: str, cause: object) -> CliError:
-    """Return the error of a file or value that cannot be used, with why."""
+    """Return the error for an unusable file or value, with the cause."""
     return CliError(title, f"{name}: {cause}" if name else str(cause), USAGE)

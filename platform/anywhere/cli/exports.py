@@ -15,7 +15,7 @@ from anywhere.cli.completion import Namespace, ServiceName, clusters
 
 
 class Tool(StrEnum):
-    """What reads the file."""
+    """The tool to export for."""
 
     HELM = "helm"
     ARGOCD = "argocd"
@@ -34,9 +34,9 @@ def export(
     ] = "",
     namespace: Namespace = "",
 ) -> None:
-    """Print a service as a file for another tool, which takes the release over as it runs. Secrets are left out.
+    """Print a service as a file for another tool to take over the running release. Secrets are left out.
 
-    Standard output has the file alone; what goes with it is printed beside it.
+    Only the file goes to standard output; related commands and notes go to standard error.
     """
     client = connected()
     service = client.service(name, cluster, namespace)

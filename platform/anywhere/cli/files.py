@@ -11,7 +11,7 @@ from anywhere.lib import text_files
 
 
 def exists(name: str) -> bool:
-    """Return whether something has this name; False for a name that no file can have."""
+    """Return whether the path exists; False for an invalid path."""
     try:
         return Path(name).expanduser().exists()
     except (OSError, RuntimeError):  # too long, or the home of an unknown user
@@ -19,7 +19,7 @@ def exists(name: str) -> bool:
 
 
 def read(name: str, title: str, *, keep_utf8_mark: bool = False) -> str:
-    """Return the text of a file, of standard input for "-"; CliError with the title when it cannot be read."""
+    """Return the text of a file, or of standard input for "-"; raise CliError with `title` if it is unreadable."""
     try:
         data = sys.stdin.buffer.read() if name == "-" else Path(name).expanduser().read_bytes()
         mark = "\ufeff" if keep_utf8_mark and data.startswith(codecs.BOM_UTF8) else ""
@@ -31,5 +31,5 @@ def read(name: str, title: str, *, keep_utf8_mark: bool = False) -> str:
 
 
 def read_password() -> str:
-    """Return the first line of standard input, however its end and encoding are written."""
+    """Return the first line of standard input, whatever its line ending and encoding."""
     return (read("-", "The password cannot be read").splitlines() or [""])[0]

@@ -1,4 +1,4 @@
-"""Ports of this machine that lead to a service: each connection to one is a WebSocket to the portal."""
+"""Port forwarding to a service: each local connection is relayed over a WebSocket to the portal."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ from anywhere.cli.client import Client
 from anywhere.cli.errors import CliError
 
 HOST = "127.0.0.1"
-SIGN_SECONDS = 20.0  # proxies close a connection on which nothing goes
-SILENT_SECONDS = 90.0  # without the portal's own signs, of which one comes every 20, it is gone
+SIGN_SECONDS = 20.0  # keep-alive interval: proxies close idle connections
+SILENT_SECONDS = 90.0  # the portal sends a keep-alive every 20 s; after this much silence it counts as gone
 CHUNK = 64 * 1024
 PORTAL_SILENT = "The portal stopped responding. Connections to the service were closed."
 ENDS = {
@@ -29,26 +29,26 @@ ENDS = {
     "longest": "A connection was closed: it reached the time limit.",
 }
 CLOSED = (aiohttp.WSMsgType.CLOSE, aiohttp.WSMsgType.CLOSING, aiohttp.WSMsgType.CLOSED)
-FINAL = (401, 403, 404)  # answers that stay the same
+FINAL = (401, 403, 404)  # statuses that a retry would not change
 
 
 @dataclass(frozen=True)
 class PortListener:
-    """A port of this machine, and what is behind it as the portal describes it."""
+    """A listening local port and its target, as the portal describes it."""
 
     server: socket.socket
     target: dict[str, Any]
 
     @property
     def port(self) -> int:
-        """Return its number."""
+        """Return the local port number."""
         return int(self.server.getsockname()[1])
 
 
 def listen(targets: Sequence[dict[str, Any]], wanted: int | None = None) -> list[PortListener]:
-    """Return an open port for each target: `wanted`, else its own number, else any that is free.
+    """Listen on a port for each target: `wanted`, else the target's own port, else any free port.
 
-    Raise CliError when a port is in use that no other can replace.
+    Raise CliError when a requested or fixed port is in use.
     """
     found: list[PortListener] = []
     for target in targets:
@@ -66,7 +66,7 @@ def listen(targets: Sequence[dict[str, Any]], wanted: int | None = None) -> list
 
 
 class Forwarder:
-    """Carries the connections of some ports, in a thread of its own, until it is closed or refused permanently."""
+    """Relays the listeners' connections in its own thread until it is closed or permanently refused."""
 
     def __init__(self, client: Client, service_id: str, listeners: Sequence[PortListener]) -> None:
         self.address = str(client.http.base_url.join(f"services/{service_id}/forward/"))
@@ -84,7 +84,7 @@ class Forwarder:
 
     def close(self) -> None:
         """End every connection and close the ports."""
-        with suppress(RuntimeError):  # it has ended on its own
+        with suppress(RuntimeError):  # the loop has already ended
             self._loop.call_soon_threadsafe(self._running.cancel)
         self._thread.join(5)
 
@@ -93,7 +93,7 @@ class Forwarder:
             with suppress(asyncio.CancelledError):
                 self._loop.run_until_complete(self._running)
         finally:
-            self.ended.set()  # whoever waits must not wait for ever
+            self.ended.set()  # always release the waiters
 
     async def _run(self) -> None:
         context = httpx.create_ssl_context() if self.address.startswith("https") else True
@@ -141,7 +141,7 @@ class Forwarder:
         except aiohttp.ClientError as exc:
             self._print_once(f"The portal cannot be reached: {exc}")
         except OSError:
-            pass  # the program here broke off
+            pass  # the local program disconnected
         finally:
             writer.close()
 
@@ -151,7 +151,7 @@ class Forwarder:
                 message = await there.receive(SILENT_SECONDS)
             except TimeoutError:
                 self._print_once(PORTAL_SILENT)
-                writer.close()  # first of all, as closing the other side may take a while
+                writer.close()  # first, since closing the WebSocket may take a while
                 return
             if message.type in CLOSED:
                 break
@@ -164,7 +164,7 @@ class Forwarder:
             self._print_once("The portal closed a connection. Connect again.")
 
     def _take(self, event: dict[str, Any]) -> None:
-        """Take why the portal ended a connection."""
+        """Handle the event that says why the portal closed a connection."""
         problem = event.get("problem")
         if not problem:
             self._print_once(ENDS.get(event.get("why", ""), "The portal closed a connection."))
@@ -188,7 +188,7 @@ async def _send(reader: asyncio.StreamReader, there: aiohttp.ClientWebSocketResp
             await there.send_bytes(data)
         await there.send_str("end")
     except OSError:
-        await there.close()  # the program here broke off
+        await there.close()  # the local program disconnected
 
 
 async def _sign(there: aiohttp.ClientWebSocketResponse) -> None:

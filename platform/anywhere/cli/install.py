@@ -81,7 +81,7 @@ def install(
 
 
 def _warn_if_deprecated(package: dict[str, Any], version: str) -> None:
-    """Print on standard error what the publisher says of a deprecated version."""
+    """Print the publisher's notice on standard error if the version is deprecated."""
     for each in package.get("versions") or ():
         if each["version"] == (version or package["version"]) and each.get("state") == "deprecated":
             notice = f"Warning: {package['name']} {releases.version_text(each)}"

@@ -81,13 +81,13 @@ def _run(client: Client, invitation: dict[str, Any]) -> None:
 
 
 def _here(client: Client, command: str) -> str:
-    """Return the address of the script on the server one signed in to."""
+    """Return the script's URL on the signed-in server."""
     code = command.partition("/join/")[2].split(" ")[0].strip("'")
     return f"{client.config.server.rstrip('/')}/join/{code}"
 
 
 def _arrival(client: Client, invitation: dict[str, Any], until: float) -> dict[str, Any]:
-    """Return the operation that registers the cluster, once it has come; each new refusal is printed meanwhile."""
+    """Wait for the cluster to join and return its registration operation; print each new refusal meanwhile."""
     refusal = None
     try:
         while time.monotonic() < until:

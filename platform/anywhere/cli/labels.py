@@ -20,7 +20,7 @@ def labels_text(labels: Mapping[str, str]) -> str:
 
 
 def read(texts: Iterable[str]) -> dict[str, str]:
-    """Return the labels of texts such as team=payments."""
+    """Parse labels such as team=payments."""
     found = {}
     for text in texts:
         name, equals, value = text.partition("=")
@@ -38,7 +38,7 @@ def label(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Label a service, to find it by and to route its alerts. Without a label to set or remove, show those it has."""
+    """Label a service, for filtering and alert routing. With no label to set or remove, show its labels."""
     given = changes or []
     removed = {text for text in given if "=" not in text and text.endswith("-")}
     requested: dict[str, str | None] = {**read(text for text in given if text not in removed)}

@@ -44,7 +44,7 @@ def logs(
     }  # fmt: skip
     service = client.service(name, cluster, namespace)
     printed: set[str] = set()
-    problem: dict[str, Any] | None = None  # as the last event, it is why the stream ended
+    problem: dict[str, Any] | None = None  # if it is the last event, the reason the stream ended
     is_checked = False
     try:
         for event, data in client.logs(service["id"], **{key: value for key, value in parameters.items() if value}):
@@ -61,7 +61,7 @@ def logs(
                 _print_remarks(_remarks(data["containers"], follow), printed)
                 if previous and not any(one["has_previous"] for one in data["containers"]):
                     _print_remarks([f"No container of {name} was restarted."], printed)
-    except BrokenPipeError:  # who reads has enough, as `head`
+    except BrokenPipeError:  # the reader closed the pipe, as `head` does
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
     except KeyboardInterrupt:
         return INTERRUPTED
@@ -71,7 +71,7 @@ def logs(
 
 
 def _check_names(containers: list[dict[str, Any]], pods: list[str], names: list[str], *, waits: bool) -> None:
-    """Raise the error of a pod or container that is not there; only print it when the command waits for new pods."""
+    """Raise CliError for an unknown pod or container; only print it when the command waits for new pods."""
     error = _unknown("pod", pods, {one["pod"] for one in containers}) or _unknown(
         "container", names, {one["container"] for one in containers if not pods or one["pod"] in pods}
     )
@@ -82,7 +82,7 @@ def _check_names(containers: list[dict[str, Any]], pods: list[str], names: list[
 
 
 def _unknown(noun: str, names: list[str], existing: set[str]) -> CliError | None:
-    """Return the error of the first name that does not exist, with those that do."""
+    """Return the error for the first unknown name, listing the existing names."""
     hint = f"There are: {', '.join(sorted(existing)) or 'none'}."
     return next((errors.not_found(noun, name, hint) for name in names if name not in existing), None)
 
@@ -97,7 +97,7 @@ def _print(lines: Iterable[dict[str, str]]) -> None:
 
 
 def _prefix(pod: str, container: str) -> str:
-    """Return the place of a line; on a terminal each pod has its colour."""
+    """Return a line's pod/container prefix; on a terminal each pod has its own colour."""
     text = f"{pod}/{container}"
     if not output.out.is_terminal or output.out.no_color:
         return text
@@ -110,14 +110,14 @@ def _gaps(data: dict[str, Any]) -> list[str]:
 
 
 def _remarks(containers: list[dict[str, Any]], follow: bool) -> list[str]:
-    """Return why there is nothing to print of some containers."""
+    """Return the messages that explain why containers have no logs."""
     if not containers:
         return ["There are no pods yet. Their logs are shown as they come." if follow else "There are no pods."]
     return [f"{one['pod']}/{one['container']}: {one['message']}" for one in containers if one["message"]]
 
 
 def _print_remarks(remarks: list[str], printed: set[str]) -> None:
-    """Print remarks beside the log, each once."""
+    """Print each remark once, on standard error."""
     for remark in remarks:
         if remark not in printed:
             printed.add(remark)

@@ -1,4 +1,4 @@
-"""Measured values in words, and series as a line of blocks."""
+"""Formatting of measurements, and of series as sparklines."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def format_measure(value: float | None, unit: str) -> str:
 
 
 def _short(value: float) -> str:
-    """Return three digits, or all before the point."""
+    """Format a number with three significant digits, or as an integer from 100 up."""
     return f"{value:.0f}" if abs(value) >= 100 else f"{value:.3g}"
 
 

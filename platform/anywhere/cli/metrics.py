@@ -17,11 +17,11 @@ from anywhere.cli.errors import DONE, FAILED, NOT_FOUND, CliError
 from anywhere.cli.measures import format_measure, sparkline
 from anywhere.cli.services import Cluster
 
-LATE = 3  # so many steps a value may be old and still be the present one
+LATE = 3  # how many steps old a value may be and still count as current
 
 
 class Range(StrEnum):
-    """How much time until now is looked at."""
+    """The time range to show, ending now."""
 
     HOUR = "1h"
     SIX_HOURS = "6h"
@@ -39,7 +39,7 @@ def metrics(
     cluster: Cluster = "",
     namespace: Namespace = "",
 ) -> int:
-    """Show what a service uses now, or panels over time: the newest value of each series, the least and the most."""
+    """Show a service's current usage, or panels over time with each series' latest, lowest and highest value."""
     client = connected()
     service = client.service(name, cluster, namespace)
     answer = client.get(f"services/{service['id']}/metrics/", range=range_.value, panel=panel or [])
@@ -61,7 +61,7 @@ def metrics(
 
 
 def _refuse_unknown(panel: list[str], answer: dict[str, Any], read_all: Callable[[], Any]) -> None:
-    """Raise CliError, with the panels that there are, when one of those asked for is none of them."""
+    """Raise CliError, listing the available panels, when a requested panel does not exist."""
     found = {one["id"] for one in answer["panels"]}
     if missing := [one for one in panel if one not in found]:
         known = ", ".join(one["id"] for one in read_all()["panels"]) or "none"

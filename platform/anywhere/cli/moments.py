@@ -1,4 +1,4 @@
-"""Times on the command line: lengths such as 8h, and moments by the clock of this machine."""
+"""Times on the command line: durations such as 8h, and timestamps in local time."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ UNITS = {"m": "minutes", "h": "hours", "d": "days"}
 
 
 def length(text: str) -> timedelta | None:
-    """Return the length of time of a text such as 30m, 8h or 2d; None for any other."""
+    """Parse a duration such as 30m, 8h or 2d; return None for any other text."""
     given = re.fullmatch(r"([1-9][0-9]{0,4})([mhd])", text)
     return timedelta(**{UNITS[given[2]]: int(given[1])}) if given else None
 
 
 def moment(text: str) -> datetime:
-    """Return the moment of a text in UTC; what has no time zone is meant by the clock of this machine."""
+    """Parse a timestamp and return it in UTC; a time without a zone is local time."""
     try:
         return datetime.fromisoformat(text).astimezone(UTC)
     except (ValueError, OverflowError):
@@ -42,6 +42,6 @@ def own_time_zone(etc: Path = Path("/etc")) -> str | None:
 
 
 def local(text: str | None, pattern: str = "%Y-%m-%d %H:%M") -> str:
-    """Return a moment of the API by the clock of this machine, "" for none."""
+    """Format an API timestamp in local time; "" for None."""
     found = parse_time(text)
     return found.astimezone().strftime(pattern) if found else ""

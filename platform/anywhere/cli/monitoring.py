@@ -1,4 +1,4 @@
-"""`anywhere clusters monitoring`: which Prometheus has the series of a cluster."""
+"""`anywhere clusters monitoring`: the Prometheus that stores a cluster's metrics."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def monitoring(
     wait: Annotated[bool, typer.Option(help="Wait until it is installed.")] = True,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 600,
 ) -> int:
-    """Show the monitoring of a cluster, install it, or use a Prometheus that is there."""
+    """Show the monitoring of a cluster, install it, or use an existing Prometheus."""
     if install + (use is not None) + forget > 1:
         raise errors.monitoring_options_conflict()
     endpoint = None if use is None else _endpoint(use)

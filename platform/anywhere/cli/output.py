@@ -24,7 +24,7 @@ from anywhere.cli.errors import DONE, FAILED, INTERRUPTED
 from anywhere.lib.times import parse_time
 
 FETCH_SECONDS = 300
-ONE_LINE = 100_000  # columns where there is no terminal: what is piped is read by the line
+ONE_LINE = 100_000  # width without a terminal: piped output is read line by line
 out = Console(highlight=False, width=None if sys.stdout.isatty() else ONE_LINE)
 err = Console(stderr=True, highlight=False, width=None if sys.stderr.isatty() else ONE_LINE)
 
@@ -40,7 +40,7 @@ VERDICTS = {
 
 @dataclass
 class GlobalOptions:
-    """What was asked for on the command line, for all commands."""
+    """The global command-line options."""
 
     json: bool = False
     org: str = ""
@@ -51,7 +51,7 @@ options = GlobalOptions()
 
 
 def document(data: Any) -> None:
-    """Print JSON; with escapes where standard output does not take every character."""
+    """Print JSON, escaping non-ASCII characters when standard output is not Unicode."""
     sys.stdout.write(json.dumps(data, indent=2, ensure_ascii=not terminal.knows_all_characters()) + "\n")
 
 
@@ -61,7 +61,7 @@ def flush() -> None:
 
 
 def result(data: Any, sentence: str) -> None:
-    """Print what came of a command: a sentence, or with --json the answer."""
+    """Print a command's result: a sentence, or the data with --json."""
     if options.json:
         document(data)
     else:
@@ -83,7 +83,7 @@ def table(columns: Sequence[str], rows: Iterable[Sequence[Any]], empty: str) -> 
         out.print(shown)
         return
     width = Measurement.get(out, out.options.update(max_width=100_000), shown).maximum
-    Console(highlight=False, width=width).print(shown)  # elsewhere a row is one line, for grep and awk
+    Console(highlight=False, width=width).print(shown)  # when piped, one row per line, for grep and awk
 
 
 RETRIES = {
@@ -123,7 +123,7 @@ def duration(length: timedelta) -> str:
 
 
 def problem(error: dict[str, Any], service: str = "") -> None:
-    """Print what happened, why, and what can be done, with the command where a retry of a service does it."""
+    """Print an error, its cause and next steps, with the `services retry` command where one applies."""
     if options.json:
         return
     err.print(Text(str(error.get("title", "")), "bold red"))
@@ -140,7 +140,7 @@ def problem(error: dict[str, Any], service: str = "") -> None:
         text = ": ".join(filter(None, (action.get("title") or action.get("action"), action.get("detail"))))
         err.print(Text(f"→ {text}"))
         if action.get("manifest"):
-            out.print(Text(str(action["manifest"])), soft_wrap=True)  # alone there, to be piped to kubectl
+            out.print(Text(str(action["manifest"])), soft_wrap=True)  # alone on stdout, to be piped to kubectl
         if service and action.get("action") in RETRIES:
             err.print(Text(f"  anywhere services retry {service} {RETRIES[action['action']]}", "dim"), soft_wrap=True)
 
@@ -152,7 +152,7 @@ def operation_title(operation: dict[str, Any]) -> str:
 
 
 def headline(operation: dict[str, Any]) -> str:
-    """Return what an operation does, to which service, and how it stands, as one line."""
+    """Return an operation's title, subject and state as one line."""
     name = operation["subject"]["name"]
     what = f"{operation_title(operation)} {name}" if name else operation["summary"] or operation["kind"]
     return f"{what}: {operation['state']}"
@@ -189,7 +189,7 @@ def _seconds(step: dict[str, Any]) -> str:
 
 @contextmanager
 def _shown(operation: dict[str, Any]) -> Any:
-    """Show the operation live on a terminal; elsewhere each step's end is a line."""
+    """Show the operation live on a terminal; otherwise print a line when each step ends."""
     if options.json:
         yield lambda event: None
     elif err.is_terminal:
@@ -210,7 +210,7 @@ def _plain_step(step: dict[str, Any]) -> Text:
 
 
 def watch(client: Client, operation: dict[str, Any], timeout: float) -> dict[str, Any]:
-    """Return the operation as it ended, shown live meanwhile; CliError with "timed out" when the time is up."""
+    """Show an operation's progress and return it once it has ended; raise CliError on timeout."""
     until = time.monotonic() + timeout
     try:
         with _shown(operation) as show:
@@ -232,9 +232,9 @@ def watch(client: Client, operation: dict[str, Any], timeout: float) -> dict[str
 
 
 def _ask_for_manifest(steps: Sequence[dict[str, Any]], known: str) -> str:
-    """Return the manifest that a step waits for; one that is not known yet is printed, alone on standard output.
+    """Return the manifest that a step waits for; print it, alone on standard output, if it is new.
 
-    A program that reads it, such as `kubectl apply -f -`, waits for the end of it: nothing else is printed there.
+    A reader such as `kubectl apply -f -` waits for end of file, so nothing else is printed there.
     """
     waiting = next((step for step in steps if step.get("manifest")), None)
     if waiting is None or options.json or waiting["manifest"] == known:
@@ -259,7 +259,7 @@ def _update_step(steps: list[dict[str, Any]], update: dict[str, Any]) -> None:
 
 
 def ended(operation: dict[str, Any]) -> int:
-    """Return the exit code of an ended operation, its failure printed. One that was replaced has not failed."""
+    """Print an ended operation's error, if any, and return the exit code. Superseded does not count as failed."""
     if operation["state"] == "succeeded":
         return DONE
     subject = operation["subject"]
@@ -282,7 +282,7 @@ def fetch(client: Client, missing: dict[str, Any]) -> None:
 
 
 def watch_latest(client: Client, operation: dict[str, Any], timeout: float) -> dict[str, Any]:
-    """Return the operation that decides what runs, as it ended: this one, or the newest that took its place."""
+    """Watch an operation and any that supersede it; return the last one once it has ended."""
     until = time.monotonic() + timeout
     ended_as = watch(client, operation, timeout)
     while ended_as["state"] == "superseded" and ended_as.get("superseded_by"):
@@ -297,12 +297,12 @@ def watch_latest(client: Client, operation: dict[str, Any], timeout: float) -> d
 
 
 def _is_undone(requested: dict[str, Any], operation: dict[str, Any]) -> bool:
-    """Return whether what was asked for is gone although the newest request succeeded: that one uninstalled it."""
+    """Return whether the requested operation was superseded by an uninstall."""
     return "uninstall" in operation["kind"] and "uninstall" not in requested["kind"]
 
 
 def follow(client: Client, operation: dict[str, Any], wait: bool, timeout: float) -> int:
-    """Return the exit code after printing an operation: as it was accepted, or as it ended."""
+    """Print an operation as accepted, or with `wait` until it ends; return the exit code."""
     requested = operation
     if wait:
         operation = watch_latest(client, operation, timeout)

@@ -23,7 +23,7 @@ def open_page(
     namespace: Namespace = "",
     browser: Annotated[bool, typer.Option(help="Open it, where there is a browser.")] = True,
 ) -> None:
-    """Open a web page of a service, once something answers there, and print its address."""
+    """Open a service's web page once it responds, and print its URL."""
     client = connected()
     service = client.service(name, cluster, namespace)
     found = client.get(f"services/{service['id']}/pages/")["results"]
@@ -40,6 +40,6 @@ def open_page(
 
 
 def _has_browser() -> bool:
-    """Return whether somebody sits at this machine: not for a pipe, nor on a server without a display."""
+    """Return whether a browser can be opened: not when piped, nor on a server without a display."""
     has_display = sys.platform in ("darwin", "win32") or bool({"DISPLAY", "WAYLAND_DISPLAY"} & set(os.environ))
     return sys.stdout.isatty() and has_display

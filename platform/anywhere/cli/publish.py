@@ -15,7 +15,7 @@ from anywhere.cli.auth import connected
 from anywhere.cli.client import FINAL, Client
 from anywhere.cli.errors import DONE, FAILED, TIMED_OUT, CliError
 
-PAUSES = (0.3, 0.5, 1.0, 2.0)  # seconds between questions how far it is; the last one repeats
+PAUSES = (0.3, 0.5, 1.0, 2.0)  # seconds between status polls; the last value repeats
 
 
 def publish(
@@ -32,7 +32,7 @@ def publish(
     notes: Annotated[str, typer.Option(help="A file with release notes; those of the chart when not given.")] = "",
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 300,
 ) -> int:
-    """Publish a chart, and print what was found in it by file and line. A chart that is refused ends with code 1."""
+    """Publish a chart and print the findings by file and line. Exits with code 1 if the chart is refused."""
     body: dict[str, Any] = {"archive": base64.b64encode(charts.archive(chart)).decode(), "hold": hold}
     body |= {"channel": channel} if channel else {}
     body |= {"release_notes": files.read(notes, "The release notes cannot be read")} if notes else {}
@@ -49,7 +49,7 @@ def publish(
 
 
 def _wait(client: Client, address: str, timeout: float) -> dict[str, Any]:
-    """Return the upload as it ended; raise CliError when the time is up."""
+    """Poll the upload until it ends and return it; raise CliError on timeout."""
     until = client.retry_until = time.monotonic() + timeout
     pauses = list(PAUSES)
     while True:
@@ -62,7 +62,7 @@ def _wait(client: Client, address: str, timeout: float) -> dict[str, Any]:
 
 
 def _ended(upload: dict[str, Any], chart: Path) -> int:
-    """Return the exit code after printing the findings and what became of the chart."""
+    """Print the findings and the outcome of the upload; return the exit code."""
     is_done = upload["state"] == "succeeded"
     if output.options.json:
         output.document(upload)
@@ -85,7 +85,7 @@ def _ended(upload: dict[str, Any], chart: Path) -> int:
 
 
 def _line(finding: dict[str, Any], chart: Path) -> str:
-    """Return a finding as compilers print theirs, so that editors and CI find the place."""
+    """Format a finding like a compiler message, so that editors and CI can locate it."""
     place = ""
     if finding["file"]:
         file = str(chart / finding["file"]) if chart.is_dir() else finding["file"]

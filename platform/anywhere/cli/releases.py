@@ -1,4 +1,4 @@
-"""Commands for published versions: their state, the channels that point to them, what changed in them."""
+"""Commands for published versions: their state, release channels and release notes."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def _describe(package: str, version: str, **changes: str | None) -> None:
 
 
 def version_text(version: dict[str, Any]) -> str:
-    """Return a version with its channels and what its publisher says of it."""
+    """Format a version with its channels, state, and the publisher's reason and successor."""
     state, channels = version.get("state", "listed"), version.get("channels") or []
     beside = ", ".join([*channels, *([state] if state != "listed" else [])])
     text = version["version"] + (f" ({beside})" if beside else "")
@@ -48,7 +48,7 @@ def deprecate(
     use: Successor = None,
     reason: Annotated[str | None, typer.Option(help="Why; people read it before they install it.")] = None,
 ) -> None:
-    """Say that a version should no longer be chosen; it can still be installed."""
+    """Mark a version as deprecated; it can still be installed."""
     _describe(package, version, state="deprecated", successor=use, reason=reason)
 
 
@@ -58,7 +58,7 @@ def withdraw(
     reason: Annotated[str, typer.Option(help="Why; whoever has it installed reads it.")],
     use: Successor = None,
 ) -> None:
-    """Stop new installs of a version. Services that have it keep it, and say what to do."""
+    """Stop new installs of a version. Services that run it keep it, and show what to do."""
     _describe(package, version, state="withdrawn", successor=use, reason=reason)
 
 

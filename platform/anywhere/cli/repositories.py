@@ -85,7 +85,7 @@ def change(
     chart: Charts = None,
     auth_host: AuthHost = "",
 ) -> int:
-    """Change how a repository is read, such as its password, and read it again. What is not given stays."""
+    """Change a repository's settings, such as its password, and refresh it. Omitted options stay unchanged."""
     client = connected()
     found = _find(client, name)
     body = {"url": url, "user": user, "mirror": mirror, "charts": chart, "auth_host": auth_host}
@@ -98,7 +98,7 @@ def change(
 
 @app.command("show")
 def show(name: Name) -> None:
-    """Show a repository: what it has, what was refused and why, and how its last refresh went."""
+    """Show a repository: its contents, what was refused and why, and the result of its last refresh."""
     client = connected()
     found = _find(client, name)
     if output.options.json:
@@ -123,7 +123,7 @@ def refresh(
         bool, typer.Option("--accept-removals", help="Accept the list even if more than half of the packages are gone.")
     ] = False,
 ) -> int:
-    """Read a repository now, and show the result."""
+    """Refresh a repository now, and show the result."""
     client = connected()
     found = _find(client, name)
     body = {"accept_removals": accept_removals}

@@ -55,7 +55,7 @@ def _newest(client: Client, package: str) -> dict[str, Any]:
 
 
 def _show(rollout: dict[str, Any]) -> None:
-    """Print how far a rollout is, and why upgrades failed."""
+    """Print a rollout's progress and the causes of failed upgrades."""
     if output.options.json:
         output.document(rollout)
         return
@@ -74,7 +74,7 @@ def state_text(rollout: dict[str, Any]) -> str:
 
 
 def stage_text(state: str, percent: int) -> str:
-    """Return how far a rollout is that has not ended."""
+    """Describe the progress of an active rollout."""
     return f"{state}, offered to {percent} %"
 
 
@@ -96,7 +96,7 @@ def list_rollouts(provider: Annotated[str, typer.Argument(help="The provider.")]
 
 @app.command("show")
 def show(package: PackageName) -> None:
-    """Show how far the newest rollout of a package is."""
+    """Show the progress of a package's newest rollout."""
     _show(_newest(connected(), package))
 
 
@@ -107,7 +107,7 @@ def _steer(package: str, verb: str) -> None:
 
 @app.command("pause")
 def pause(package: PackageName) -> None:
-    """Offer the version to nobody until the rollout continues. Upgrades under way are finished."""
+    """Stop offering the version until the rollout is continued. Upgrades in progress still finish."""
     _steer(package, "pause")
 
 

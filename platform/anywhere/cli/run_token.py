@@ -1,4 +1,4 @@
-"""How a CI job signs in without a stored secret: by the OIDC token that its CI system gives to the run."""
+"""Sign-in for CI jobs without a stored secret, using the OIDC token that the CI system issues to the run."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ GITHUB_URL, GITHUB_SECRET = "ACTIONS_ID_TOKEN_REQUEST_URL", "ACTIONS_ID_TOKEN_RE
 
 
 def sign_in(client: Client, provider: str) -> None:
-    """Sign the client in to publish for a provider, when it has no token and the CI system offers one of the run."""
+    """Sign in to publish for a provider with the CI run's OIDC token, if there is one and the client has no token."""
     if client.config.token:
         return
     if token := os.environ.get(GITLAB_TOKEN, "") or _of_github(client.config.server.rstrip("/")):
@@ -24,7 +24,7 @@ def sign_in(client: Client, provider: str) -> None:
 
 
 def _of_github(audience: str) -> str:
-    """Return the token of a run of GitHub Actions; empty outside of one, or without `id-token: write`."""
+    """Return the OIDC token of a GitHub Actions run; "" outside a run, or without `id-token: write`."""
     address, secret = os.environ.get(GITHUB_URL), os.environ.get(GITHUB_SECRET)
     if not address or not secret:
         return ""

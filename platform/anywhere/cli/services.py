@@ -86,7 +86,7 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
 
 
 def _costs(costs: list[dict[str, Any]]) -> str:
-    """Return "0.5 + 3 × 0.25 CPU, 1 GiB memory": what of one unit is asked for stands together."""
+    """Return "0.5 + 3 × 0.25 CPU, 1 GiB memory": resource requests grouped by unit."""
     parts: dict[str, list[str]] = {}
     for cost in costs:
         times = f"{cost['times']} × " if cost["times"] > 1 else ""
@@ -117,7 +117,7 @@ def change(
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Change values, plan or version. What is not named here stays; a value that is null returns to its default."""
+    """Change values, plan or version. Anything omitted stays unchanged; null resets a value to its default."""
     client = connected()
     service = client.service(name, cluster, namespace)
     body: dict[str, Any] = {key: value for key, value in (("plan", plan), ("version", version)) if value}
@@ -275,7 +275,7 @@ def _procedures(offered: list[dict[str, Any]]) -> int:
 
 
 def _ask(chosen: dict[str, Any]) -> None:
-    """Return when the person agrees to what it costs."""
+    """Ask the user to confirm a dangerous procedure; raise CliError unless they do."""
     if output.options.json or not sys.stdin.isatty():
         raise errors.confirmation_needed(chosen["title"], chosen["danger"])
     output.err.print(Text(chosen["danger"], "yellow"))

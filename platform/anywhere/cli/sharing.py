@@ -10,13 +10,13 @@ from anywhere.cli import output
 from anywhere.cli.client import Client
 from anywhere.cli.errors import DONE
 
-INGRESS = "ingress"  # in place of a Gateway: lead it through an Ingress
+INGRESS = "ingress"  # given instead of a Gateway: route through an Ingress
 
 
 def domain_request(
     client: Client, address: str, domain: str, issuer: str, tls_secret: str, gateway: str
 ) -> dict[str, str]:
-    """Return the domain and its certificate as the API takes them; a Gateway leads it where that is the usual way."""
+    """Return the domain and its certificate in the API's format; default to the preferred Gateway, if any."""
     if not (gateway or issuer or tls_secret):
         gateway = client.get(f"{address}gateways/")["preferred"]
     found = {"host": domain, "issuer": issuer, "tls_secret": tls_secret, "gateway": gateway.removeprefix(INGRESS)}

@@ -16,7 +16,7 @@ STYLES = {"critical": "red", "warning": "yellow"}
 
 
 def status() -> int:
-    """Show the state of the portal itself, for its administrators; ends with 1 when something is wrong."""
+    """Show the state of the portal itself, for its administrators; exits with 1 when something is wrong."""
     found = connected().get("status/")
     code = FAILED if found["findings"] else DONE
     if output.options.json:

@@ -1,4 +1,4 @@
-"""Output on terminals that do not know every character, such as ASCII and Windows code pages."""
+"""Output on terminals without full Unicode support, such as ASCII and Windows code pages."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def _replace(error: UnicodeError) -> tuple[str, int]:
 
 
 def prepare() -> None:
-    """Make standard output and errors write what the terminal does not know as ASCII."""
+    """Make standard output and standard error fall back to ASCII for characters they cannot encode."""
     codecs.register_error(_FALLBACK, _replace)
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
@@ -38,5 +38,5 @@ def prepare() -> None:
 
 
 def knows_all_characters() -> bool:
-    """Return whether standard output takes any character."""
+    """Return whether standard output uses a Unicode encoding."""
     return (sys.stdout.encoding or "").lower().replace("-", "").startswith("utf")

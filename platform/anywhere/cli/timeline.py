@@ -75,7 +75,7 @@ def _moment(text: str, now: datetime) -> datetime:
 
 
 def _duration(entry: dict[str, Any]) -> str:
-    """Return how long something lasted, "" for a moment and for what is ongoing."""
+    """Return an entry's duration; "" for an instantaneous or ongoing entry."""
     if entry["until"] is None:
         return ""
     begin, end = require_time(entry["at"]), require_time(entry["until"])

@@ -1,4 +1,4 @@
-"""`anywhere up`: the portal itself on this machine, where it is installed beside the command."""
+"""`anywhere up`: runs the portal on this machine, if it is installed along with the CLI."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import typer
 from anywhere.cli import errors
 
 LAUNCHER = "anywhere.launcher"
-NEEDED = (LAUNCHER, "django", "celery", "granian")  # any of them missing: this is the client alone
+NEEDED = (LAUNCHER, "django", "celery", "granian")  # if any is missing, only the client is installed
 
 
 def up(
@@ -33,5 +33,5 @@ def up(
     given = {"ANYWHERE_PORT": str(port), "ANYWHERE_HOME": folder, "ANYWHERE_ADMIN_EMAIL": email}
     os.environ.update({name: value for name, value in given.items() if value})
     sys.stdout.flush()
-    # -P: a folder `services` or `catalog` where the person happens to be is none of ours.
+    # -P: do not import a `services` or `catalog` folder from the user's working directory.
     os.execv(sys.executable, [sys.executable, "-P", "-m", LAUNCHER])

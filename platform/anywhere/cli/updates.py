@@ -1,4 +1,4 @@
-"""The command that says how a service gets its updates."""
+"""The command that configures a service's updates."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ WINDOW = re.compile(rf"((?:{DAYS})(?:,(?:{DAYS}))*) (\d\d:\d\d)-(\d\d:\d\d) (\S+
 
 
 def window_of(text: str) -> dict[str, Any]:
-    """Return the window of a text such as "sat,sun 02:00-05:00 Europe/Berlin"."""
+    """Parse a time window such as "sat,sun 02:00-05:00 Europe/Berlin"."""
     given = WINDOW.fullmatch(text)
     if given is None:
         raise errors.no_window(text)

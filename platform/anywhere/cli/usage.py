@@ -58,7 +58,7 @@ def _costs(line: dict[str, Any]) -> str:
 
 
 def _address(package: str) -> str:
-    """Return the address of a package's prices, which names its provider."""
+    """Return the API path of a package's prices, which includes its provider."""
     if "/" not in package:
         package = reference_of(connected().get(package_address(package)))
     return f"{package_address(package)}prices/"

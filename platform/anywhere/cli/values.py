@@ -27,7 +27,7 @@ FormOf = Callable[[], Mapping[str, Any]]
 
 @dataclass(frozen=True)
 class ValueOptions:
-    """What the options say."""
+    """The command-line options that set values."""
 
     files: list[str] | None = None
     sets: list[str] | None = None
@@ -36,9 +36,9 @@ class ValueOptions:
     set_files: list[str] | None = None
 
     def read(self, form: FormOf | None = None) -> dict[str, Any] | None:
-        """Return the values, later ones laid over earlier ones; None when no option was given.
+        """Return the merged values, later ones overriding earlier ones; None when no option was given.
 
-        `form` gives the install form of the package. Where that wants text, --set gives text, also of a number.
+        `form` returns the package's install form. Where it expects a string, --set keeps even a number as a string.
         """
         if not any((self.files, self.sets, self.strings, self.jsons, self.set_files)):
             return None
@@ -54,7 +54,7 @@ class ValueOptions:
 
 
 def load(name: str, what: str = "values file") -> dict[str, Any]:
-    """Return the map in a YAML file; CliError, which says `what` it is, when there is none."""
+    """Return the mapping in a YAML file; otherwise raise CliError, calling the file `what`."""
     text = files.read(name, f"The {what} cannot be read")
     try:
         return helm_yaml.load_values(text)
@@ -65,7 +65,7 @@ def load(name: str, what: str = "values file") -> dict[str, Any]:
 
 
 def _file_names(text: str) -> list[str]:
-    """Return the files of one -f: the one of exactly this name if it exists, else those between the commas."""
+    """Return the files of one -f option: the text itself if that file exists, else its comma-separated parts."""
     if files.exists(text):
         return [text]
     try:
@@ -97,7 +97,7 @@ def _typed_for(form: FormOf | None) -> helm_set.Read:
 
 
 def wants_text(form: Mapping[str, Any], keys: helm_set.Keys) -> bool:
-    """Return whether a package takes nothing but text at a place: a secret, or what its schema says is a string."""
+    """Return whether the value at `keys` must be a string: it is a secret, or its schema type is string."""
     names = [str(key) for key in keys]
     if any(_matches(path, names) for path in form["secrets"]):
         return True
@@ -118,7 +118,7 @@ def _matches(path: str, names: list[str]) -> bool:
 
 
 def resolved(schema: Mapping[str, Any], node: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return the part of the schema that a node is, or refers to."""
+    """Return a schema node, following its `$ref` if it has one."""
     if not isinstance(node.get("$ref"), str):
         return node
     found: Any = schema

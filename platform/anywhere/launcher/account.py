@@ -20,16 +20,16 @@ class SystemAccount:
     switch: bool
 
     def popen_options(self) -> dict[str, Any]:
-        """Return what subprocess needs to run as this account."""
+        """Return the subprocess options for running as this account."""
         return {"user": self.uid, "group": self.gid, "extra_groups": []} if self.switch else {}
 
     def own(self, path: Path) -> None:
-        """Hand a file or folder to this account."""
+        """Make this account the owner of a file or folder."""
         if self.switch:
             os.chown(path, self.uid, self.gid)
 
     def can_reach(self, path: Path) -> bool:
-        """Return whether this account may pass through every folder above the path."""
+        """Return whether this account can traverse every parent folder of the path."""
         if not self.switch:
             return True
         return all(self._may_pass(folder) for folder in path.resolve().parents)

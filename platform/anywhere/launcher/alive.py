@@ -1,6 +1,6 @@
 """`python -m anywhere.launcher.alive KIND SECONDS`: exits with 0 when a process of the kind sent a recent heartbeat.
 
-For probes of processes without a port. A database that does not answer is no reason to restart the one who asks.
+For probes of processes without a port. An unreachable database is no reason to restart the probed process.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ QUERY = "SELECT count(*) FROM operations_beacon WHERE kind = %s AND seen_at > no
 
 
 def is_alive(database_url: str, kind: str, seconds: float) -> bool:
-    """Return whether a process of the kind was seen within the seconds; True when that cannot be asked."""
+    """Return whether a process of this kind sent a heartbeat within `seconds`; True when the query fails."""
     import psycopg2  # type: ignore[import-untyped]
 
     try:

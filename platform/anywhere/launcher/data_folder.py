@@ -1,7 +1,7 @@
 """The folder of the embedded database: complete inside ANYWHERE_HOME, in use by one run at a time.
 
-Earlier versions kept the data of a home that `nobody` cannot reach in /var/lib/anywhere, behind a link. Such data is
-moved into its home; a link that came with a copied home is refused, since its data belongs to the original.
+Earlier versions kept the data in /var/lib/anywhere, behind a symlink, if `nobody` could not reach the home. That data
+is moved into its home; a symlink in a copied home is refused, since its data belongs to the original.
 """
 
 from __future__ import annotations
@@ -21,20 +21,20 @@ LOCK = "lock"
 
 
 def shared_name(folder: Path) -> str:
-    """Return the name that earlier versions gave to a home's data in the shared place."""
+    """Return the name that earlier versions gave to a home's data in the shared folder."""
     return hashlib.sha256(str(folder).encode()).hexdigest()[:12]
 
 
 def move_to_home(
     folder: Path, shared_place: Path, stop_server: Callable[[Path], None], report: Callable[[str], None]
 ) -> None:
-    """Move the data that an earlier version kept in the shared place to `folder`; CannotStart when it is not ours.
+    """Move an earlier version's data from the shared folder to `folder`; raise CannotStart if it is not ours.
 
-    The link stays until the copy is complete, so a move that was cut off begins again.
+    The symlink stays until the copy is complete, so an interrupted move starts over.
     """
     link, part = folder.with_name(f"{folder.name}.link"), folder.with_name(f"{folder.name}.part")
     if link.is_symlink() and not folder.is_symlink() and not folder.exists():
-        link.rename(folder)  # the last move was cut off between its two renames
+        link.rename(folder)  # the last move was interrupted between its two renames
     if not folder.is_symlink():
         return
     target = folder.resolve()
@@ -67,7 +67,7 @@ def move_tree(source: Path, target: Path) -> None:
 
 
 def copy_tree(source: Path, target: Path) -> None:
-    """Copy a folder with its owners, modes and links; on return the copy is on the disk, and the original may go."""
+    """Copy a folder with its owners, modes and links, and sync to disk so that the original can be deleted."""
 
     def copy(one: str, other: str) -> str:
         shutil.copy2(one, other, follow_symlinks=False)
@@ -87,7 +87,7 @@ def _keep_owner(source: Path, target: Path) -> None:
 
 @contextmanager
 def in_use(folder: Path) -> Iterator[None]:
-    """Hold the lock that lies beside the data, whatever path leads to it; CannotStart when another run has it."""
+    """Hold the lock file next to the data, whatever the path to it; raise CannotStart if another run holds it."""
     folder.mkdir(parents=True, exist_ok=True)
     with (folder / LOCK).open("a+") as lock:
         try:

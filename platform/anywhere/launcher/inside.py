@@ -1,6 +1,6 @@
 """`python -m anywhere.launcher.inside ARGUMENTS`: runs `python ARGUMENTS` with the settings of a running portal.
 
-The portal is the one that runs from ANYWHERE_HOME. So one can run a management command
+It uses the portal that runs from ANYWHERE_HOME. Use it to run a management command
 (`inside -m django changepassword EMAIL`) or one more process (`inside -m services.watcher`).
 """
 
@@ -44,7 +44,7 @@ def environment_of(options: Options, home: Home) -> dict[str, str]:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Become Python with these arguments; 1 when no portal runs."""
+    """Exec Python with these arguments; return 1 when no portal is running."""
     options = read_options()
     home = Home(options.home)
     if not is_running(home):

@@ -1,4 +1,4 @@
-"""What Linux offers to leave no process behind: the parent-death signal, adoption of orphans, the process table.
+"""Linux features that prevent leftover processes: the parent-death signal, adoption of orphans, the process table.
 
 On other systems these do nothing, and process groups alone are relied on.
 """
@@ -19,20 +19,20 @@ _libc = ctypes.CDLL(None, use_errno=True) if IS_LINUX else None
 
 
 def die_with_parent(death_signal: int) -> Callable[[], None]:
-    """Return a function for a new child to call: it gets the signal when its parent is gone."""
+    """Return a `preexec_fn` that makes the child receive `death_signal` when its parent exits."""
     parent = os.getpid()
 
     def prepare() -> None:
         if _libc is not None:
             _libc.prctl(PR_SET_PDEATHSIG, death_signal, 0, 0, 0)
-            if os.getppid() != parent:  # the parent went between fork and prctl
+            if os.getppid() != parent:  # the parent exited between fork and prctl
                 os.kill(os.getpid(), signal.SIGKILL)
 
     return prepare
 
 
 def adopt_orphans() -> None:
-    """Make this process the new parent of every descendant whose own parent goes."""
+    """Make this process a subreaper: the new parent of every orphaned descendant."""
     if _libc is not None:
         _libc.prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
 
@@ -72,7 +72,7 @@ def processes_marked(name: str, value: str) -> Iterator[int]:
 
 
 def works_in(pid: int, folder: Path) -> bool:
-    """Return whether the process lives and its working directory is the folder."""
+    """Return whether the process is alive and its working directory is the folder."""
     try:
         return Path(os.readlink(f"/proc/{pid}/cwd")) == folder.resolve()
     except OSError:
@@ -80,7 +80,7 @@ def works_in(pid: int, folder: Path) -> bool:
 
 
 def processes_in(folder: Path, name: str) -> list[int]:
-    """Return the ids of the processes of this name that work in the folder: servers that hide their environment."""
+    """Return the ids of processes with this name and working directory; for servers that hide their environment."""
     if not IS_LINUX:
         return []
     pids = [int(entry.name) for entry in Path("/proc").iterdir() if entry.name.isdigit()]
@@ -105,7 +105,7 @@ def kill(pid: int, number: int = signal.SIGKILL) -> bool:
 
 
 def kill_group(pid: int, number: int = signal.SIGKILL) -> bool:
-    """Send a signal to the process group that a child leads; False when nobody is left in it."""
+    """Send a signal to the process group that a child leads; return False when the group is empty."""
     try:
         os.killpg(pid, number)
     except (ProcessLookupError, PermissionError):

@@ -1,4 +1,4 @@
-"""The secrets of an installation, made once at its first start and kept in ANYWHERE_HOME/secrets.json."""
+"""The secrets of an installation, generated at its first start and stored in ANYWHERE_HOME/secrets.json."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ FILE = "secrets.json"
 
 @dataclass(frozen=True)
 class Keys:
-    """What sessions, encrypted columns and the embedded servers are locked with."""
+    """The keys and passwords for sessions, encrypted columns and the embedded servers."""
 
     secret_key: str
     field_keys: str
@@ -25,10 +25,10 @@ class Keys:
 
 
 def load_keys(home: Home, needed: Collection[str] = ()) -> Keys:
-    """Return the installation's secrets; those that are missing are made and kept.
+    """Return the installation's secrets, generating and storing any that are missing.
 
-    `needed` are those that data which is there was locked with: another one in their place would open nothing, so
-    CannotStart names them.
+    `needed` names the secrets that existing data depends on. A new secret could not unlock that data, so raise
+    CannotStart if one of them is missing.
     """
     kept = home.read_json(FILE)
     required: dict[str, Callable[[], str]] = {

@@ -11,7 +11,7 @@ KEPT = 3
 
 
 def rotate(logs: Iterable[Path], largest: int = LARGEST, kept: int = KEPT) -> list[Path]:
-    """Copy each log that grew too large to `.1` (older ones move up) and empty it; gives those rotated."""
+    """Copy each oversized log to `.1` (shifting older copies) and truncate it; return the rotated logs."""
     rotated = []
     for log in logs:
         try:

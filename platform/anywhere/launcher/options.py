@@ -1,4 +1,4 @@
-"""What a person can set for a run, read from the environment and checked."""
+"""The user's settings for a run, read from the environment and validated."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from anywhere.launcher import errors
 from anywhere.lib import installation
 
 DEFAULT_EMAIL = "admin@anywhere.local"
-WEB, GATE, PRACTICE, TUNNELS = 1, 2, 3, 4  # distances of the other ports from the public one
+WEB, GATE, PRACTICE, TUNNELS = 1, 2, 3, 4  # offsets of the other ports from the public port
 LAST = TUNNELS
 SHORTEST_PASSWORD = 10
 
@@ -40,7 +40,7 @@ class Options:
 
 
 def read_options(environment: Mapping[str, str] = os.environ) -> Options:
-    """Return the run's settings, or CannotStart for one that cannot be."""
+    """Return the run's settings; raise CannotStart for an invalid setting."""
     text = environment.get("ANYWHERE_PORT") or "8000"
     if not text.isdigit() or not 1 <= int(text) <= 65535 - LAST:
         raise errors.invalid_port(text, 65535 - LAST)

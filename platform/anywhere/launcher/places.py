@@ -1,4 +1,4 @@
-"""Where everything lies that a run keeps: ANYWHERE_HOME and the folders in it."""
+"""The layout of ANYWHERE_HOME, where a run stores everything."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ class Home:
 
     @classmethod
     def of(cls, path: Path) -> Home:
-        """Return the home at this path, made when it is not there."""
+        """Return the home at this path, creating it if necessary."""
         home = cls(path if path.is_absolute() else ROOT / path)
         for folder in (home.path, home.logs, home.run, home.path / "static"):
             folder.mkdir(parents=True, exist_ok=True)
@@ -42,7 +42,7 @@ class Home:
 
     @property
     def run(self) -> Path:
-        """Return the folder of what lives as long as a run: locks, sockets, helm's private directories."""
+        """Return the folder for runtime files: locks, sockets, Helm's private directories."""
         return self.path / "run"
 
     @property
@@ -79,7 +79,7 @@ class Home:
 
 
 def write_private(path: Path, text: str) -> None:
-    """Replace a file in one move; mode 0600 from its first byte on."""
+    """Replace a file atomically; it has mode 0600 from its creation."""
     part = path.with_name(f".{path.name}.{os.getpid()}.part")
     part.unlink(missing_ok=True)
     descriptor = os.open(part, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)

@@ -1,4 +1,4 @@
-"""The embedded PostgreSQL: a wheel's binaries, started by ourselves, with a password, on the loopback interface."""
+"""The embedded PostgreSQL: binaries from a wheel, password-protected, on the loopback interface."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from anywhere.launcher.program import MARK, Program
 
 USER = DATABASE = "anywhere"
 SHARED_PLACE = Path("/var/lib/anywhere")
-WORKING_DIRECTORY = Path("/proc/self/cwd")  # leads there without passing the folders above it
+WORKING_DIRECTORY = Path("/proc/self/cwd")  # resolves without traversing the parent folders
 LONGEST_SOCKET_FOLDER = 85  # a Unix socket's whole path holds 107 bytes
 FAST_WITHOUT_DURABILITY = {"fsync": "off", "synchronous_commit": "off", "full_page_writes": "off", "autovacuum": "off"}
 
@@ -37,11 +37,11 @@ class Postgres:
     port: int
     password: str
     settings: Mapping[str, str]
-    scratch: Path  # a folder that the account can reach, for what is made before it is moved into the data's folder
+    scratch: Path  # reachable by the account; files are created here before they are moved into the data folder
 
     @property
     def is_reachable(self) -> bool:
-        """Return whether the account may walk to the data; else the server only ever names its working directory."""
+        """Return whether the account can reach the data by path; if not, the server uses its working directory."""
         return self.account.can_reach(self.data)
 
     @property
@@ -59,7 +59,7 @@ class Postgres:
         return address(self.port, self.password, database)
 
     def initialise(self) -> bool:
-        """Make the data directory; False when it is there. Half of one is never left under its name."""
+        """Create the data directory atomically; return False when it already exists."""
         if (self.data / "PG_VERSION").exists():
             return False
         part = self.folder / "data.part"
@@ -98,13 +98,13 @@ class Postgres:
             password_file.unlink()
 
     def clear_stale_lock(self) -> None:
-        """Stop a server that an earlier run left on this data, and remove the lock of one that is gone."""
+        """Stop a server that an earlier run left on this data, and remove stale lock files."""
         stop_server(self.data)
-        for lock in self.folder.glob(".s.PGSQL.*.lock"):  # PostgreSQL honours that of a dead process until it is reaped
+        for lock in self.folder.glob(".s.PGSQL.*.lock"):  # PostgreSQL honours a dead process's lock until it is reaped
             lock.unlink(missing_ok=True)
 
     def program(self, mark: str) -> Program:
-        """Return the server as a program for the supervisor: SIGINT is its quick, clean stop."""
+        """Return the server as a program for the supervisor; SIGINT requests a fast, clean shutdown."""
         reachable = self.is_reachable
         sockets = str(self.folder) if reachable and len(str(self.folder)) <= LONGEST_SOCKET_FOLDER else ""
         settings = {
@@ -123,12 +123,12 @@ class Postgres:
             stop_signal=signal.SIGINT,
             death_signal=signal.SIGINT,
             is_database=True,
-            folder=Path("/") if reachable else self.data,  # entered before the process takes the account
+            folder=Path("/") if reachable else self.data,  # entered before the process switches user
             popen_options=self.account.popen_options(),
         )
 
     def wait_until_ready(self, is_alive: Callable[[], bool], seconds: float = 30) -> None:
-        """Return when the application's database answers; it is made when it is missing."""
+        """Wait until the server accepts connections, then create the application's database if it is missing."""
         import psycopg2.errors  # type: ignore[import-untyped]
 
         deadline = time.monotonic() + seconds
@@ -176,7 +176,7 @@ def address(port: int, password: str, database: str = DATABASE) -> str:
 
 
 def stop_server(data: Path) -> None:
-    """Stop the server that works in a data directory, if there is one, and remove its lock."""
+    """Stop the server running in a data directory, if any, and remove its lock file."""
     lock = data / "postmaster.pid"
     try:
         pid = int(lock.read_text().splitlines()[0])
@@ -201,9 +201,9 @@ def embedded_postgres(
     report: Callable[[str], None] = print,
     shared_place: Path = SHARED_PLACE,
 ) -> Postgres:
-    """Return the server whose data lies in `folder`.
+    """Return the server whose data is in `folder`.
 
-    Its account need not reach the folder. What it has to reach, such as programs, lies in a shared place then.
+    If its account cannot reach the folder, the files it must reach, such as binaries, go into `shared_place`.
     """
     account, binaries = server_account(), wheel_binaries()
     move_to_home(folder, shared_place, lambda target: stop_server(target / "data"), report)
@@ -229,14 +229,14 @@ def wheel_binaries() -> Path:
 
 
 def copy_of_programs(binaries: Path, folder: Path) -> Path:
-    """Return the programs' folder in a copy that the server's account can read, the wheel's libraries beside it."""
+    """Copy the binaries and the wheel's libraries to where the server's account can read them; return `bin`."""
     package = binaries.parents[1]
     version = hashlib.sha256(str((binaries / "postgres").stat().st_size).encode()).hexdigest()[:8]
     target = folder / f"programs-{version}"
     if not target.exists():
         part = Path(tempfile.mkdtemp(prefix="programs-", dir=folder))  # another home may copy them at the same time
         shutil.copytree(package / "pginstall", part / package.name / "pginstall", symlinks=True)
-        libraries = package.with_name(f"{package.name}.libs")  # found by the programs relative to themselves
+        libraries = package.with_name(f"{package.name}.libs")  # the binaries find them by a relative path
         if libraries.exists():
             shutil.copytree(libraries, part / libraries.name, symlinks=True)
         subprocess.run(["chmod", "-R", "go+rX", str(part)], check=True)

@@ -21,9 +21,9 @@ STATE = "state.json"
 
 
 def fingerprint(options: Options, environment: Mapping[str, str], root: Path = ROOT) -> str:
-    """Return one hash over all that the preparation depends on; it is keyed, so no password can be guessed from it.
+    """Return a hash of all inputs of the preparation; it is keyed, so no password can be guessed from it.
 
-    The preparation also checks that the keys open what the database holds.
+    The keys are inputs too: the preparation checks that they decrypt the stored data.
     """
     digest = hmac.new(environment["ANYWHERE_SECRET_KEY"].encode(), digestmod=hashlib.sha256)
     digest.update(environment["ANYWHERE_FIELD_KEYS"].encode())
@@ -35,7 +35,7 @@ def fingerprint(options: Options, environment: Mapping[str, str], root: Path = R
 
 
 def _inputs(root: Path) -> Iterator[tuple[str, Path]]:
-    """Yield the migrations and the charts, by names that do not depend on where this copy lies."""
+    """Yield the migration and chart files, with names that do not depend on the installation path."""
     for folder in map(folder_of, SOURCES):
         yield from ((str(path.relative_to(folder.parent)), path) for path in sorted(folder.rglob("migrations/*.py")))
     files = sorted(path for path in (root / "helm-charts").rglob("*") if path.is_file())
@@ -43,7 +43,7 @@ def _inputs(root: Path) -> Iterator[tuple[str, Path]]:
 
 
 def is_prepared(home: Home, wanted: str) -> bool:
-    """Return whether an earlier run prepared exactly this."""
+    """Return whether an earlier run completed the preparation with this fingerprint."""
     return home.read_json(STATE).get("prepared") == wanted
 
 

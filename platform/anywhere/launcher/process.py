@@ -1,7 +1,7 @@
-"""`python -m anywhere.launcher.process NAME`: becomes one process of the application, as a container runs it.
+"""`python -m anywhere.launcher.process NAME`: execs one process of the application, as a container runs it.
 
-NAME is web, events, worker, beat, watcher, gate or practice. `prepare` brings the database up to date and ends; with
-`--keys` it makes the keys first, in ANYWHERE_HOME. `charts` puts the bundled charts into the chart cache and ends.
+NAME is web, events, worker, beat, watcher, gate or practice. `prepare` brings the database up to date and exits; with
+`--keys` it first generates the keys in ANYWHERE_HOME. `charts` puts the bundled charts into the chart cache and exits.
 """
 
 from __future__ import annotations
@@ -50,7 +50,7 @@ def home_of(environment: Mapping[str, str]) -> Path:
 
 
 def make_key_files(home: Home) -> None:
-    """Write the keys as files that ANYWHERE_SECRET_KEY_FILE and ANYWHERE_FIELD_KEYS_FILE can name; made once."""
+    """Write the keys, generated once, as files for ANYWHERE_SECRET_KEY_FILE and ANYWHERE_FIELD_KEYS_FILE."""
     keys = load_keys(home)
     folder = home.path / "keys"
     folder.mkdir(mode=0o700, exist_ok=True)
@@ -59,7 +59,7 @@ def make_key_files(home: Home) -> None:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Become the process; 2 when its name is unknown."""
+    """Exec the named process; return 2 when the name is unknown."""
     command = command_of(arguments, os.environ)
     if command is None:
         print(USAGE, file=sys.stderr)

@@ -30,7 +30,7 @@ class Program:
     popen_options: Mapping[str, Any] = field(default_factory=dict)
 
     def start(self, log: Path) -> subprocess.Popen[bytes]:
-        """Start it in a session of its own, its output appended to the log."""
+        """Start the program in its own session, appending its output to the log."""
         descriptor = os.open(log, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
         try:
             return subprocess.Popen(

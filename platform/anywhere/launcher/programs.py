@@ -27,7 +27,7 @@ NEEDED_FIRST = ("web", "worker", "events")
 def shared_environment(
     options: Options, home: Home, keys: Keys, database_url: str, redis_url: str, given: Mapping[str, str] = os.environ
 ) -> dict[str, str]:
-    """Return the environment of every process; what a person has set wins over our defaults."""
+    """Return the environment of every process; the user's settings override our defaults."""
     kept = {name: value for name, value in given.items() if name not in LEFT_OUT}
     defaults = {
         "ANYWHERE_SECRET_KEY": keys.secret_key,
@@ -80,7 +80,7 @@ def fetched_helm(home: Home) -> Path:
 
 
 def application_programs(options: Options, home: Home, environment: Mapping[str, str]) -> list[Program]:
-    """Return the processes of the application; those without which nothing answers come first."""
+    """Return the processes of the application; those needed to serve requests come first."""
     loopback = "127.0.0.1"
     at = ListenConfig(
         host=options.host,
@@ -99,7 +99,7 @@ def application_programs(options: Options, home: Home, environment: Mapping[str,
             name,
             command[name],
             environment,
-            # A worker whose supervisor is gone ends at once; what it did is resumed by the next one.
+            # A worker is killed as soon as its supervisor exits; the next worker resumes its work.
             death_signal=signal.SIGKILL if name == "worker" else signal.SIGTERM,
             waits_for_ready=name not in NEEDED_FIRST,
             folder=ROOT,

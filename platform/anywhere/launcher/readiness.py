@@ -7,7 +7,7 @@ import json
 
 
 def missing_for_ready(port: int, host: str = "127.0.0.1", timeout: float = 3.0) -> list[str]:
-    """Return what is missing until the portal is ready, in words; an empty list means ready."""
+    """Return a description of each failing readiness check; an empty list means ready."""
     connection = http.client.HTTPConnection(host, port, timeout=timeout)
     try:
         connection.request("GET", "/readyz", headers={"Accept": "application/json"})

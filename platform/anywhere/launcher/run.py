@@ -1,4 +1,4 @@
-"""One run of Anywhere, from its first check to its clean end."""
+"""One run of Anywhere, from the startup checks to a clean shutdown."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ READY_WITHIN = 120.0
 
 
 def run(options: Options) -> int:
-    """Start everything, say when it is ready, keep it running until asked to stop; 0 after a clean end."""
+    """Start everything, announce readiness and supervise until asked to stop; return 0 after a clean shutdown."""
     started = time.monotonic()
     home = Home.of(options.home)
     with single_instance(home), ExitStack() as held:
@@ -56,7 +56,7 @@ def run(options: Options) -> int:
 
 @contextmanager
 def single_instance(home: Home) -> Iterator[None]:
-    """Hold the home's lock, or CannotStart when another run has it."""
+    """Hold the home's lock; raise CannotStart when another run holds it."""
     with (home.run / "lock").open("a+") as lock:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -72,7 +72,7 @@ def single_instance(home: Home) -> Iterator[None]:
 def required_keys(options: Options, home: Home, given: Mapping[str, str] = os.environ) -> set[str]:
     """Return the names of the secrets that the data of this home needs, none at the first start.
 
-    CannotStart when the embedded database was there once and is not now: an empty one in its place would look like a
+    Raise CannotStart when the embedded database has disappeared: creating an empty one would look like a
     first start.
     """
     kept = home.read_json(STATE)
@@ -88,13 +88,13 @@ def required_keys(options: Options, home: Home, given: Mapping[str, str] = os.en
 
 
 def end_leftovers(home: Home) -> None:
-    """End processes that an earlier run could not stop; its database server is left to its own clean stop."""
+    """Kill processes left over from an earlier run; let its database server shut down cleanly."""
     for pid in kernel.processes_marked(MARK, str(home.path)):
         kernel.kill(pid, signal.SIGINT if kernel.name_of(pid) == "postgres" else signal.SIGKILL)
 
 
 def check_ports(options: Options) -> None:
-    """Return when the ports of this run are free, or CannotStart with the one that is in use."""
+    """Raise CannotStart when a port that this run needs is in use."""
     wanted = {options.port: options.host, options.port + GATE: options.host}
     wanted |= {options.port + distance: "127.0.0.1" for distance in (WEB, TUNNELS)}
     if has_practice():
@@ -107,9 +107,9 @@ def check_ports(options: Options) -> None:
 def start_databases(
     options: Options, home: Home, keys: Keys, supervisor: Supervisor, held: ExitStack
 ) -> tuple[str, str, bool]:
-    """Start the servers that no address was given for; gives both, and whether the database is new or foreign.
+    """Start the servers that have no configured URL; return both URLs and whether the database is new or external.
 
-    `held` keeps the lock beside the data for as long as the run lasts.
+    `held` keeps the data folder's lock for the duration of the run.
     """
     database_url, redis_url, is_new = options.database_url, options.redis_url, options.database_url is not None
     kept = home.read_json(STATE)
@@ -140,7 +140,7 @@ def start_databases(
 
 
 def prepare_if_needed(options: Options, home: Home, environment: dict[str, str], must: bool) -> str | None:
-    """Run the preparation when the database is new or foreign, or something it depends on has changed.
+    """Run the preparation when the database is new or external, or an input of the preparation has changed.
 
     Return the administrator's password when it was generated now.
     """
@@ -152,7 +152,7 @@ def prepare_if_needed(options: Options, home: Home, environment: dict[str, str],
 
 
 def start_application(options: Options, home: Home, environment: dict[str, str], supervisor: Supervisor) -> None:
-    """Start the processes, those that others wait for first, and return when /readyz says so."""
+    """Start the essential processes, wait until /readyz passes, then start the rest."""
     programs = application_programs(options, home, environment)
     with step(", ".join(program.name for program in programs).capitalize()):
         for program in programs:
@@ -165,7 +165,7 @@ def start_application(options: Options, home: Home, environment: dict[str, str],
 
 
 def wait_until_ready(options: Options, supervisor: Supervisor) -> None:
-    """Return when the portal is ready or a stop was asked for; CannotStart when it will not become ready."""
+    """Wait until the portal is ready or a stop is requested; raise CannotStart when it will not become ready."""
     deadline = time.monotonic() + READY_WITHIN
     while not supervisor.stopping:
         missing = missing_for_ready(options.port)

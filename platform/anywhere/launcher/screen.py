@@ -11,7 +11,7 @@ from anywhere.launcher.errors import CannotStart
 
 
 def report(text: str) -> None:
-    """Print one line at once."""
+    """Print one line and flush it."""
     print(text, flush=True)
 
 

@@ -20,7 +20,7 @@ class StepFailed(Exception):
 
 
 class Progress:
-    """One line that tells what a step does now; rewritten on a terminal, printed now and then elsewhere."""
+    """A step's progress line; rewritten in place on a terminal, printed periodically otherwise."""
 
     def __init__(self, title: str, every: float = 10.0) -> None:
         self.title, self.every = title, every
@@ -28,7 +28,7 @@ class Progress:
         self.is_terminal = sys.stdout.isatty()
 
     def show(self, detail: str) -> None:
-        """Show what happens now."""
+        """Show the current activity."""
         now = time.monotonic()
         if self.is_terminal:
             width = shutil.get_terminal_size().columns
@@ -47,14 +47,14 @@ class Progress:
 
 @dataclass(frozen=True)
 class Step:
-    """One thing to be done; `run` gives back a short note, or None when there was nothing to do."""
+    """A setup step; `run` returns a short note, or None when there was nothing to do."""
 
     title: str
     run: Callable[[Progress], str | None]
 
 
 def run_steps(steps: Iterable[Step]) -> int:
-    """Run the steps in order, 0 when all went well; the first failure ends with what to do."""
+    """Run the steps in order and return 0; on the first failure, print what to do and return 1."""
     for step in steps:
         progress = Progress(step.title)
         try:
@@ -86,7 +86,7 @@ def run(
     env: dict[str, str] | None = None,
     describe: Callable[[str], str | None] = lambda line: line.strip() or None,
 ) -> str:
-    """Run a command, show its progress, and return its output; StepFailed with its last lines when it fails."""
+    """Run a command, show its progress and return its output; on failure raise StepFailed with its last lines."""
     process = subprocess.Popen(
         [str(part) for part in command],
         cwd=cwd,
@@ -117,7 +117,7 @@ def clean_environment(extra: dict[str, str] | None) -> dict[str, str]:
 
 
 def indented(text: str) -> str:
-    """Return the text with each line moved in by four places."""
+    """Indent each line by four spaces."""
     return "\n".join("    " + line for line in text.rstrip().splitlines())
 
 

@@ -1,4 +1,4 @@
-"""Keeps programs running: starts them, restarts what dies, removes what they leave behind, stops all of it cleanly."""
+"""Process supervisor: starts programs, restarts them when they exit, kills orphans and shuts down cleanly."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ GRACE_FOR_PROGRAMS, GRACE_FOR_DATABASES = 5.0, 3.0
 
 @dataclass
 class Child:
-    """A program with its process, when it runs, and what is known of its earlier ends."""
+    """A program, its process while it runs, and its restart history."""
 
     program: Program
     log: Path
@@ -31,7 +31,7 @@ class Child:
     started_at: float = 0.0
     start_due: float = 0.0
     restarts: int = 0
-    quick_ends: int = 0  # ends in a row, each soon after its start
+    quick_ends: int = 0  # consecutive exits soon after starting
     last_exit: int | None = None
 
     def is_alive(self) -> bool:
@@ -47,13 +47,13 @@ class Supervisor:
     report: Callable[[str], None]
     children: dict[str, Child] = field(default_factory=dict)
     stopping: bool = False
-    adopts: bool = False  # only a process that has no other children may treat strange ones as orphans
+    adopts: bool = False  # only a process with no other children may treat unknown children as orphans
     _wake: tuple[int, int] | None = None
     _orphans_due: float = 0.0
     _logs_due: float = 0.0
 
     def listen(self) -> None:
-        """Take over the signals that stop a run, and the children's ends."""
+        """Install the handlers for stop signals and SIGCHLD."""
         kernel.adopt_orphans()
         self.adopts = True
         reader, writer = os.pipe()
@@ -106,9 +106,9 @@ class Supervisor:
             rotate(child.log for child in self.children.values())
 
     def _ended(self, child: Child, now: float) -> None:
-        """Clear up after a process and plan the next one: at once the first time, later when it keeps ending."""
+        """Clean up after an exited process and schedule its restart, with backoff when it keeps exiting."""
         assert child.process is not None
-        kernel.kill_group(child.process.pid)  # what it started dies with it
+        kernel.kill_group(child.process.pid)  # kill the processes it started
         child.last_exit = child.process.returncode
         child.process = None
         if self.stopping:
@@ -124,14 +124,14 @@ class Supervisor:
         self._orphans_due = 0.0
 
     def end_orphans(self) -> None:
-        """Kill processes that came to us because their own parent is gone: a helm of a killed worker, for one."""
+        """Kill adopted orphans, such as the Helm process of a killed worker."""
         known = self._known()
         for pid in kernel.children_of(os.getpid()) if self.adopts else ():
             if pid not in known:
                 kernel.kill_group(pid) or kernel.kill(pid)
 
     def _reap(self) -> None:
-        """Collect adopted processes that have ended; those of our programs are collected by their own handles."""
+        """Reap adopted processes that have exited; our own programs are reaped through their Popen objects."""
         known = self._known()
         while self.adopts:
             try:
@@ -152,7 +152,7 @@ class Supervisor:
         return max(0.0, min([self._orphans_due, self._logs_due, *dues]) - now)
 
     def stop_all(self) -> list[str]:
-        """Stop every program, the databases last; gives the names of those that had to be killed."""
+        """Stop every program, the databases last; return the names of the programs that had to be killed."""
         self.stopping = True
         apps = [child for child in self.children.values() if not child.program.is_database]
         databases = [child for child in self.children.values() if child.program.is_database]

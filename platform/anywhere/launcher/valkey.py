@@ -29,7 +29,7 @@ class Valkey:
         return f"redis://:{self.password}@127.0.0.1:{self.port}/0"
 
     def program(self, mark: str) -> Program:
-        """Write the configuration and give the server as a program for the supervisor."""
+        """Write the configuration and return the server as a program for the supervisor."""
         self.folder.mkdir(parents=True, exist_ok=True)
         self.folder.chmod(0o700)
         configuration = self.folder / "valkey.conf"
@@ -53,12 +53,12 @@ class Valkey:
         )
 
     def end_leftover(self) -> None:
-        """End a server that an earlier run left on this data; a kill loses no more than its last second."""
+        """Kill a server that an earlier run left on this data; at most its last second of writes is lost."""
         for pid in processes_in(self.folder, "valkey-server"):
             kill(pid)
 
     def wait_until_ready(self, is_alive: Callable[[], bool], seconds: float = 20) -> None:
-        """Return when the server answers with its password."""
+        """Wait until the server accepts the password and answers a PING."""
         deadline = time.monotonic() + seconds
         while not self._answers():
             if not is_alive() or time.monotonic() > deadline:

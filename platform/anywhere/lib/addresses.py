@@ -2,8 +2,8 @@
 
 Always refused: cloud metadata services, link-local, unspecified, multicast and reserved ranges, and names that mean
 something only inside a cluster. Loopback is refused unless allowed. Private ranges are fine: most clusters live there.
-Whoever opens a connection resolves the name once, hands the answers to `AddressPolicy.choose`, and connects to the
-address that comes back, so that a name cannot change its meaning between the check and the use.
+Callers resolve a name once, pass the results to `AddressPolicy.choose` and connect to an address that it returns,
+so that the name cannot resolve differently between the check and the use.
 """
 
 from __future__ import annotations
@@ -66,13 +66,13 @@ class AddressRefused(UserFault):
 
 
 def host_in_url(host: str) -> str:
-    """Return a host name or an IP address as it stands in a URL."""
+    """Format a host name or IP address for use in a URL."""
     return f"[{host}]" if ":" in host else host
 
 
 @dataclass(frozen=True)
 class ServerAddress:
-    """A cluster's API server in canonical form: `host` is lower case, without brackets, trailing dot or odd digits."""
+    """A cluster's API server in canonical form: `host` is lowercase, without brackets, final dot or odd IP notation."""
 
     host: str
     port: int
@@ -85,7 +85,7 @@ class ServerAddress:
 
     @property
     def netloc(self) -> str:
-        """Return host:port as it stands in a URL."""
+        """Return host:port for use in a URL."""
         return f"{host_in_url(self.host)}:{self.port}"
 
     @property
@@ -96,7 +96,7 @@ class ServerAddress:
 
 @dataclass(frozen=True)
 class AddressPolicy:
-    """What may be connected to. The default refuses loopback."""
+    """The policy for outgoing connections. The default refuses loopback."""
 
     allow_loopback: bool = False
 
@@ -136,7 +136,7 @@ class AddressPolicy:
     def choose(self, host: str, resolved: Iterable[str]) -> list[str]:
         """Return the addresses to try, in order, after every one of them has been checked.
 
-        One refused address among the answers refuses the name: half a trap is a trap.
+        The whole name is refused if any one of its addresses is refused.
         """
         self.check_host(host)
         addresses: list[str] = []
@@ -158,7 +158,7 @@ class AddressPolicy:
 
 
 def parse_server(url: str) -> ServerAddress:
-    """Return the canonical server of an https URL; AddressRefused says what is wrong with any other text."""
+    """Parse an https URL into a canonical server address; raise AddressRefused for anything else."""
     if len(url) > 500:
         raise _malformed("The server's URL is longer than 500 characters.")
     if _BAD.search(url):
@@ -198,7 +198,7 @@ def check_port(port: int) -> None:
 
 
 def canonical_host(host: str) -> str:
-    """Return the one spelling of a host: lower case ASCII, numbers in odd notations as plain addresses."""
+    """Return a host in canonical form: lowercase ASCII, with unusual numeric notations as plain IP addresses."""
     text = unicodedata.normalize("NFKC", host).strip("[]").rstrip(".").lower()
     if not text or _BAD.search(text):
         raise _malformed("The host of the server's URL cannot be read.")
@@ -221,7 +221,7 @@ def canonical_host(host: str) -> str:
 
 
 def literal(host: str) -> IPAddress | None:
-    """Return the address a canonical host spells out, or None for a name."""
+    """Return a canonical host as an IP address, or None for a host name."""
     try:
         return ipaddress.ip_address(host)
     except ValueError:
@@ -251,7 +251,7 @@ def _number(label: str) -> int:
 
 
 def _meanings(address: IPAddress) -> list[IPAddress]:
-    """Return the address and every IPv4 address hidden in it (mapped, NAT64, 6to4, Teredo)."""
+    """Return the address and every IPv4 address embedded in it (mapped, NAT64, 6to4, Teredo)."""
     found: list[IPAddress] = [address]
     if isinstance(address, ipaddress.IPv6Address):
         hidden: list[ipaddress.IPv4Address | None] = [address.ipv4_mapped, address.sixtofour]

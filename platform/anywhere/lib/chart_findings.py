@@ -1,4 +1,4 @@
-"""Where in a chart a sentence about it belongs: its file and line, as far as the sentence names them."""
+"""Locates a message about a chart: the file and line, if the message names them."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _PLACE = re.compile(
 
 
 def located(level: Level, message: str, chart: str = "") -> dict[str, Any]:
-    """Return {level, file, line, message}; file is below the chart's folder, "" and None where nothing is named."""
+    """Return {level, file, line, message}; file is relative to the chart; "" and None when no location is named."""
     places = list(_PLACE.finditer(message))
     place = next((one for one in places if one["line"] or one["word"]), places[0] if places else None)
     file = place["file"] if place else ""

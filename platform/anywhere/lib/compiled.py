@@ -1,4 +1,4 @@
-"""Querysets that become SQL once in a process, for the statements that every request or every operation runs.
+"""Querysets compiled to SQL once per process, for the statements that every request or every operation runs.
 
 Django builds and compiles a queryset each time it is used. For a row with its joins that takes five times as long as
 the statement itself. A function with `@compiled` is called once, with a `Parameter` in place of each value:
@@ -9,8 +9,8 @@ the statement itself. A function with `@compiled` is called once, with a `Parame
 
     _members(organization.pk).first()
 
-The values go to the database driver as they are: give ids and not rows, and no None. The function cannot branch on
-them. Keyword arguments reach it as they are and choose between statements, so each may only have a few values.
+The values go to the database driver unchanged: pass ids, not model instances, and never None. The function cannot
+branch on them. Keyword arguments reach it unchanged and select between statements, so each may only have a few values.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ Result = TypeVar("Result")
 
 
 class Parameter(Expression):
-    """The place of a value in a compiled statement."""
+    """A placeholder for a value in a compiled statement."""
 
     def __init__(self, position: int) -> None:
         super().__init__(output_field=Field())
@@ -50,7 +50,7 @@ class OneOf(Func):
 
 
 def compiled(build: Callable[..., QuerySet[Any, Result]]) -> Callable[..., Rows[Result]]:
-    """Return a function that takes the values of the parameters, in the order that `build` has them."""
+    """Return a function that takes the parameter values in the order of `build`'s arguments."""
 
     @functools.cache
     def statements(count: int, **choices: Hashable) -> _Statements:
@@ -107,7 +107,7 @@ class _Statements:
 
 
 class _Select:
-    """A SELECT. Django runs it and makes its rows, with a compiler that has done its work already."""
+    """A SELECT that Django runs and converts to rows, reusing an already prepared compiler."""
 
     def __init__(self, rows: QuerySet[Any, Any]) -> None:
         self.rows = rows

@@ -1,9 +1,9 @@
 """Counters and histograms of the whole portal.
 
-Each process counts for itself and adds to one hash in Valkey every two seconds. Whichever process is asked then knows
-the sum over all web processes and workers, on any number of machines. Files that processes share, which is the
-multi-process mode of prometheus_client, would not reach beyond one machine. When Valkey is emptied the counters begin
-at 0, as after a restart; Prometheus expects that. A process that is killed loses what it counted last.
+Each process counts locally and adds its counts to one Valkey hash every two seconds, so any process can report
+the sum over all web processes and workers, on any number of machines. Shared files, as in the
+multi-process mode of prometheus_client, would only work on one machine. When Valkey is emptied the counters restart
+at 0, as after a restart; Prometheus expects that. A killed process loses its unflushed counts.
 """
 
 from __future__ import annotations
@@ -25,29 +25,29 @@ logger = logging.getLogger(__name__)
 HASH = "aw:counters"
 INTERVAL_SECONDS = 2.0
 SUM, INFINITY = "sum", "+Inf"
-Key = tuple[str, ...]  # the name of a metric, then what its kind needs, then the values of its labels
+Key = tuple[str, ...]  # the metric name, a histogram's bucket or sum, then the label values
 
-_uncounted: Sums[Key] = Sums()  # what is not in Valkey yet
+_uncounted: Sums[Key] = Sums()  # counts not yet written to Valkey
 _lock = threading.Lock()
 _thread: threading.Thread | None = None
 
 
 @dataclass(frozen=True)
 class Counter:
-    """How often something happened. Values of labels come from a bounded set: never a name that a person gave."""
+    """A counter metric. Label values come from a bounded set: never a user-supplied name."""
 
     name: str
     help: str
     labels: tuple[str, ...]
 
     def add(self, *labels: str) -> None:
-        """Count one."""
+        """Increment the counter."""
         _add({(self.name, "", *labels): 1})
 
 
 @dataclass(frozen=True)
 class Histogram:
-    """How long something took."""
+    """A histogram of durations."""
 
     name: str
     help: str
@@ -55,7 +55,7 @@ class Histogram:
     bounds: tuple[float, ...] = field(repr=False)
 
     def observe(self, seconds: float, *labels: str) -> None:
-        """Count one that took so long."""
+        """Record one duration."""
         place = bisect_left(self.bounds, seconds)
         bound = str(self.bounds[place]) if place < len(self.bounds) else INFINITY
         _add({(self.name, bound, *labels): 1, (self.name, SUM, *labels): max(seconds, 0.0)})
@@ -71,7 +71,7 @@ def totals() -> dict[Key, float]:
 
 
 def write() -> None:
-    """Add what this process has counted to the sums in Valkey; keep it when Valkey does not answer."""
+    """Add this process's counts to the totals in Valkey; keep the counts when Valkey is unreachable."""
     global _uncounted
     with _lock:
         counted, _uncounted = _uncounted, Sums()
@@ -92,7 +92,7 @@ def _add(amounts: dict[Key, float]) -> None:
     global _thread
     with _lock:
         for key, amount in amounts.items():
-            _uncounted[key] += amount  # type: ignore[assignment]  # seconds are no whole numbers
+            _uncounted[key] += amount  # type: ignore[assignment]  # seconds are not integers
         if _thread is None and settings.REDIS_URL:
             _thread = threading.Thread(target=_keep_writing, name="counters", daemon=True)
             _thread.start()

@@ -1,4 +1,4 @@
-"""Tables as CSV whose text stays text in spreadsheets: no cell is taken for a formula."""
+"""CSV output that is safe for spreadsheets: no cell is interpreted as a formula."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ FORMULA_STARTS = ("=", "+", "-", "@", "\t", "\r")
 
 
 def table(header: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
-    """Return the CSV of a table (RFC 4180); text that a spreadsheet would compute gets an apostrophe before it."""
+    """Return a table as CSV (RFC 4180); text that looks like a formula is prefixed with an apostrophe."""
     text = io.StringIO()
     writer = csv.writer(text)
     writer.writerow(header)

@@ -1,4 +1,4 @@
-"""An encrypted JSON column, bound to its row: a ciphertext copied to another row does not open.
+"""An encrypted JSON column, bound to its row: a ciphertext copied to another row cannot be decrypted.
 
 Keys come from settings.FIELD_KEYS, newest first; `FIELD_KEYS = ["name:fernet-key", …]`. AES-GCM with the row's id as
 associated data, so every model that has such a field has a UUID primary key made before the first save.
@@ -22,7 +22,7 @@ from anywhere.lib.errors import PlatformFault
 
 
 class CannotDecrypt(PlatformFault):
-    """The key that wrote this value is gone, or the value belongs to another row."""
+    """The key that encrypted this value is missing, or the value belongs to another row."""
 
     code = "portal.cannot_decrypt"
 
@@ -35,7 +35,7 @@ def _keys() -> list[tuple[bytes, AESGCM]]:
 
 
 def seal(value: Any, bound_to: str) -> bytes:
-    """Return the ciphertext of JSON data; it opens only with the same `bound_to`."""
+    """Encrypt JSON data; it can only be decrypted with the same `bound_to`."""
     name, cipher = _keys()[0]
     nonce = os.urandom(12)
     body = json.dumps(value, separators=(",", ":")).encode()
@@ -56,7 +56,7 @@ def unseal(blob: bytes, bound_to: str) -> Any:
 
 
 def version_of(blob: bytes | memoryview | None, *texts: str) -> str:
-    """Return a text that changes whenever a sealed value is written or a text differs, and reveals no secret."""
+    """Return a digest that changes whenever the sealed value is rewritten or a text changes, and reveals no secret."""
     return hashlib.sha256(bytes(blob or b"") + json.dumps(texts).encode()).hexdigest()[:16]
 
 
@@ -70,7 +70,7 @@ class SealedField(models.BinaryField):
         super().__init__(**kwargs)
 
     def deconstruct(self) -> Any:
-        """Return the migration's view of the field."""
+        """Deconstruct the field for migrations."""
         name, path, args, kwargs = super().deconstruct()
         kwargs.pop("editable", None)
         return name, path, args, kwargs

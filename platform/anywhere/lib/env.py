@@ -1,4 +1,4 @@
-"""Typed readers of the environment; an odd value stops the start with a sentence that says which variable."""
+"""Typed readers of environment variables; an invalid value aborts startup with a message that names the variable."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ class BadEnvironment(SystemExit):
 
 
 def text(name: str, default: str | None = None) -> str:
-    """Return NAME, or the content of the file NAME_FILE names, or the default; without any of them the start stops."""
+    """Return NAME, or the content of the file in NAME_FILE, or the default; abort startup when there is none."""
     file = os.environ.get(f"{name}_FILE")
     if file:
         try:

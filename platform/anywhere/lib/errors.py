@@ -10,8 +10,8 @@ class AppError(Exception):
     """Something that ends a request or an operation, with a stable code.
 
     `code` is stable and looks like `area.reason`; `title` says what happened, `detail` why, `next` what can be done
-    ([{action, title, detail}]); `fields` maps a field's path to its messages. `record` writes what is to be kept of
-    the refusal; it is called when everything that was refused is undone.
+    ([{action, title, detail}]); `fields` maps a field's path to its messages. `record` persists a record of
+    the refusal; it is called after the refused work has been rolled back.
     """
 
     code: str = ""
@@ -47,7 +47,7 @@ class AppError(Exception):
 
     @classmethod
     def of_field(cls, path: str, detail: str) -> Self:
-        """Return the error of one field, which shows the same sentence."""
+        """Return an error for one field, with `detail` as that field's message too."""
         return cls(detail, fields={path: [detail]})
 
     def problem(self) -> dict[str, Any]:
@@ -81,7 +81,7 @@ class PlatformFault(AppError):
 
 
 class NotFoundFault(UserFault):
-    """Not there, or not yours: both look the same."""
+    """The resource does not exist, or you have no access to it: both look the same."""
 
     code = "not_found"
     http_status = 404

@@ -3,7 +3,7 @@
 a.b=1,c=text        two values; a comma in a value is written \\,  and a dot in a name \\.
 list={x,y}          a list
 list[0].name=x      a part of a list's entry
-key=null            takes a default of the chart away
+key=null            removes a default of the chart
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ _SMALLEST, _LARGEST = -(2**63), 2**63 - 1
 
 
 class BadSet(ValueError):
-    """The text is not what the option takes; the message says what is wrong and never holds a value."""
+    """The option's text is invalid; the message says why and never contains a value."""
 
 
 def typed(keys: Keys, text: str) -> Any:
@@ -44,7 +44,7 @@ def as_text(keys: Keys, text: str) -> str:
 
 
 def put(values: dict[str, Any], text: str, read: Read = typed) -> None:
-    """Put the pairs of one option into the values; `read` makes the value for the keys and the text given."""
+    """Put the pairs of one option into the values; `read` converts each pair's keys and text to a value."""
     _Pairs(text, read).put_into(values)
 
 
@@ -128,7 +128,7 @@ class _Pairs:
         return _Place(entries, index), after
 
     def _below(self, place: _Place, kind: type, keys: list[str | int]) -> Any:
-        """Return the map or list at a place, made when nothing is there."""
+        """Return the map or list at a place, creating it if the place is empty."""
         found = place.get()
         if isinstance(found, kind):
             return found
@@ -140,7 +140,7 @@ class _Pairs:
         return made
 
     def _value(self, keys: Keys) -> Any:
-        if self.at == len(self.text):  # nothing after the last = is empty text, also where a file would be named
+        if self.at == len(self.text):  # an empty value after the last = is "", even for --set-file
             return ""
         if self.text[self.at] != "{":
             return self.read(keys, self._until(",")[0])
@@ -157,7 +157,7 @@ class _Pairs:
         return found
 
     def _until(self, stops: str) -> tuple[str, str]:
-        """Return the text up to one of the characters, and that character, "" at the end; \\ keeps what follows it."""
+        """Return the text up to the next stop character, and that character ("" at the end); \\ escapes."""
         found: list[str] = []
         while self.at < len(self.text):
             character = self.text[self.at]
@@ -172,7 +172,7 @@ class _Pairs:
 
 
 class _JsonPairs(_Pairs):
-    """The same with values of JSON; none at all is null."""
+    """Reads pairs whose values are JSON; an empty value is null."""
 
     def _value(self, keys: Keys) -> Any:
         rest = self.text[self.at :]

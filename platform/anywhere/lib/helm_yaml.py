@@ -1,7 +1,7 @@
 """YAML as Helm reads it, by the rules of sigs.k8s.io/yaml: a text gives the same data here and in a chart.
 
-Those are YAML 1.1 with Go's numbers: `yes` is true, `0400` is 256, `2024-04-01` and `22:30` are text. Beyond Helm, a
-key that stands twice is an error or a warning, and documents that grow by their aliases are refused.
+The rules are YAML 1.1 with Go's numbers: `yes` is true, `0400` is 256, `2024-04-01` and `22:30` are strings. Unlike in
+Helm, a duplicate key is an error or a warning, and documents that aliases expand too far are refused.
 """
 
 from __future__ import annotations
@@ -35,13 +35,13 @@ _NOT_FINITE = re.compile(r"[-+]?\.(inf|Inf|INF)|\.(nan|NaN|NAN)")
 _BETWEEN_DIGITS = re.compile(r"(?<=[0-9])_(?=[0-9])")
 _ESCAPED = re.compile(
     "[\x7f-\xa0\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]"
-)  # line breaks of YAML 1.1, and what it refuses
+)  # line breaks of YAML 1.1, and characters it forbids
 _LONGEST = 1e21  # from here on Go writes whole numbers with an exponent
 
 
 @dataclass(frozen=True)
 class YamlLimits:
-    """How large a document may be, aliases followed."""
+    """Size limits of a document, with aliases expanded."""
 
     size: int = 5 * 1024 * 1024
     values: int = 100_000
@@ -64,7 +64,7 @@ class NoValues(BadYaml):
 
 
 def scalar(text: str) -> Any:
-    """Return what a plain scalar stands for; raise BadYaml for infinity and NaN, which JSON cannot hold."""
+    """Return the value of a plain scalar; raise BadYaml for infinity and NaN, which JSON cannot hold."""
     if text in _WORDS:
         return _WORDS[text]
     if text[0] not in "+-.0123456789":
@@ -81,7 +81,7 @@ def scalar(text: str) -> Any:
 
 
 def _integer(text: str) -> float | None:
-    """Return the number when Go has a 64-bit integer for the text; as a float, which is what Helm makes of it."""
+    """Return the number if Go parses the text as a 64-bit integer; as a float, which Helm converts it to."""
     for pattern, base in _INTEGERS:
         found = pattern.fullmatch(text)
         if found and len(found[2]) <= 64:
@@ -93,7 +93,7 @@ def _integer(text: str) -> float | None:
 def load(text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] | None = None) -> Any:
     """Return the data of the only document of a text, None when it has none; raise BadYaml.
 
-    With `warnings`, a key that stands twice is added to them and its last value counts, as in Helm.
+    With `warnings`, a duplicate key adds a warning and its last value wins, as in Helm.
     """
     found = list(load_all(text, limits=limits, warnings=warnings))
     if len(found) > 1:
@@ -122,7 +122,7 @@ def load_all(text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] | No
 
 
 def load_values(text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] | None = None) -> dict[str, Any]:
-    """Return the values of a values file, its documents laid over one another; raise BadYaml, NoValues."""
+    """Return the values of a values file, its documents merged in order; raise BadYaml or NoValues."""
     values: dict[str, Any] = {}
     for document in load_all(text, limits=limits, warnings=warnings):
         if document is not None and not isinstance(document, dict):
@@ -132,16 +132,16 @@ def load_values(text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] |
 
 
 def to_json(values: Any) -> str:
-    """Return JSON that Helm reads as YAML: it knows no pairs of escapes, so only characters up to U+FFFF have one."""
+    """Return JSON that Helm can read as YAML, which has no surrogate pairs: nothing above U+FFFF is escaped."""
     text = json.dumps(values, ensure_ascii=False)
     return _ESCAPED.sub(lambda found: f"\\u{ord(found[0]):04x}", text)
 
 
 class _Dumper(yaml.SafeDumper):
-    """Writes every value out, and puts text into quotes where a reader would take it for something else."""
+    """Writes no aliases, and quotes strings that a parser would read as another type."""
 
     def ignore_aliases(self, data: Any) -> bool:
-        """Return True: an alias says less to a person than the value."""
+        """Return True: values are easier for people to read than aliases."""
         return True
 
 
@@ -180,7 +180,7 @@ def _explained(error: yaml.YAMLError, text: str) -> BadYaml:
 
 
 def _hint(text: str, mark: Any) -> str:
-    """Return what is wrong with characters that look like a space."""
+    """Return a hint about characters that look like a space: tabs and no-break spaces."""
     lines = text.splitlines()
     line = lines[mark.line] if mark.line < len(lines) else ""
     if line[: mark.column + 1].endswith("\t"):
@@ -191,7 +191,7 @@ def _hint(text: str, mark: Any) -> str:
 
 @dataclass
 class _Open:
-    """A map or list whose end has not come, and its key that waits for a value."""
+    """A map or list that is still being parsed, and its pending key."""
 
     value: dict[str, Any] | list[Any]
     anchor: str | None
@@ -203,17 +203,17 @@ class _Open:
 
 
 class _Builder:
-    """Builds one document from libyaml's events, so nothing grows before it was counted."""
+    """Builds one document from libyaml's events, so that limits are checked before anything is expanded."""
 
     def __init__(self, limits: YamlLimits, warnings: list[str] | None) -> None:
         self.limits, self.warnings = limits, warnings
         self.root: Any = None
-        self.count = 0  # of values, those of aliases too
+        self.count = 0  # number of values, including expanded aliases
         self.open: list[_Open] = []
         self.anchors: dict[str, tuple[Any, int, int]] = {}
 
     def take(self, event: yaml.NodeEvent) -> None:
-        """Take a scalar, an alias, or the start of a map or list."""
+        """Handle a scalar, an alias, or the start of a map or list."""
         if isinstance(event, yaml.AliasEvent):
             self._add(*self._alias(event), event)
             return
@@ -231,7 +231,7 @@ class _Builder:
         self.open.append(_Open(value, event.anchor, self.count))
 
     def close(self, event: yaml.Event) -> None:
-        """Take the end of a map or list."""
+        """Handle the end of a map or list."""
         done = self.open.pop()
         if done.anchor:
             self.anchors[done.anchor] = (done.value, self.count - done.before + 1, done.depth + 1)
@@ -300,7 +300,7 @@ def _is_merge(event: Any) -> bool:
 
 
 def _merge(into: dict[str, Any], value: Any, event: yaml.Event) -> None:
-    """Put the keys of a map, or of a list of maps whose first one wins, into the map."""
+    """Merge a map, or a list of maps in which the first takes precedence, into `into`."""
     for part in reversed(value) if isinstance(value, list) else [value]:
         if not isinstance(part, dict):
             raise BadYaml("<< needs a map, or a list of maps.", _line(event))

@@ -1,4 +1,4 @@
-"""Ids in texts that people and other programs send."""
+"""Parsing of ids sent by users and other programs."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from uuid import UUID
 
 
 def uuid_of(text: str) -> UUID | None:
-    """Return the id that a text is; None when it is none."""
+    """Parse a UUID; return None when the text is not one."""
     try:
         return UUID(text)
     except ValueError:

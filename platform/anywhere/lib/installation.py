@@ -1,8 +1,8 @@
-"""Where this copy of Anywhere lies: in a checkout, or installed as a package that carries its other files with it.
+"""Where this copy of Anywhere is installed: in a checkout, or as a package that includes its data files.
 
-A wheel has the charts, the browser app and what else of the repository a running portal reads in the folder `files`, at
-the same places as in the repository: `ROOT / "helm-charts"` is right in both. Standard library only: a machine without
-any package reads this as well.
+A wheel has the charts, the browser app and the other files that a running portal reads in the folder `files`, at
+the same paths as in the repository: `ROOT / "helm-charts"` works in both. Standard library only: this module is also
+imported before any package is installed.
 """
 
 from __future__ import annotations
@@ -20,14 +20,14 @@ SOURCES = ("anywhere", "catalog", "metering", "rollouts", "services", "support")
 
 
 def default_home(environment: Mapping[str, str] = os.environ) -> Path:
-    """Return where a portal keeps everything: .anywhere in a checkout, else a folder among the person's data."""
+    """Return the default home: .anywhere in a checkout, else a folder in the user's data directory."""
     if IS_CHECKOUT:
         return ROOT / ".anywhere"
     return Path(environment.get("XDG_DATA_HOME") or Path.home() / ".local" / "share") / "anywhere"
 
 
 def home_of(environment: Mapping[str, str] = os.environ) -> Path:
-    """Return ANYWHERE_HOME; a relative one begins at the checkout, or where the person is when there is none."""
+    """Return ANYWHERE_HOME; a relative path starts at the checkout, or at the working directory without one."""
     named = environment.get("ANYWHERE_HOME")
     if not named:
         return default_home(environment)

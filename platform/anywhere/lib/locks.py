@@ -21,5 +21,5 @@ def try_lock_until_commit(name: str) -> bool:
 
 
 def _key(name: str) -> int:
-    """Return the number of a lock. It must stay: during an upgrade two versions of the portal take the same locks."""
+    """Return a lock's key. Never change it: during an upgrade two versions of the portal take the same locks."""
     return int.from_bytes(hashlib.sha256(name.encode()).digest()[:8], "big", signed=True)

@@ -1,4 +1,4 @@
-"""What every line of a request or an operation says besides itself: `request` and `operation`, their ids."""
+"""Log context: the `request` and `operation` ids added to every log line of a request or an operation."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ _facts: contextvars.ContextVar[Facts] = contextvars.ContextVar("log_context", de
 
 
 def current() -> Facts:
-    """Return the facts of this thread or task."""
+    """Return the log context of this thread or task."""
     return _facts.get()
 
 
 def begin(**facts: str) -> contextvars.Token[Facts]:
-    """Add facts to the lines from now on, until `end` is called with what this returns."""
+    """Add fields to the log context until `end` is called with the returned token."""
     return _facts.set({**_facts.get(), **facts})
 
 
@@ -31,7 +31,7 @@ def end(token: contextvars.Token[Facts]) -> None:
 
 @contextmanager
 def facts(**given: str) -> Iterator[None]:
-    """Add facts to the lines that are written inside."""
+    """Add fields to the log lines written inside the block."""
     token = begin(**given)
     try:
         yield
@@ -40,9 +40,9 @@ def facts(**given: str) -> Iterator[None]:
 
 
 class ContextPool(ThreadPoolExecutor):
-    """Threads that write their lines, and trace, as part of what called them."""
+    """A thread pool whose tasks inherit the caller's log and trace context."""
 
     def submit(self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
-        """Return the future of a call in this context."""
+        """Submit a call to run in a copy of the current context."""
         run: Any = contextvars.copy_context().run
         return super().submit(run, fn, *args, **kwargs)

@@ -23,20 +23,20 @@ class RedactFilter(logging.Filter):
     """Lets every record pass, with its text redacted."""
 
     def filter(self, record: logging.LogRecord) -> bool:
-        """Return True; the record's message has lost what looks like a secret."""
+        """Redact anything that looks like a secret from the record's message; return True."""
         record.msg = redact.text(record.getMessage())
         record.args = ()
         return True
 
 
 class PeriodicTaskFilter(logging.Filter):
-    """Drops Celery's lines about tasks that beat sends every few seconds, and about operations, which have their own.
+    """Drops Celery's log lines about frequent periodic tasks, and about operations, which log their own.
 
     Failures pass.
     """
 
     def filter(self, record: logging.LogRecord) -> bool:
-        """Return whether the record says more than that a periodic task came or went."""
+        """Return False for routine records about a periodic task or an operation."""
         if record.levelno > logging.INFO or not record.name.startswith("celery."):
             return True
         return not any(name in record.getMessage() for name in (*_sent_often(), OPERATION))
@@ -49,9 +49,9 @@ def _sent_often() -> list[str]:
 
 
 def facts_of(record: logging.LogRecord) -> dict[str, Any]:
-    """Return what a record says besides its text: its own facts and those of its request or operation.
+    """Return a record's extra fields, plus those of its request or operation.
 
-    Django's lines about an answer come after the request, and carry the request itself.
+    Django logs a response after the request context has ended, and attaches the request object instead.
     """
     own = {key: redact.data(value) for key, value in record.__dict__.items() if key not in _STANDARD}
     if "request" in own and not isinstance(own["request"], str):
@@ -60,10 +60,10 @@ def facts_of(record: logging.LogRecord) -> dict[str, Any]:
 
 
 class TextFormatter(logging.Formatter):
-    """Formats a record for a person: when, how bad, what, then the facts."""
+    """Formats a record for people: time, level, message, then the extra fields."""
 
     def format(self, record: logging.LogRecord) -> str:
-        """Return the line; an exception takes further ones."""
+        """Return the log line, followed by the traceback if there is an exception."""
         at = time.strftime("%Y-%m-%d %H:%M:%S", time.localtime(record.created))
         facts = " ".join(f"{key}={value}" for key, value in facts_of(record).items())
         line = f"{at} {record.levelname:<7} {record.getMessage()}  {facts}".rstrip()

@@ -1,4 +1,4 @@
-"""Connections to HTTP servers that people name: receivers of messages, repositories of charts.
+"""Connections to user-supplied HTTP servers: notification receivers and chart repositories.
 
 The name is resolved once, every address is checked by the policy, and the connection goes to a checked one.
 """
@@ -18,7 +18,7 @@ from anywhere.lib.addresses import AddressPolicy, AddressRefused
 CONNECT_SECONDS = 5.0
 MAX_ADDRESSES = 3
 PLAIN_PORT, TLS_PORT = 80, 443
-REFUSED = {"address.loopback": "This address is the portal's own machine."}  # in words that speak of no cluster
+REFUSED = {"address.loopback": "This address is the portal's own machine."}  # wording that mentions no cluster
 
 
 @dataclass(frozen=True)
@@ -32,21 +32,21 @@ class Destination:
 
     @property
     def origin(self) -> tuple[str, int, bool]:
-        """Return what credentials are bound to."""
+        """Return the origin that credentials are bound to."""
         return self.host, self.port, self.is_tls
 
 
 class UnknownHost(OSError):
-    """The name has no address."""
+    """The host name does not resolve."""
 
 
 def reason(refused: AddressRefused) -> str:
-    """Return why an address is refused, in words for any server."""
+    """Return why an address is refused, in wording that fits any server."""
     return REFUSED.get(refused.code, refused.detail)
 
 
 def policy() -> AddressPolicy:
-    """Return what may be connected to: the same as for clusters."""
+    """Return the address policy: the same as for clusters."""
     return AddressPolicy(allow_loopback=settings.ALLOW_LOOPBACK_CLUSTERS)
 
 

@@ -1,4 +1,4 @@
-"""What a pod takes of a node and of a quota, computed as the scheduler and the quota controller of Kubernetes do.
+"""A pod's resource usage on a node and in a quota, computed as the Kubernetes scheduler and quota controller do.
 
 Source: `PodRequests` and `PodLimits` of k8s.io/component-helpers/resource, v0.36, and the defaults of the core API.
 """
@@ -33,7 +33,7 @@ def gpus(amounts: Mapping[str, Any]) -> float:
 
 
 def limits(spec: Spec) -> Amounts:
-    """Return what a pod of this spec is limited to; a resource that no container limits is not in it."""
+    """Return the limits of a pod with this spec; resources that no container limits are omitted."""
     total = _of_containers(spec, "limits", {})
     total |= _shared((spec.get("resources") or {}).get("limits"))
     return {name: value + _read(spec.get("overhead")).get(name, 0) if value else value for name, value in total.items()}
@@ -60,7 +60,7 @@ def _of_containers(spec: Spec, group: str, resized: Mapping[str, Amounts]) -> Am
 
 
 def _of_container(container: Spec, group: str, resized: Mapping[str, Amounts]) -> Amounts:
-    """Return the amounts of one container; the API requests what is limited where nothing is requested."""
+    """Return one container's amounts; as in the Kubernetes API, a missing request defaults to the limit."""
     resources = container.get("resources") or {}
     requested = _read(resources.get(group))
     if group == "requests":
@@ -69,7 +69,7 @@ def _of_container(container: Spec, group: str, resized: Mapping[str, Amounts]) -
 
 
 def _of_pod(spec: Spec, containers: Amounts) -> Amounts:
-    """Return the requests at pod level; what is only limited there requests what the containers do, or its limit."""
+    """Return the pod-level requests; with only a limit, the request defaults to the containers' total, or the limit."""
     resources = spec.get("resources") or {}
     limited = _shared(resources.get("limits"))
     return (
@@ -89,12 +89,12 @@ def _resized(status: Spec | None) -> dict[str, Amounts]:
 
 
 def _shared(given: Spec | None) -> Amounts:
-    """Return those amounts that may stand at pod level."""
+    """Return the resources that may be set at pod level."""
     return {k: v for k, v in _read(given).items() if k in {"cpu", "memory"} or k.startswith("hugepages-")}
 
 
 def _read(given: Spec | None) -> Amounts:
-    """Return a resource list as numbers; the API server refuses what is none, so it does not count here."""
+    """Parse a resource list; skip invalid quantities, which the API server would refuse."""
     found = {}
     for name, value in (given or {}).items():
         try:

@@ -1,4 +1,4 @@
-"""Kubernetes quantities as numbers, and numbers as words. Format: the resource.Quantity grammar of the API."""
+"""Parsing and formatting of Kubernetes quantities, by the resource.Quantity grammar of the API."""
 
 from __future__ import annotations
 

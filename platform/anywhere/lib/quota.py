@@ -1,4 +1,4 @@
-"""What an object takes out of a ResourceQuota, counted as the quota admission of Kubernetes does.
+"""An object's usage of a ResourceQuota, counted as Kubernetes quota admission does.
 
 Source: pkg/quota/v1/evaluator of Kubernetes 1.36. A resource is named as in `count/…`: "pods", "deployments.apps".
 """
@@ -23,7 +23,7 @@ _NATIVE = {"cpu", "memory", "ephemeral-storage"}
 
 
 def uses(resource: str, obj: Object) -> Amounts:
-    """Return what one object takes, by the names a quota has for it."""
+    """Return one object's usage, by quota resource name."""
     amounts = {f"count/{resource}": ONE}
     if resource in COUNTED:
         amounts[resource] = ONE
@@ -68,7 +68,7 @@ def _service(spec: Object) -> Amounts:
 
 
 def covers(quota: Object, resource: str, obj: Object) -> bool:
-    """Return whether the scopes of a quota let it count this object; one with scopes counts pods only."""
+    """Return whether a quota's scopes match this object; a scoped quota counts only pods."""
     given = quota.get("spec") or {}
     wanted = [{"scopeName": name, "operator": "Exists"} for name in given.get("scopes") or []]
     wanted += (given.get("scopeSelector") or {}).get("matchExpressions") or []
@@ -93,7 +93,7 @@ def _selects(scope: Object, value: str) -> bool:
 
 
 def _has_cross_namespace_affinity(spec: Object) -> bool:
-    """Return whether the pod wants to be near to, or away from, pods of other namespaces."""
+    """Return whether the pod has affinity or anti-affinity to pods of other namespaces."""
     affinity = spec.get("affinity") or {}
     for rules in (affinity.get("podAffinity") or {}, affinity.get("podAntiAffinity") or {}):
         terms = [*(rules.get("requiredDuringSchedulingIgnoredDuringExecution") or [])]

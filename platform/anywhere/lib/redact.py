@@ -15,7 +15,7 @@ _NAMES = ("password", "passwd", "secret", "token", "apikey", "api-key", "api_key
 
 
 class _Rule(NamedTuple):
-    """What looks like a secret. A pattern is slow where it finds nothing, so it runs only where one of `hints` is."""
+    """A pattern for secrets. Patterns are slow on text without a match, so one runs only if a hint occurs."""
 
     hints: tuple[str, ...]  # in lowercase
     pattern: re.Pattern[str]
@@ -25,8 +25,8 @@ class _Rule(NamedTuple):
 _JWT = r"(?:(?<![A-Za-z0-9_-])|(?<=%[0-9A-Fa-f]{2}))eyJ[A-Za-z0-9_-]{10,}\.[A-Za-z0-9_-]{10,}\.[A-Za-z0-9_-]*"
 _KEY = r"(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*PRIVATE KEY-----|\Z)"
 _NAMED = r"(?i)((?:password|passwd|secret|token|api[-_]?key)[\"']?\s*[:=]\s*[\"']?)([^\s\"',;&}{]+)"
-# Each pattern begins at few places or reads a bounded length there, so that a long line without a space takes no longer
-# than its length asks for.
+# Each pattern starts at few positions or reads a bounded length there, so that a long line without spaces is still
+# scanned in linear time.
 _RULES = (
     _Rule(("bearer", "basic"), re.compile(r"(?i)\b(bearer|basic)\s+[a-z0-9._~+/=-]{8,}"), rf"\1 {MASK}"),
     _Rule(("eyj",), re.compile(_JWT), MASK),

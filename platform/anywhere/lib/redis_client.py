@@ -10,7 +10,7 @@ from django.conf import settings
 
 @functools.cache
 def client(timeout_seconds: float = 2) -> redis.Redis:
-    """Return the client that gives up on a silent server after so long."""
+    """Return the shared client with this socket timeout."""
     return redis.Redis.from_url(
         settings.REDIS_URL, socket_timeout=timeout_seconds, socket_connect_timeout=timeout_seconds
     )

@@ -14,8 +14,8 @@ LIMITS = {"statement_timeout": "15s", "lock_timeout": "5s"}
 def limit(connection: Any, **_: object) -> None:
     """Set the limits on a connection that was just opened.
 
-    They are sent as statements, since a pooler refuses them in the start-up packet. What a person set by `options` in
-    DATABASE_URL wins.
+    They are sent as statements, since a pooler refuses them in the start-up packet. The user's `options` in
+    DATABASE_URL take precedence.
     """
     if connection.vendor != "postgresql" or "options" in connection.settings_dict["OPTIONS"]:
         return
@@ -23,9 +23,9 @@ def limit(connection: Any, **_: object) -> None:
 
 
 def disable_timeouts(using: str, **_: object) -> None:
-    """Take the limit of time off before migrations: an index of a large table takes longer than any request may.
+    """Disable the statement timeout before migrations: indexing a large table takes longer than any request may.
 
-    That of waiting for a lock stays: behind a migration that waits for a long backup, all requests would wait too.
+    The lock timeout stays: all requests would queue behind a migration that waits for a long backup.
     """
     _apply(connections[using], {"statement_timeout": "0"})
 

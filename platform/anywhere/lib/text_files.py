@@ -1,4 +1,4 @@
-"""The text of files as people save them: UTF-8, and what Windows writes."""
+"""Decoding of user-supplied text files: UTF-8, and the Unicode encodings that Windows writes."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class NotText(ValueError):
 def decode(data: bytes) -> str:
     """Return the text of a file without its byte order mark. Line endings stay.
 
-    UTF-8, and UTF-16 and UTF-32 where the file says so or where every second byte is zero. Raise NotText for
+    Accepts UTF-8, and UTF-16 and UTF-32 with a byte order mark or with every second byte zero. Raise NotText for
     anything else: a code page such as Windows-1252 cannot be distinguished from another one.
     """
     mark, encoding = next(((mark, name) for mark, name in _MARKS if data.startswith(mark)), (b"", _unmarked(data)))
@@ -39,7 +39,7 @@ def decode(data: bytes) -> str:
 
 
 def _unmarked(data: bytes) -> str:
-    """Return the encoding of text without a mark: ASCII in UTF-16 has a zero in each pair of bytes."""
+    """Guess the encoding of text without a byte order mark: ASCII in UTF-16 has a zero in each pair of bytes."""
     start = data[:64]
     if len(start) >= 4 and len(data) % 2 == 0:
         if not any(start[1::2]) and all(start[::2]):

@@ -38,5 +38,5 @@ def format_time(moment: datetime | float, precision: Precision = "auto", *, nume
 
 
 def second_prefix(moment: datetime | float) -> str:
-    """Return how every time in UTC within this second begins, 2030-01-31T08:00:00: it sorts before all of them."""
+    """Return the UTC prefix shared by all times in this second, 2030-01-31T08:00:00; it sorts before all of them."""
     return format_time(moment, "seconds").removesuffix("Z")

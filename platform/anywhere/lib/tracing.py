@@ -1,4 +1,4 @@
-"""Traces by OpenTelemetry where its standard variables ask for them; without those nothing of it is imported."""
+"""OpenTelemetry tracing, enabled by its standard environment variables; without them it is not imported."""
 
 from __future__ import annotations
 
@@ -28,15 +28,15 @@ def span(
     facts: Mapping[str, Any] | None = None,
     parent: Mapping[str, str] | None = None,
 ) -> Any:
-    """Return a context in which a span with these facts is open; `parent` are the headers that came with the work.
+    """Return a context manager for a span with `facts` as attributes; `parent` holds the incoming trace headers.
 
-    Of an exception only the type is kept: its words may hold what nobody else should read.
+    Only an exception's type is recorded: its message may hold sensitive data.
     """
     return _NOTHING if _tracer() is None else _span(name, kind, facts or {}, parent)
 
 
 def inject(headers: MutableMapping[str, Any]) -> None:
-    """Add to the headers of a message which span it comes from."""
+    """Add the current trace context to a message's headers."""
     if _tracer() is not None:
         from opentelemetry.propagate import inject as add
 
@@ -63,7 +63,7 @@ def _span(name: str, kind: str, facts: Mapping[str, Any], parent: Mapping[str, s
 
 @functools.cache
 def _tracer() -> Any:
-    """Return what makes spans, None where none are wanted."""
+    """Return the tracer; None when tracing is off."""
     is_off = (
         os.environ.get("OTEL_SDK_DISABLED", "").lower() == "true" or os.environ.get("OTEL_TRACES_EXPORTER") == "none"
     )

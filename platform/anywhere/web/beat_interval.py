@@ -1,4 +1,4 @@
-"""How often beat sends a task, whatever happens to the clock of its machine."""
+"""A beat interval that tolerates changes of the system clock."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from celery.schedules import schedstate, schedule
 
 
 class Every(schedule):
-    """A task every so many seconds, also after the clock was set back: celery itself would wait that much longer."""
+    """A fixed interval that also holds after the clock is set back; Celery's own would wait that much longer."""
 
     def is_due(self, last_run_at: datetime) -> schedstate:
         """Return whether the task is due, and in how many seconds to ask again."""
         found = super().is_due(last_run_at)
-        if found.next > self.seconds:  # it ran last in what is the future now
+        if found.next > self.seconds:  # the last run is now in the future
             return schedstate(is_due=True, next=self.seconds)
         return found

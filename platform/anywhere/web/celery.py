@@ -1,4 +1,4 @@
-"""The Celery application: transport for operation ids, and the beat that finds what was lost."""
+"""The Celery application: transport for operation ids, and the beat that recovers lost work."""
 
 from __future__ import annotations
 
@@ -15,5 +15,5 @@ app.config_from_object("django.conf:settings", namespace="CELERY")
 app.autodiscover_tasks()  # of every installed app
 app.conf.beat_schedule = BEAT_SCHEDULE
 
-# They register what runs beside tasks.
+# These modules register Celery signal handlers.
 from anywhere.web import heartbeats, task_connections, task_logs, traces, worker_start  # noqa: E402, F401

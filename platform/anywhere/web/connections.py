@@ -1,4 +1,4 @@
-"""The addresses of the database, the broker and the portal itself, as settings give them to Django and Celery."""
+"""Converts the URLs of the database, the broker and the portal itself into Django and Celery settings."""
 
 from __future__ import annotations
 

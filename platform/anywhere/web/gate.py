@@ -1,6 +1,6 @@
-"""The gate: takes in agents of clusters that the portal cannot reach, and serves the web pages of services.
+"""The gate: accepts agents of clusters that the portal cannot reach, and serves the web pages of services.
 
-A process of its own, so that a new version of the portal cuts none of the connections that pass here.
+It is a separate process, so that upgrading the portal drops none of the connections that pass through it.
 """
 
 from __future__ import annotations
@@ -12,11 +12,11 @@ from urllib.parse import urlsplit
 from aiohttp import web
 from aiohttp.typedefs import Handler
 
-LEAVE_SECONDS = 2.0  # for requests under way when the process is stopped
+LEAVE_SECONDS = 2.0  # grace period for in-flight requests on shutdown
 
 
 def application(pages_url: str) -> web.Application:
-    """Return the application; `pages_url` is the address below which every page has a host of its own, or ""."""
+    """Return the application; every page has its own subdomain of `pages_url`, which may be ""."""
     from services.live import pages
 
     below = f".{urlsplit(pages_url).hostname}" if pages_url else ""

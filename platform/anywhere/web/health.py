@@ -22,12 +22,12 @@ from anywhere.lib import redis_client
 
 logger = logging.getLogger(__name__)
 WORKER_SEEN_WITHIN = 30  # seconds
-CACHE_SECONDS = 0.25  # an answer is given again for this long, so that asking often costs nothing
+CACHE_SECONDS = 0.25  # results are cached this long, so that frequent probes are cheap
 
 
 @dataclass(frozen=True)
 class HealthCheck:
-    """The result of one check; the detail is fit for everybody."""
+    """The result of one check; the detail is safe to show publicly."""
 
     ok: bool
     detail: str
@@ -41,7 +41,7 @@ def healthz(request: HttpRequest) -> JsonResponse:
 
 @require_safe
 def readyz(request: HttpRequest) -> JsonResponse:
-    """Answer 200 when every check passes, else 503; `?only=database,broker` looks at those alone."""
+    """Return 200 when every check passes, else 503; `?only=database,broker` considers only those checks."""
     checks = chosen(current_checks(time.monotonic()), request.GET.get("only", ""))
     ready = all(check.ok for check in checks.values())
     body = {
@@ -54,7 +54,7 @@ def readyz(request: HttpRequest) -> JsonResponse:
 def _answer(body: dict[str, Any], status: int) -> JsonResponse:
     response = JsonResponse(body, status=status)
     response["Cache-Control"] = "no-store"
-    response._has_been_logged = True  # type: ignore[attr-defined]  # not being ready yet is no error of a request
+    response._has_been_logged = True  # type: ignore[attr-defined]  # not being ready is no request error
     return response
 
 
@@ -76,7 +76,7 @@ def current_checks(now: float) -> dict[str, HealthCheck]:
 
 
 def run_checks() -> dict[str, HealthCheck]:
-    """Run every check and give the results by name; what the database is needed for is not asked when it is away."""
+    """Run the checks and return the results by name; skip those that need the database while it is down."""
     checks = {"database": _checked(_database), "broker": _checked(_broker)}
     if checks["database"].ok:
         checks["migrations"] = _checked(_migrations)

@@ -41,7 +41,7 @@ def _no_streams() -> int:
 
 
 def start(kind: str, streams: Callable[[], int] = _no_streams) -> None:
-    """Start the heartbeats of a process that answers requests; `streams` gives how many event streams it has open."""
+    """Start the heartbeats of a process that serves requests; `streams` returns its number of open event streams."""
     _start(f"{kind}@{socket.gethostname()}:{os.getpid()}", kind, streams)
 
 

@@ -1,4 +1,4 @@
-"""The browser app: one page for every address outside of the API."""
+"""The browser app: one page for every URL outside the API."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ NOT_BUILT = "The browser app is not built. Run `make run`, or `npm ci && npm run
 
 @require_safe
 def errors(request: HttpRequest) -> HttpResponse:
-    """Return the page a refusal's `type` leads to: every code and what it means."""
+    """Return the page that an error's `type` links to: every code and its meaning."""
     rows = "".join(
         f'<tr id="{e.code}"><td><code>{e.code}</code></td><td>{escape(e.title)}</td><td>{escape(e.means)}</td></tr>'
         for e in reference.entries()

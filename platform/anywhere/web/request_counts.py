@@ -10,7 +10,7 @@ from django.http import HttpRequest, HttpResponse
 from anywhere.lib.counters import Counter, Histogram
 
 METHODS = ("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE")
-APP = "app"  # the browser app: every address outside of the API, which its pattern would show as odd text
+APP = "app"  # the browser app: every URL outside the API; its regex would make an unreadable label
 NONE = "none"
 REQUESTS = Counter("anywhere_http_requests", "Requests that were answered.", ("route", "method", "status"))
 DURATION = Histogram(
@@ -28,7 +28,7 @@ class RequestCountsMiddleware:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        """Return the answer."""
+        """Count and time the request; return the response."""
         began = time.perf_counter()
         response = self.get_response(request)
         method = request.method if request.method in METHODS else "other"
@@ -39,7 +39,7 @@ class RequestCountsMiddleware:
 
 
 def route_of(request: HttpRequest) -> str:
-    """Return the template of the address, such as `/api/v1/clusters/<uuid:id>/`; "none" when nothing is there."""
+    """Return the route template, such as `/api/v1/clusters/<uuid:id>/`; "none" when no route matches."""
     if request.resolver_match is None:
         return APP if request.path.startswith("/assets/") else NONE
     route = request.resolver_match.route

@@ -42,7 +42,7 @@ RESTART_WAIT = (0.1, 0.2, 0.4, 0.8, 1.0)  # while the web process restarts nothi
 
 
 class ReverseProxy:
-    """An ASGI application over others: `streams` and `sockets` in this process, the web process at `web_url`."""
+    """An ASGI application that dispatches to `streams` and `sockets` in-process, or to the web process at `web_url`."""
 
     def __init__(
         self,
@@ -61,7 +61,7 @@ class ReverseProxy:
         self._session: aiohttp.ClientSession | None = None
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Answer one connection."""
+        """Handle one connection."""
         if scope["type"] == "lifespan":
             await self._lifespan(receive, send)
         elif scope["type"] == "websocket":
@@ -176,7 +176,7 @@ async def _refuse_socket(scope: Scope, receive: Receive, send: Send) -> None:
 
 
 class BodyTooLarge(Exception):
-    """The body is larger than what is let in."""
+    """The body exceeds the size limit."""
 
 
 class ClientGone(Exception):
@@ -192,7 +192,7 @@ def is_stream(scope: Scope) -> bool:
 
 
 async def read_body(scope: Scope, receive: Receive) -> bytes | None:
-    """Return the whole body, None when the request has none; BodyTooLarge before more than the limit is held.
+    """Return the whole body, or None without one; raise BodyTooLarge as soon as it exceeds the limit.
 
     It is read here, so that a slow client occupies this process's loop and never a thread of the web process.
     """
@@ -216,7 +216,7 @@ async def read_body(scope: Scope, receive: Receive) -> bytes | None:
 
 
 def target_of(web: URL, scope: Scope) -> URL:
-    """Return the address of the same path and query on the web process, byte for byte."""
+    """Return the URL of the same path and query on the web process, byte for byte."""
     raw = scope.get("raw_path") or scope["path"].encode()
     path = raw.split(b"?", 1)[0].decode("latin-1")
     query = scope.get("query_string", b"").decode("latin-1")
@@ -224,9 +224,9 @@ def target_of(web: URL, scope: Scope) -> URL:
 
 
 def request_headers(scope: Scope, is_behind_proxy: bool, public: URL | None = None) -> list[Header]:
-    """Return the headers for the web process: end-to-end ones, and who asked under which name and scheme.
+    """Return the headers for the web process: the end-to-end headers plus X-Forwarded-For, -Host and -Proto.
 
-    Where the public address is https, a proxy in front ends TLS: requests for that host came by https, also when the
+    If the public URL is https, a proxy in front terminates TLS: requests for that host came by https, even if the
     proxy does not say so.
     """
     given = list(scope["headers"])
@@ -241,7 +241,7 @@ def request_headers(scope: Scope, is_behind_proxy: bool, public: URL | None = No
     kept = [(name, value) for name, value in end_to_end(given) if name not in SET_BY_US and name != b"content-length"]
     return [
         *kept,
-        # The reader counts from the right, so what was claimed at the left is harmless.
+        # The header is read from the right, so forged entries on the left are harmless.
         (b"x-forwarded-for", b", ".join([*forwarded, peer])),
         (b"x-forwarded-host", known.get(b"host", b"")),
         (b"x-forwarded-proto", scheme),
@@ -249,7 +249,7 @@ def request_headers(scope: Scope, is_behind_proxy: bool, public: URL | None = No
 
 
 def end_to_end(headers: Iterable[Header]) -> Iterable[Header]:
-    """Return the headers without those that belong to one connection alone."""
+    """Return the headers without the hop-by-hop headers."""
     headers = list(headers)
     named = {part.strip().lower() for name, value in headers if name == b"connection" for part in value.split(b",")}
     return [(name, value) for name, value in headers if name not in HOP_BY_HOP and name not in named]
@@ -283,7 +283,7 @@ async def _answer(send: Send, status: int, body: bytes, content_type: str, heade
 
 
 def __getattr__(name: str) -> ReverseProxy:
-    """Return `application`, made when a server asks for it: only then are the settings and the web address needed."""
+    """Create `application` lazily, when a server asks for it: only then are the settings and the web URL needed."""
     if name != "application":
         raise AttributeError(name)
     from django.conf import settings

@@ -6,7 +6,7 @@ import os
 
 from anywhere.web.beat_interval import Every
 
-__all__ = ["BEAT_SCHEDULE", "Every"]  # the pickled files of an earlier beat name `Every` by this module
+__all__ = ["BEAT_SCHEDULE", "Every"]  # an earlier beat's pickled schedule refers to `Every` in this module
 
 BEAT_SCHEDULE = {
     "sweep": {"task": "operations.sweep", "schedule": Every(float(os.environ.get("ANYWHERE_SWEEP_SECONDS", "5")))},

@@ -1,4 +1,4 @@
-"""All settings, read from the environment; a missing or odd value stops the start."""
+"""All settings, read from the environment; a missing or invalid value aborts startup."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ FIELD_KEYS = env.word_list("ANYWHERE_FIELD_KEYS")  # name:base64 key of 32 bytes
 ALLOWED_HOSTS = env.word_list("ANYWHERE_ALLOWED_HOSTS", "127.0.0.1,localhost,[::1]")
 PUBLIC_URL = connections.public_url(env.text("ANYWHERE_PUBLIC_URL", "http://127.0.0.1:8000"))
 GATE_URL = env.text("ANYWHERE_GATE_URL", PUBLIC_URL).rstrip("/")  # where agents of clusters dial
-PAGES_URL = env.text("ANYWHERE_PAGES_URL", "").rstrip("/")  # a page of a service is at LABEL. before its host
-TUNNEL_PROXY = env.text("ANYWHERE_TUNNEL_PROXY", "").rstrip("/")  # leads to clusters that are reached through an agent
+PAGES_URL = env.text("ANYWHERE_PAGES_URL", "").rstrip("/")  # a service's page is served at LABEL.<this host>
+TUNNEL_PROXY = env.text("ANYWHERE_TUNNEL_PROXY", "").rstrip("/")  # the proxy for clusters reached through an agent
 AGENT_IMAGE = env.text("ANYWHERE_AGENT_IMAGE", "docker.io/library/python:3.13-slim")  # any image with Python 3.11
 PUBLIC_KEY_PIN = connections.public_key_pin(env.text("ANYWHERE_PUBLIC_KEY_PIN", ""))
 CSRF_TRUSTED_ORIGINS = [origin.rstrip("/") for origin in env.word_list("ANYWHERE_TRUSTED_ORIGINS", PUBLIC_URL)]
@@ -101,7 +101,7 @@ SESSION_COOKIE_SAMESITE = "Lax"
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = PUBLIC_URL.startswith("https:")
 CSRF_COOKIE_SAMESITE = "Lax"
 CSRF_FAILURE_VIEW = "anywhere.lib.api.errors.csrf_failure"
-SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")  # the reverse proxy sets it and lets no client's pass
+SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")  # set by the reverse proxy, never by a client
 SECURE_REFERRER_POLICY = "same-origin"
 X_FRAME_OPTIONS = "DENY"
 DATA_UPLOAD_MAX_MEMORY_SIZE = 2 * 1024 * 1024
@@ -152,7 +152,7 @@ SPECTACULAR_SETTINGS = {
     },
 }
 
-# Long work
+# Background operations
 CELERY_BROKER_URL = REDIS_URL.replace("unix://", "redis+socket://", 1) if REDIS_URL else "memory://"
 CELERY_BROKER_USE_SSL = connections.celery_tls(REDIS_URL)
 CELERY_TASK_IGNORE_RESULT = True

@@ -1,4 +1,4 @@
-"""Connections to the database in a worker: kept from one task to the next, as those of the web from request to request.
+"""Database connections in a worker: reused across tasks, as the web process reuses them across requests.
 
 Celery would close them around each task, and a new one costs as much processor time as a dozen statements.
 """
@@ -14,6 +14,6 @@ from django.db import close_old_connections
 @task_prerun.connect
 @task_postrun.connect
 def close_unusable_connections(sender: Any, **kwargs: Any) -> None:
-    """Close the connection of this thread when it is too old or broken; a test's task leaves its connection alone."""
+    """Close this thread's connection when it is too old or broken; eager tasks, as in tests, leave it open."""
     if not sender.request.is_eager:
         close_old_connections()

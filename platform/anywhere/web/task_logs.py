@@ -23,7 +23,7 @@ def name_request(headers: dict[str, Any] | None = None, **kwargs: Any) -> None:
 
 @task_prerun.connect
 def begin(sender: Any, args: Sequence[Any] = (), **kwargs: Any) -> None:
-    """Begin to name operation and request in the lines of this thread."""
+    """Add the operation and request ids to this thread's log context."""
     from anywhere.operations.actions import RUN_TASK
 
     is_operation = getattr(sender, "name", "") == RUN_TASK
@@ -34,7 +34,7 @@ def begin(sender: Any, args: Sequence[Any] = (), **kwargs: Any) -> None:
 
 @task_postrun.connect
 def end(sender: Any, **kwargs: Any) -> None:
-    """Stop naming them."""
+    """Remove the ids from the log context."""
     token = getattr(sender.request, _begun, None)
     if token is not None:
         log_context.end(token)

@@ -22,7 +22,7 @@ class TracesMiddleware:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        """Return the answer."""
+        """Handle the request inside a span and return the response."""
         parent = {PARENT: request.headers.get(PARENT, "")}
         facts = {"http.request.method": str(request.method)}
         with tracing.span(str(request.method), "SERVER", facts, parent) as opened:
@@ -37,14 +37,14 @@ class TracesMiddleware:
 
 @before_task_publish.connect
 def name_parent(headers: dict[str, Any] | None = None, **kwargs: Any) -> None:
-    """Send along which span a task comes from."""
+    """Add the current trace context to the task's headers."""
     if headers is not None:
         tracing.inject(headers)
 
 
 @task_prerun.connect
 def begin(sender: Any, args: Sequence[Any] = (), **kwargs: Any) -> None:
-    """Open the span of a task that comes from another; what beat sends each few seconds has none."""
+    """Open a span for a task that has a parent span; beat's periodic tasks have none."""
     parent = getattr(sender.request, PARENT, None)
     if parent and tracing.is_on():
         facts = {"anywhere.arguments": [str(one) for one in args]}
@@ -55,7 +55,7 @@ def begin(sender: Any, args: Sequence[Any] = (), **kwargs: Any) -> None:
 
 @task_postrun.connect
 def end(sender: Any, **kwargs: Any) -> None:
-    """Close it."""
+    """Close the task's span."""
     opened = getattr(sender.request, _open, None)
     if opened is not None:
         opened.__exit__(None, None, None)

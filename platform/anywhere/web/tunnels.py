@@ -1,4 +1,4 @@
-"""The part of the gate that leads to clusters with an agent."""
+"""The part of the gate that tunnels to clusters with an agent."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from anywhere.operations.api.changes import in_thread
 
 logger = logging.getLogger(__name__)
 CLUSTER = "{cluster:[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}}"
-REMOVED_AFTER = 3  # rounds of renewing: how often it is asked which clusters are gone
+REMOVED_AFTER = 3  # renewal rounds between checks for removed clusters
 
 
 class Tunnels:
-    """The agents of this gate, the proxy that leads to their clusters, and what other gates know of them."""
+    """This gate's agents, the proxy to their clusters, and the records shared with other gates."""
 
     def __init__(self, redis_url: str, host: str, port: int) -> None:
         self._host, self._port = host, port
@@ -52,7 +52,7 @@ class Tunnels:
         await asyncio.gather(*(self.agents.drop(cluster, "The portal is restarting.") for cluster in clusters))
 
     async def _renew(self) -> None:
-        """Keep written which agents are here, and drop those of clusters that were removed."""
+        """Periodically renew the records of connected agents, and drop the agents of removed clusters."""
         rounds = 0
         while True:
             await asyncio.sleep(EVERY_SECONDS)

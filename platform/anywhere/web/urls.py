@@ -1,4 +1,4 @@
-"""Every address: the API of each app under /api/v1/, the signs of life, and the browser app everywhere else."""
+"""URL routes: each app's API under /api/v1/, the health checks, and the browser app everywhere else."""
 
 from __future__ import annotations
 

@@ -15,7 +15,7 @@ class TimeOfDayField(serializers.CharField):
     """A time like 22:00."""
 
     def to_internal_value(self, data: Any) -> str:
-        """Return the text when it is such a time."""
+        """Validate a time of day and return it as text."""
         text = super().to_internal_value(data)
         try:
             if len(text) != 5:
@@ -33,7 +33,7 @@ class TimeZoneField(serializers.CharField):
         super().__init__(max_length=60, **kwargs)
 
     def to_internal_value(self, data: Any) -> str:
-        """Return the name when there is such a zone."""
+        """Validate a time zone name and return it."""
         text = super().to_internal_value(data)
         try:
             ZoneInfo(text)
@@ -46,11 +46,11 @@ class HoursIn(In):
     """Hours of the day in a time zone."""
 
     def get_fields(self) -> Any:
-        """Return the fields; `from` is no name in Python."""
+        """Return the fields; `from` is a Python keyword, so they are declared here."""
         return {"from": TimeOfDayField(), "to": TimeOfDayField(), "time_zone": TimeZoneField()}
 
     def validate(self, attrs: Any) -> Any:
-        """Return the hours when they have a length."""
+        """Check that the start and the end differ."""
         if attrs["from"] == attrs["to"]:
             raise serializers.ValidationError({"to": ["This must differ from `from`."]})
         return dict(attrs)

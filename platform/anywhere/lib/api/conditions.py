@@ -1,4 +1,4 @@
-"""ETags, and If-Match for what has no generation: it is changed only while a GET would give the same answer."""
+"""ETags, and If-Match for resources without a generation: a change requires that the GET response is unchanged."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ METHODS = ("POST", "PUT", "PATCH", "DELETE")
 
 
 class ChangedMeanwhile(ConflictFault):
-    """`If-Match` does not name the ETag that the address has now."""
+    """`If-Match` does not match the resource's current ETag."""
 
     code = "request.changed_meanwhile"
     title = "This was changed in the meantime"
@@ -23,20 +23,20 @@ class ChangedMeanwhile(ConflictFault):
 
 
 def etag_of(content: bytes, generation: int | None = None) -> str:
-    """Return the ETag of an answer; a weak one, since answers may be compressed."""
+    """Return the ETag of a response; it is weak, since responses may be compressed."""
     digest = hashlib.sha256(content).hexdigest()[:32]
     return f'W/"{digest}"' if generation is None else f'W/"{generation}.{digest}"'
 
 
 def parent_of(address: str) -> str:
-    """Return the address of what an action changes: `rollouts/1/` for `rollouts/1/pause/`."""
+    """Return the path of the resource that an action changes: `rollouts/1/` for `rollouts/1/pause/`."""
     return address.rstrip("/").rpartition("/")[0] + "/"
 
 
 def require_match(address: str, if_match: str, read_etag: Callable[[], str | None]) -> None:
-    """Raise ChangedMeanwhile unless the header is `*` or names the ETag that the address has now.
+    """Raise ChangedMeanwhile unless the header is `*` or matches the resource's current ETag.
 
-    Other conditional requests for the address wait until the caller's transaction ends.
+    Other conditional requests for the resource wait until the caller's transaction ends.
     """
     named = {tag.removeprefix("W/") for tag in parse_etags(if_match)}
     if "*" in named:

@@ -1,4 +1,4 @@
-"""The portal's own OpenAPI description, as it serves it to programs that make clients from it."""
+"""Serves the portal's OpenAPI description, for client generators."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Every refusal as one shape: a problem document (RFC 9457) with a stable code."""
+"""Renders every API error as a problem document (RFC 9457) with a stable code."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def field_messages(detail: Any, path: str = "") -> dict[str, list[str]]:
 
 
 def _of_framework(exc: exceptions.APIException) -> AppError:
-    """Return our error for one of the framework's."""
+    """Convert a REST framework exception into an AppError."""
     if isinstance(exc, exceptions.ValidationError):
         fields = field_messages(exc.detail)
         first = next((messages[0] for messages in fields.values() if messages), "")
@@ -102,12 +102,12 @@ def as_app_error(exc: Exception) -> AppError:
 
 
 def _is_read_only(exc: Exception) -> bool:
-    """Return whether the database takes no writes at the moment, as a standby does before it is the primary."""
+    """Return whether the database is read-only at the moment, as a standby is before its promotion."""
     return isinstance(exc, DatabaseError) and getattr(exc.__cause__, "pgcode", None) == READ_ONLY
 
 
 def handle(exc: Exception, context: Mapping[str, Any]) -> Response:
-    """Return the problem answer of an exception raised in a view."""
+    """Return the problem response for an exception raised in a view."""
     set_rollback()
     error = as_app_error(exc)
     response = Response(error.problem(), status=error.http_status, content_type=CONTENT_TYPE)
@@ -124,7 +124,7 @@ def handle(exc: Exception, context: Mapping[str, Any]) -> Response:
 
 
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
-    """Return the 403 of a request without the browser's token."""
+    """Return the 403 response for a failed CSRF check."""
     return as_response(CsrfFailed("Reload the page, then retry."))
 
 
@@ -139,7 +139,7 @@ def permission_denied(request: HttpRequest, exception: Exception) -> HttpRespons
 
 
 def not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
-    """Return the 404 of an address that does not exist."""
+    """Return the 404 response for an unknown URL."""
     return as_response(NotFoundFault("There is nothing at this address, or it is not yours."))
 
 

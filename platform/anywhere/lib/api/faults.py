@@ -1,4 +1,4 @@
-"""The refusals every address can give, and their shape outside of a view."""
+"""Errors that any endpoint can return, and their rendering outside a view."""
 
 from __future__ import annotations
 
@@ -17,21 +17,21 @@ class InvalidRequest(UserFault):
 
 
 class UnknownField(UserFault):
-    """The body has a field this address does not know."""
+    """The body has a field that this endpoint does not accept."""
 
     code = "request.unknown_field"
     title = "Unknown field"
 
 
 class UnknownParameter(UserFault):
-    """The query has a parameter this address does not know; the detail names those it takes."""
+    """The query has a parameter that this endpoint does not accept; the detail lists the accepted parameters."""
 
     code = "request.unknown_parameter"
     title = "Unknown parameter"
 
 
 class RequestTooLarge(UserFault):
-    """The body exceeds the size limit of this address."""
+    """The body exceeds the size limit of this endpoint."""
 
     code = "request.too_large"
     http_status = 413
@@ -47,7 +47,7 @@ class SignInNeeded(UserFault):
 
 
 class CsrfFailed(UserFault):
-    """The browser's request lacks the token that shows it came from our own pages."""
+    """The browser's request lacks a valid CSRF token, which shows that it came from the portal's own pages."""
 
     code = "auth.csrf_failed"
     http_status = 403
@@ -72,5 +72,5 @@ class DatabaseUnavailable(PlatformFault):
 
 
 def as_response(error: AppError) -> HttpResponse:
-    """Return the problem answer outside of a view (middleware, error pages)."""
+    """Return the problem response outside a view (middleware, error pages)."""
     return JsonResponse(error.problem(), status=error.http_status, content_type=CONTENT_TYPE)

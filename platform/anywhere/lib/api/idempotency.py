@@ -1,8 +1,8 @@
 """Idempotency-Key: the same POST sent twice does its work once.
 
-A key is tied to the person, the address and the body for 24 hours. The work and the record of its answer commit in
+A key is tied to the user, the path and the body for 24 hours. The work and the record of its response commit in
 one transaction, guarded by an advisory lock, so a process killed half way leaves neither. A refused request leaves no
-record. Answers that hold a secret are kept sealed.
+record. Responses that hold a secret are stored encrypted.
 """
 
 from __future__ import annotations
@@ -59,7 +59,7 @@ class BadKey(UserFault):
 
 
 class Replay(Exception):
-    """Carries the stored answer of the first request."""
+    """Carries the stored response of the first request."""
 
     def __init__(self, response: Response) -> None:
         super().__init__()
@@ -68,7 +68,7 @@ class Replay(Exception):
 
 @dataclass(frozen=True)
 class Reservation:
-    """The right to do the work of a key, held until the transaction ends."""
+    """The lock on an idempotency key, held until the transaction ends."""
 
     user: Any
     route: str
@@ -86,7 +86,7 @@ def key_of(request: Request | Any) -> str:
 
 
 def _digest(request: Request) -> str:
-    """Return a keyed digest of the body: bodies hold passwords, and a plain one could be guessed at."""
+    """Return an HMAC of the body: bodies hold passwords, which could be guessed from a plain hash."""
     hasher = hmac.new(settings.SECRET_KEY.encode(), b"idempotency", hashlib.sha256)
     for name, file in sorted(request.FILES.items()):
         hasher.update(name.encode())
@@ -105,9 +105,9 @@ def _record() -> type[Model]:
 
 
 def begin(request: Request, user: Any, keep: Keep) -> Reservation | None:
-    """Return the right to do the work, inside a transaction, or None when the request has no key.
+    """Reserve the request's key inside a transaction; return None when the request has no key.
 
-    Raises Replay with the first answer, KeyReused for another body, InFlight while the first one works.
+    Raise Replay with the first response, KeyReused for a different body, InFlight while the first request runs.
     """
     key = key_of(request)
     if not key or keep == "no" or user is None:
@@ -131,7 +131,7 @@ def begin(request: Request, user: Any, keep: Keep) -> Reservation | None:
 
 
 def finish(held: Reservation, response: Response) -> None:
-    """Keep the answer of a request that did its work."""
+    """Store the response of a successful request."""
     if not 200 <= response.status_code < 300:
         return
     row: Any = _record()(user=held.user, route=held.route, key=held.key, body_digest=held.body_digest)

@@ -1,4 +1,4 @@
-"""Cursor pages in any order: a page begins behind the last row of the one before, however many rows are alike."""
+"""Keyset pagination in any order: a page starts after the previous page's last row, however many rows tie."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ class _RowValue(Func):
 
 
 class KeysetPages(CursorPages):
-    """Pages by several columns, all of them rising or all falling ("-name"); the last one is unique."""
+    """Paginates by several columns, all ascending or all descending ("-name"); the last column is unique."""
 
     def __init__(self, ordering: tuple[str, ...]) -> None:
         self.columns = [name.removeprefix("-") for name in ordering]
@@ -32,7 +32,7 @@ class KeysetPages(CursorPages):
         self._previous: Cursor | None = None
 
     def paginate_queryset(self, queryset: Any, request: Request, view: Any = None) -> list[Any]:
-        """Return the rows of the page asked for, rows of the model or dictionaries."""
+        """Return the rows of the requested page, as model instances or dictionaries."""
         self.request = request
         self.base_url = request.build_absolute_uri()
         self._salt = f"cursor:{request.path}:{self.ordering}"
@@ -64,9 +64,9 @@ class KeysetPages(CursorPages):
         return found
 
     def get_next_link(self) -> str | None:
-        """Return the address of the page behind this one, None at the end."""
+        """Return the URL of the next page; None on the last page."""
         return None if self._next is None else self.encode_cursor(self._next)
 
     def get_previous_link(self) -> str | None:
-        """Return the address of the page before this one, None at the beginning."""
+        """Return the URL of the previous page; None on the first page."""
         return None if self._previous is None else self.encode_cursor(self._previous)

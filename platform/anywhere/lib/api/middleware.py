@@ -1,4 +1,4 @@
-"""Limits before any work, and the headers that keep a browser from doing what our pages never ask for."""
+"""Middleware: request limits, checked before any work, and browser security headers."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ JSON_LIMIT = 2 * 1024 * 1024
 UPLOAD_LIMIT = 17 * 1024 * 1024
 UPLOADS = ("multipart/form-data", "application/gzip")
 QUERY_LIMIT = 8192
-LONGEST_NUMBER = 20  # digits; Python reads no number of thousands of them
+LONGEST_NUMBER = 20  # digits; Python refuses to parse integers with thousands of digits
 
 POLICY = "; ".join(
     (
@@ -41,19 +41,19 @@ Next = Callable[[HttpRequest], HttpResponse]
 
 
 class RequestIdMiddleware:
-    """Assigns each request an id: in its log lines, in the header X-Request-ID and in the answer to a fault.
+    """Assigns each request an id, used in its log lines, the X-Request-ID header and internal error responses.
 
-    One that came with the request, from a proxy for example, is taken over.
+    An id that came with the request, from a proxy for example, is reused.
     """
 
     def __init__(self, get_response: Next) -> None:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        """Return the answer with the id."""
+        """Return the response with the id header."""
         given = request.headers.get(REQUEST_ID, "")
         id_ = given if GOOD_ID.fullmatch(given) else uuid.uuid4().hex
-        request.log_id = id_  # type: ignore[attr-defined]  # for lines that come after the answer
+        request.log_id = id_  # type: ignore[attr-defined]  # for lines logged after the response
         with log_context.facts(request=id_):
             response = self.get_response(request)
         response[REQUEST_ID] = id_
@@ -61,19 +61,19 @@ class RequestIdMiddleware:
 
 
 class LimitsMiddleware:
-    """Refuses a body over the limit, a broken length and NUL bytes before anything is read."""
+    """Refuses an oversized body, an invalid Content-Length and NUL bytes before anything is read."""
 
     def __init__(self, get_response: Next) -> None:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        """Return the refusal, or what the rest of the portal answers."""
+        """Return an error response, or pass the request on."""
         refusal = self.refusal(request)
         return as_response(refusal) if refusal else self.get_response(request)
 
     @staticmethod
     def refusal(request: HttpRequest) -> UserFault | None:
-        """Return why the request is not read, or None."""
+        """Return the error to refuse the request with, or None."""
         raw = request.META.get("CONTENT_LENGTH") or "0"
         if not (raw.isascii() and raw.isdigit()):
             return UserFault("The Content-Length header is not a number.", code="request.malformed")
@@ -89,25 +89,25 @@ class LimitsMiddleware:
 
 
 class CompressionMiddleware(GZipMiddleware):
-    """Compresses the answers whose view says that they have no secret."""
+    """Compresses responses that their view marks as free of secrets."""
 
     def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
-        """Return the answer, compressed if it may be and the client takes it."""
+        """Compress the response if that is allowed and the client accepts it."""
         may_be = response.status_code == 200 and getattr(response, "may_be_compressed", False)
         return super().process_response(request, response) if may_be else response
 
 
 class SlashMiddleware:
-    """Takes an address of the API without its last slash for the one with it.
+    """Accepts API paths without their trailing slash.
 
-    A redirect would do for reading, but clients follow one with a GET, and what was to be written is lost.
+    A redirect would work for reads, but clients follow it with a GET, which loses a write.
     """
 
     def __init__(self, get_response: Next) -> None:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        """Return what the address with the slash answers when only that one exists."""
+        """Append the slash when only the path with the slash exists."""
         path = request.path_info
         is_open = path.startswith("/api/") and not path.endswith("/")
         if is_open and not is_valid_path(path) and is_valid_path(f"{path}/"):
@@ -117,13 +117,13 @@ class SlashMiddleware:
 
 
 class SecurityHeadersMiddleware:
-    """Adds the content security policy and, to answers of the API, no caching by anyone in between."""
+    """Adds the Content-Security-Policy, and keeps shared caches from storing API responses."""
 
     def __init__(self, get_response: Next) -> None:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        """Return the answer with the headers; a view's own policy stays."""
+        """Add the headers to the response; a view's own policy is kept."""
         response = self.get_response(request)
         response.headers.setdefault("Content-Security-Policy", POLICY)
         response.headers.setdefault("Permissions-Policy", "camera=(), geolocation=(), microphone=()")

@@ -1,4 +1,4 @@
-"""Cursor pages: {results, next, previous}, at most 200 rows; a cursor is signed and fits only the list it came from."""
+"""Cursor pagination: {results, next, previous}, at most 200 rows; a cursor is signed and tied to its list."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class CursorPages(CursorPagination):
         return (ordering,) if isinstance(ordering, str) else tuple(ordering)
 
     def get_page_size(self, request: Request) -> int:
-        """Return the number of rows of a page; a number over 200 means 200, anything else is refused."""
+        """Return the page size, capped at 200; refuse anything but a positive integer."""
         raw = request.query_params.get("limit")
         if raw is None:
             return self.page_size
@@ -51,7 +51,7 @@ class CursorPages(CursorPagination):
         return signing.Signer(salt=f"{self._salt}:page")
 
     def encode_cursor(self, cursor: Cursor) -> str:
-        """Return the address of another page: the same each time, so that a list that has not changed has its ETag."""
+        """Return the URL of another page; it is deterministic, so that an unchanged list keeps its ETag."""
         token = self._signer().sign_object([int(cursor.offset), int(cursor.reverse), cursor.position])
         return replace_query_param(self.base_url or "", self.cursor_query_param, token)
 
@@ -70,14 +70,14 @@ class CursorPages(CursorPagination):
         return Cursor(offset=offset, reverse=bool(reverse), position=position)
 
     def get_paginated_response(self, data: Any, extra: dict[str, Any] | None = None) -> Response:
-        """Return {results, next, previous}, with what the view adds beside."""
+        """Return {results, next, previous} plus the view's extra fields."""
         page = {"results": data, "next": self.get_next_link(), "previous": self.get_previous_link()}
         page["limit"] = self.page_size
         return Response(page | (extra or {}))
 
 
 class PlacePages(CursorPages):
-    """Pages of a list of which only parts can be read, not compared: a cursor is a place in it."""
+    """Offset pagination for lists that can be sliced but not compared: the cursor is an offset."""
 
     def paginate_queryset(self, queryset: Any, request: Request, view: Any = None) -> list[Any]:
         """Return the rows of the page asked for."""
@@ -90,11 +90,11 @@ class PlacePages(CursorPages):
         return found[: self.page_size]
 
     def get_next_link(self) -> str | None:
-        """Return the address of the page after this one."""
+        """Return the URL of the next page."""
         return self._link(self._place + self.page_size) if self._has_more else None
 
     def get_previous_link(self) -> str | None:
-        """Return the address of the page before this one."""
+        """Return the URL of the previous page."""
         return self._link(max(self._place - self.page_size, 0)) if self._place else None
 
     def _link(self, place: int) -> str:
@@ -102,7 +102,7 @@ class PlacePages(CursorPages):
 
 
 def _cursor_in(text: str) -> str:
-    """Return the cursor in the address of a page (`next`, `previous`), or the text itself when it is no address."""
+    """Extract the cursor from a page URL (`next`, `previous`); return any other text unchanged."""
     try:
         query = urlsplit(text).query
     except ValueError:

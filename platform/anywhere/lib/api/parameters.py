@@ -1,4 +1,4 @@
-"""Query parameters: an address takes what its description declares, and refuses the rest with what it takes."""
+"""Query parameters: an endpoint accepts those in its OpenAPI description; the error for any other lists them."""
 
 from __future__ import annotations
 
@@ -25,9 +25,9 @@ _declared: dict[tuple[type, str], tuple[OpenApiParameter, ...]] = {}
 
 
 def check(view: APIView, request: Request) -> None:
-    """Return nothing; raise UnknownParameter or InvalidRequest for a query that the address does not take.
+    """Raise UnknownParameter or InvalidRequest for a query that the endpoint does not accept.
 
-    An empty value is the same as none.
+    An empty value counts as absent.
     """
     if not request.query_params or not hasattr(view, (request.method or "").lower()):
         return
@@ -49,7 +49,7 @@ def check(view: APIView, request: Request) -> None:
 
 
 def _problem(parameter: OpenApiParameter, value: str) -> str:
-    """Return why the value is none of the parameter's, or ""."""
+    """Return why the value is invalid for the parameter, or ""."""
     allowed = _allowed(parameter)
     if allowed and value not in allowed:
         return f"This has to be one of {', '.join(allowed)}."
@@ -70,7 +70,7 @@ def _allowed(parameter: OpenApiParameter) -> tuple[str, ...]:
 
 
 def _declared_by(view: APIView, method: str) -> tuple[OpenApiParameter, ...]:
-    """Return the query parameters that `@extend_schema` declares for the method, and those of pages."""
+    """Return the query parameters that `@extend_schema` declares for the method, plus the pagination parameters."""
     method = "GET" if method == "HEAD" else method
     key = (type(view), method)
     if key not in _declared:

@@ -1,4 +1,4 @@
-"""A JSON parser that takes only what has one meaning."""
+"""A strict JSON parser that refuses ambiguous input."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def _is_unicode(text: str) -> bool:
 
 
 def check(value: Any) -> None:
-    """Raise BadJson for data deeper than 32 levels, or text that no database can keep."""
+    """Raise BadJson for data deeper than 32 levels, or text that the database cannot store."""
     level = [value]
     for _ in range(MAX_DEPTH):
         below: list[Any] = []

@@ -1,4 +1,4 @@
-"""The list of every code a refusal can have, read from the source; `python -m anywhere.lib.api.reference` writes it."""
+"""The reference of all error codes, extracted from the source; `python -m anywhere.lib.api.reference` writes it."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ class CodeEntry:
 
 @lru_cache(maxsize=1)
 def entries() -> tuple[CodeEntry, ...]:
-    """Return every code once, in order; the one that says most about it wins."""
+    """Return every code once, sorted; the entry with the longest description wins."""
     found: dict[str, CodeEntry] = {}
     for folder in map(folder_of, SOURCES):
         for path in sorted(folder.rglob("*.py")):
@@ -95,7 +95,7 @@ def _of_module(tree: ast.Module, prefix: str) -> Iterator[CodeEntry]:
 
 
 def _of_call(node: ast.Call, prefix: str) -> CodeEntry:
-    """Return the code a call names: by keyword, or as the first of two texts."""
+    """Return the code in a call: a keyword argument, or the first of two string arguments."""
     keywords = {word.arg or "": _text(word.value) for word in node.keywords}
     texts = [_text(arg) for arg in node.args] + ["", ""]
     called = node.func.attr if isinstance(node.func, ast.Attribute) else getattr(node.func, "id", "")

@@ -1,4 +1,4 @@
-"""What every address says about itself in the OpenAPI document: problems, idempotency keys, page parameters."""
+"""Additions to every endpoint in the OpenAPI document: problem responses, idempotency keys, pagination parameters."""
 
 from __future__ import annotations
 
@@ -26,10 +26,10 @@ IF_MATCH = OpenApiParameter(
 
 
 class Schema(AutoSchema):
-    """Adds to each address the problem answer, and the key header where it is accepted."""
+    """Adds the problem response to each endpoint, and the Idempotency-Key header where it is accepted."""
 
     def get_override_parameters(self) -> list[Any]:
-        """Return the parameters that every address of its kind takes."""
+        """Add the If-Match, Idempotency-Key and pagination parameters where they apply."""
         found = list(super().get_override_parameters())
         if hasattr(self.view, "takes_if_match") and self.view.takes_if_match(self.method):
             found.append(IF_MATCH)
@@ -41,7 +41,7 @@ class Schema(AutoSchema):
         return found
 
     def get_tags(self) -> list[str]:
-        """Return the group the address belongs to: the app of its view."""
+        """Return the endpoint's tag: the app of its view."""
         return [self.view.__module__.split(".api")[0].rsplit(".", 1)[-1]]
 
     def _get_serializer_name(self, serializer: Any, direction: Any, bypass_extensions: bool = False) -> str:
@@ -54,7 +54,7 @@ class Schema(AutoSchema):
         return name
 
     def _map_basic_serializer(self, serializer: Any, direction: Any) -> Any:
-        """Return the schema of a serializer; that of a body says that other fields are refused, and none at all."""
+        """Return a serializer's schema; for request bodies, forbid unknown fields and empty partial updates."""
         describe: Any = super()._map_basic_serializer
         schema = describe(serializer, direction)
         if isinstance(serializer, PartialIn):

@@ -1,4 +1,4 @@
-"""The two kinds of serializer: `In` refuses what it does not know, `Out` only shows."""
+"""The two kinds of serializer: `In` refuses unknown fields, `Out` is read-only."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from anywhere.lib.api.faults import UnknownField
 
 NOT_TEXT = "This has to be text, in quotes."
 NOT_A_FLAG = "This has to be true or false."
-LENIENT_FLAGS = {"allow_insecure_tls", "delete_data", "force", "forget"}  # released taking 0 and 1 too
+LENIENT_FLAGS = {"allow_insecure_tls", "delete_data", "force", "forget"}  # released versions accept 0 and 1 too
 
 
 def _path(serializer: serializers.BaseSerializer[Any], name: str) -> str:
@@ -24,7 +24,7 @@ def _path(serializer: serializers.BaseSerializer[Any], name: str) -> str:
 
 
 def _wrong_type(field: serializers.Field[Any, Any, Any, Any], value: Any) -> str:
-    """Return what is wrong with a value of another type that the framework would take, such as 1 for text; else ""."""
+    """Return the error for a wrongly typed value that DRF would coerce, such as 1 for a string; else ""."""
     if isinstance(field, serializers.ListField) and isinstance(value, list):
         return next(filter(None, (_wrong_type(field.child, item) for item in value)), "")
     if isinstance(field, serializers.DictField) and isinstance(value, Mapping):
@@ -41,8 +41,8 @@ def _wrong_type(field: serializers.Field[Any, Any, Any, Any], value: Any) -> str
 class In(serializers.Serializer[Any]):
     """The shape of a body. Unknown and read-only fields are refused with `request.unknown_field`, also nested ones.
 
-    Text is text: a number in its place is refused. `takes_more` leaves unknown fields unread instead, where another
-    program decides on the body.
+    A number is refused where a string is expected. `takes_more` ignores unknown fields instead, for bodies that
+    another program defines.
     """
 
     takes_more: ClassVar[bool] = False
@@ -62,11 +62,11 @@ class In(serializers.Serializer[Any]):
 
 
 class Out(serializers.Serializer[Any]):
-    """The shape of an answer; never writes."""
+    """The shape of a response; never writes."""
 
 
 class ProblemOut(Out):
-    """The shape of every refusal."""
+    """The shape of every error response."""
 
     type = serializers.CharField()
     title = serializers.CharField()
@@ -97,7 +97,7 @@ def page_of(out: type[serializers.Serializer[Any]], **extra: serializers.Field[A
 
 
 class PartialIn(In):
-    """A body of fields that may each be left out, but not all of them: it would change nothing."""
+    """A body whose fields are all optional; at least one must be given."""
 
     def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:
         """Return what to change."""

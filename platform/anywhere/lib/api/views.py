@@ -1,4 +1,4 @@
-"""The base of every address."""
+"""The base class of every API view."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ from anywhere.lib.errors import AppError
 
 
 class ApiRequest(Request):
-    """A request as views see it: `user` is the person who is signed in, since views that let nobody in say so."""
+    """A request whose `user` is the signed-in user; views without authentication declare that explicitly."""
 
     user: Any
 
 
 class ApiView(APIView):
-    """One address: parse → access → action → answer.
+    """One endpoint: parse → access → action → response.
 
     - `self.read(In)` gives the validated body; unknown fields are refused.
     - `self.page(queryset, Out)` gives a cursor page; set `is_paged = True` (documents it) and `ordering` when it is
@@ -37,14 +37,14 @@ class ApiView(APIView):
     - Query parameters are declared with `@extend_schema(parameters=…)`: others are refused, and so are values outside
       of a parameter's `enum`.
     - `self.accepted(operation_data)` gives 202 with `Location` of the operation.
-    - Every GET answer has an ETag and is 304 when `If-None-Match` fits (`has_etag = False` turns it off). Every change
-      of the same address takes it as `If-Match`, and so does an action below it, such as `…/pause/`. What has a
-      generation is a `GenerationView`. A POST that changes nothing sets `is_question = True`: it ignores the header.
+    - Every GET response has an ETag and is 304 when `If-None-Match` matches (`has_etag = False` turns it off). Writes
+      to the same path accept it as `If-Match`, as do actions below it, such as `…/pause/`. A resource with a
+      generation uses `GenerationView`. A POST that changes nothing sets `is_question = True`: it ignores the header.
     - Every POST takes an Idempotency-Key, and so does each method in `keyed_methods`. `keep_answers` says how its
-      answer is kept for 24 hours: "clear", "sealed" (the answer has a secret) or "no" (nothing is done by it, or
-      nothing may be kept). With a key the whole request is one transaction: queue work with `transaction.on_commit`.
-    - Pages are compressed, and other GET answers with `is_compressed = True`. Never set it where an answer has a
-      secret: its compressed length tells of it to who can put text into the same answer (BREACH).
+      response is stored for 24 hours: "clear", "sealed" (it has a secret) or "no" (the request has no effect, or
+      nothing may be stored). With a key the whole request is one transaction: queue work with `transaction.on_commit`.
+    - Pages are compressed, as are other GET responses with `is_compressed = True`. Never set it if a response has a
+      secret: the compressed length leaks it to anyone who can inject text into the same response (BREACH).
     """
 
     schema = Schema()
@@ -60,7 +60,7 @@ class ApiView(APIView):
     _refused: AppError | None = None
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        """Return the answer; a request with a key or a condition runs in one transaction."""
+        """Return the response; a request with an idempotency key or If-Match runs in one transaction."""
         keyed = request.method in self.keyed_methods and idempotency.HEADER in request.headers
         if (not keyed or self.keep_answers == "no") and not self._is_conditional(request):
             response = super().dispatch(request, *args, **kwargs)
@@ -74,7 +74,7 @@ class ApiView(APIView):
         return response
 
     def initial(self, request: Request, *args: Any, **kwargs: Any) -> None:
-        """Check who asks and the query, then whether this request was answered before."""
+        """Check the caller and the query, then the idempotency key and If-Match."""
         super().initial(request, *args, **kwargs)
         parameters.check(self, request)
         if request.method in self.keyed_methods:
@@ -84,7 +84,7 @@ class ApiView(APIView):
             conditions.require_match(address, request.headers[conditions.HEADER], lambda: self._current_etag(address))
 
     def takes_if_match(self, method: str | None) -> bool:
-        """Return whether `If-Match` of a request with this method is compared with the ETag of what it changes."""
+        """Return whether this method's `If-Match` header is compared with the resource's ETag."""
         is_question = method == "POST" and (self.is_question or self.keep_answers == "no")
         is_change = method in conditions.METHODS and method in self.allowed_methods and not is_question
         return is_change and self.has_etag
@@ -93,7 +93,7 @@ class ApiView(APIView):
         return conditions.HEADER in request.headers and self.takes_if_match(request.method)
 
     def _current_etag(self, address: str) -> str | None:
-        """Return the ETag that a GET of the address would have, None when it would have none."""
+        """Return the ETag that a GET of the path would have; None when it would have none."""
         try:
             kind = getattr(resolve(address).func, "cls", None)
         except Resolver404:
@@ -109,14 +109,14 @@ class ApiView(APIView):
         return conditions.etag_of(force_bytes(content), view.generation)
 
     def handle_exception(self, exc: Exception) -> Response:
-        """Return the stored answer of a repeated POST, or the problem of a refusal."""
+        """Return the stored response for a repeated POST, or the problem response for an error."""
         if isinstance(exc, idempotency.Replay):
             return exc.response
         self._refused = exc if isinstance(exc, AppError) else None
         return super().handle_exception(exc)
 
     def finalize_response(self, request: Request, response: Any, *args: Any, **kwargs: Any) -> Any:
-        """Return the answer with its record kept and its ETag set."""
+        """Store the response for its idempotency key, set its ETag and return it."""
         response = super().finalize_response(request, response, *args, **kwargs)
         if self._held is not None and isinstance(response, Response):
             idempotency.finish(self._held, response)
@@ -134,7 +134,7 @@ class ApiView(APIView):
     def show(
         self, serializer: type[serializers.BaseSerializer[Any]], row: Any, status: int = 200, **more: Any
     ) -> Response:
-        """Return the answer that shows one thing."""
+        """Return a response with one serialized object."""
         return Response(serializer(row, context=self.get_serializer_context() | more).data, status=status)
 
     def page(
@@ -145,31 +145,31 @@ class ApiView(APIView):
         pages: CursorPages | None = None,
         **more: Any,
     ) -> Response:
-        """Return one cursor page of the rows, with `extra` beside them; `pages` knows the order, if not the view's."""
+        """Return one cursor page of the rows plus the `extra` fields; `pages` overrides the view's ordering."""
         pages = pages or CursorPages()
         found = pages.paginate_queryset(rows, self.request, self)
         shown = serializer(found, many=True, context=self.get_serializer_context() | more)
         return pages.get_paginated_response(shown.data, dict(extra or {}))
 
     def accepted(self, operation: Mapping[str, Any]) -> Response:
-        """Return 202 with the operation and its address."""
+        """Return 202 with the operation and its `Location`."""
         return Response(operation, status=202, headers={"Location": f"/api/v1/operations/{operation['id']}/"})
 
     def get_serializer_context(self) -> dict[str, Any]:
-        """Return what serializers may look at."""
+        """Return the serializer context."""
         return {"request": self.request, "view": self}
 
 
 class GenerationView(ApiView):
-    """An address whose actions compare `If-Match` with a generation. A GET sets `self.generation` for its ETag."""
+    """An endpoint whose actions compare `If-Match` with a generation. A GET sets `self.generation` for its ETag."""
 
     def takes_if_match(self, method: str | None) -> bool:
-        """Return False: the header is not compared with the ETag of an answer."""
+        """Return False: the header is not compared with a response's ETag."""
         return False
 
 
 def _with_etag(request: Request, response: Response, generation: int | None) -> Any:
-    """Return 304 when the asker has this very answer, else the answer with its ETag."""
+    """Return 304 when the client's copy is current, else the response with its ETag."""
     if response.status_code != 200:
         return None
     response["ETag"] = etag = conditions.etag_of(response.content, generation)

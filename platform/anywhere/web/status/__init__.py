@@ -1,1 +1,1 @@
-"""What the portal knows of itself: for administrators as a page, for Prometheus as metrics."""
+"""The portal's own status: a page for administrators, and metrics for Prometheus."""

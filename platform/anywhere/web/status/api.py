@@ -53,7 +53,7 @@ class QueuedKindOut(Out):
 
 
 class QueueOut(Out):
-    """What the workers have to do."""
+    """The queue of operations for the workers."""
 
     waiting = serializers.IntegerField()
     running = serializers.IntegerField()
@@ -64,7 +64,7 @@ class QueueOut(Out):
 
 
 class WatchedOut(Out):
-    """How the watcher keeps up with a cluster."""
+    """A cluster's status as last checked by the watcher."""
 
     id = serializers.UUIDField()
     name = serializers.CharField(help_text="Empty when it belongs to an organization you are not in.")
@@ -110,7 +110,7 @@ class NoticesOut(Out):
 
 
 class DiskOut(Out):
-    """The disk of the data folder, as the process that answers sees it."""
+    """The disk of the data folder, as seen by the responding process."""
 
     path = serializers.CharField()
     size = serializers.IntegerField(help_text="Bytes.")
@@ -135,7 +135,7 @@ class PortalStatusOut(Out):
 class StatusView(ApiView):
     """The state of the portal itself."""
 
-    has_etag = False  # it has the time in it
+    has_etag = False  # the response includes the current time
 
     @extend_schema(operation_id="status_show", responses=PortalStatusOut)
     def get(self, request: ApiRequest) -> Response:
@@ -145,7 +145,7 @@ class StatusView(ApiView):
 
 
 def state_of(now: datetime, user: User) -> dict[str, object]:
-    """Return what PortalStatusOut shows; names only of the person's own organizations."""
+    """Return the data for PortalStatusOut; names are included only for the user's own organizations."""
     own = set(Membership.objects.filter(user=user).values_list("organization_id", flat=True))
     processes, waiting = process_heartbeats.processes(), queue(now)
     clusters, sizes, disk = watched.clusters(now, own), database.database(), disk_of(settings.HOME)

@@ -28,7 +28,7 @@ class Table:
 
 @dataclass(frozen=True)
 class Database:
-    """Sizes in bytes. Others may use the same server, and its limit of connections."""
+    """Sizes in bytes. Other applications may share the server and its connection limit."""
 
     size: int
     connections: int

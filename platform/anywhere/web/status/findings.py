@@ -16,13 +16,13 @@ from anywhere.web.status.disk import DiskSpace
 from anywhere.web.status.watched import Watched
 
 NOBODY = UUID(int=0)  # the alert belongs to an organization, the status to none
-FEW_CONNECTIONS = 0.8  # of those that the server takes
+FEW_CONNECTIONS = 0.8  # share of the server's max_connections
 FULL_DISK = 0.9
 
 
 @dataclass(frozen=True)
 class StatusFinding:
-    """One thing that needs an administrator; `about` names the part of the status it is seen in."""
+    """A problem that needs an administrator; `about` names its section of the status."""
 
     about: str
     severity: str
@@ -32,7 +32,7 @@ class StatusFinding:
 
 
 def of_processes(processes: Sequence[Process]) -> Iterator[StatusFinding]:
-    """Return the kinds of processes that do not run."""
+    """Yield a finding for each kind of process that is not running."""
     alive = {one.kind for one in processes if one.is_alive}
     for kind, (title, detail) in PROCESSES.items():
         if kind not in alive:
@@ -40,14 +40,14 @@ def of_processes(processes: Sequence[Process]) -> Iterator[StatusFinding]:
 
 
 def of_queue(queue: Queue, now: datetime) -> Iterator[StatusFinding]:
-    """Return whether operations wait for too long."""
+    """Yield a finding when operations have been queued for too long."""
     if queue.is_stuck(now):
         alert = waiting_queue(NOBODY, is_failing=True)
         yield StatusFinding("queue", Severity.WARNING, alert.title, alert.detail, alert.next)
 
 
 def of_clusters(clusters: Sequence[Watched]) -> Iterator[StatusFinding]:
-    """Return whether the watcher is behind; a cluster that does not answer is no fault of the portal."""
+    """Yield a finding when the watcher is behind; an unreachable cluster is no fault of the portal."""
     late = sum(one.is_late for one in clusters)
     if late:
         detail = f"The health of services may be out of date on {late} of {len(clusters)} clusters."
@@ -56,7 +56,7 @@ def of_clusters(clusters: Sequence[Watched]) -> Iterator[StatusFinding]:
 
 
 def of_database(database: Database) -> Iterator[StatusFinding]:
-    """Return whether connections run out."""
+    """Yield a finding when database connections are running out."""
     if database.connections > database.max_connections * FEW_CONNECTIONS:
         detail = f"{database.connections} of {database.max_connections} are in use. Without one, requests fail."
         way = "Raise max_connections of PostgreSQL, or put PgBouncer in front."
@@ -64,7 +64,7 @@ def of_database(database: Database) -> Iterator[StatusFinding]:
 
 
 def of_channels(channels: Sequence[Channel]) -> Iterator[StatusFinding]:
-    """Return the channels whose messages do not arrive."""
+    """Yield a finding when channels fail to deliver messages."""
     if channels:
         title = "A channel for alerts fails" if len(channels) == 1 else f"{len(channels)} channels for alerts fail"
         detail = "People who rely on it alone are not notified of failures."
@@ -73,7 +73,7 @@ def of_channels(channels: Sequence[Channel]) -> Iterator[StatusFinding]:
 
 
 def of_disk(disk: DiskSpace) -> Iterator[StatusFinding]:
-    """Return whether the disk is nearly full."""
+    """Yield a finding when the disk is nearly full."""
     if disk.used > disk.size * FULL_DISK:
         detail = f"{disk.path} has {disk.free / 2**30:.1f} GiB left."
         way = "Free some space there, or move ANYWHERE_HOME to a larger disk."

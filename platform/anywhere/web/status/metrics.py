@@ -1,6 +1,6 @@
 """GET /metrics: everything in Prometheus' text format, for the whole portal whichever web process answers.
 
-What happened is counted in Valkey (anywhere.lib.counters); what is now is read from the database.
+Counters and histograms come from Valkey (anywhere.lib.counters); gauges are read from the database.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ class _Portal(Collector):
     """Collects the metrics of the portal."""
 
     def describe(self) -> Iterable[Metric]:
-        """Return nothing: what there is is only known when it is collected."""
+        """Return no descriptions: the metrics are only known when they are collected."""
         return []
 
     def collect(self) -> Iterator[Metric]:

@@ -20,7 +20,7 @@ from anywhere.web.status.metrics import exposition
 
 @require_safe
 def metrics(request: HttpRequest) -> HttpResponse:
-    """Return the metrics, or a refusal. A request from this machine is no exception: a proxy there passes on others."""
+    """Return the metrics, or an error. Local requests are not exempt: a local proxy may forward remote ones."""
     try:
         _check(request)
     except Exception as error:

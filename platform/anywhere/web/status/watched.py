@@ -9,7 +9,7 @@ from uuid import UUID
 
 from anywhere.clusters.models import Cluster, ClusterState
 
-LATE_AFTER = timedelta(seconds=90)  # the watcher writes at least every 20 seconds what it knows of a cluster
+LATE_AFTER = timedelta(seconds=90)  # the watcher writes each cluster's status at least every 20 seconds
 
 
 @dataclass(frozen=True)
@@ -26,14 +26,14 @@ class Watched:
 
     @property
     def is_late(self) -> bool:
-        """Return whether the watcher has not looked at it for too long."""
+        """Return whether the watcher's check of this cluster is overdue."""
         return self.lag is not None and self.lag > LATE_AFTER.total_seconds()
 
 
 def clusters(now: datetime, known: Collection[UUID] = ()) -> list[Watched]:
-    """Return the registered clusters, those that were looked at longest ago first.
+    """Return the registered clusters, least recently checked first.
 
-    Only those of the organizations in `known` have names: the others are nobody else's business.
+    Names are included only for the organizations in `known`: other organizations' names are private.
     """
     rows = Cluster.objects.filter(state=ClusterState.REGISTERED).select_related("organization")
     shown = rows.only(
