@@ -1,4 +1,4 @@
-"""The ways from a name to a provider, a package, a version."""
+"""Permission-checked lookups of providers, packages and versions."""
 
 from __future__ import annotations
 
@@ -37,7 +37,8 @@ MAX_VERSIONS_NAMED = 10  # versions that a refusal names
 def get_provider(user: User | None, slug: str, *, to: access.To = "view") -> Provider:
     """Return the provider of one of the person's organizations, when their role there allows `to`.
 
-    That of a repository is none: its charts come from there alone, and who has them installed is no customer.
+    Providers of repositories are excluded: their charts come only from the repository, and the organizations that
+    install them are not customers.
     """
     rows = access.visible_to(Provider.objects.filter(is_repository=False).select_related("organization"), user)
     provider = rows.filter(slug=slug).first()
@@ -49,7 +50,7 @@ def get_provider(user: User | None, slug: str, *, to: access.To = "view") -> Pro
 
 
 def get_charts_provider(user: User | None, slug: str) -> Provider:
-    """Return the provider when the person is in its organization, or finds a package of it."""
+    """Return the provider if the user belongs to its organization or can see one of its packages."""
     own = access.visible_to(Provider.objects.all(), user).values("pk")
     shown = visible_packages(user).values("provider")
     return access.found(Provider.objects.filter(Q(pk__in=own) | Q(pk__in=shown), slug=slug))
@@ -67,10 +68,10 @@ def get_repository(user: User | None, id: Any, *, to: access.To = "view") -> Rep
 
 
 def visible_packages(user: User | None) -> QuerySet[Package]:
-    """Return the packages the person finds: public ones, and those their organizations publish, were given or have
-    installed. `reach.Reach` has the same for long lists.
+    """Return the packages visible to the user: public ones, and those published by, shared with or installed in the
+    user's organizations. `reach.Reach` is the equivalent for long lists.
 
-    An administrator of the portal also opens those that wait for an approval.
+    Portal administrators also see packages that await approval.
     """
     return Package.objects.none() if user is None else _visible_packages(user.pk, is_staff=user.is_staff)
 
@@ -82,7 +83,7 @@ def _visible_packages(user: UUID | Parameter, *, is_staff: bool) -> QuerySet[Pac
 
 
 def packages_of(organization: Organization) -> QuerySet[Package]:
-    """Return the packages that every member of an organization finds."""
+    """Return the packages visible to every member of an organization."""
     return Package.objects.filter(_found_in([organization.pk]))
 
 
@@ -96,7 +97,7 @@ def _found_in(organizations: Iterable[Any]) -> Q:
 def get_package(user: User | None, reference: str) -> Package:
     """Return the package of this name or `provider/name` when the person may see it.
 
-    Raise NotFoundFault, which names it, or AmbiguousPackage, which lists what the name may mean.
+    Raise NotFoundFault if there is no match, or AmbiguousPackage with the candidates if there are several.
     """
     provider, _, name = reference.rpartition("/")
     named = _visible_named(user.pk, provider, name, is_staff=user.is_staff, any_provider=not provider) if user else ()
@@ -126,7 +127,7 @@ def _single(found: list[Package], reference: str) -> Package:
 
 
 def check_filter(user: User | None, reference: str) -> None:
-    """Return nothing; raise InvalidRequest when a list is asked for by a package that the person cannot see."""
+    """Raise InvalidRequest if a list is filtered by a package that the user cannot see."""
     if reference and not references.find(visible_packages(user), [reference])[reference]:
         raise InvalidRequest.of_field("package", errors.package_not_found(reference).detail)
 
@@ -143,10 +144,10 @@ def get_own_package(user: User | None, reference: str, *, to: access.To) -> Pack
 
 
 def get_priced_package(user: User | None, reference: str) -> Package:
-    """Return the package `provider/name` whose prices the person may set, as an owner of who publishes it.
+    """Return the package `provider/name` if the user may set its prices, as an owner of the publishing organization.
 
-    What comes from a repository for everybody, or is left of a removed one, other organizations have, too: its prices
-    are set by administrators of the portal.
+    Packages from a public repository, or left over from a removed repository, are also used by other organizations,
+    so portal administrators set their prices.
     """
     is_administrator = user is not None and user.is_staff
     rows = Package.objects.all() if is_administrator else visible_packages(user)
@@ -161,12 +162,12 @@ def get_priced_package(user: User | None, reference: str) -> Package:
 
 
 def get_any_package(reference: str) -> Package:
-    """Return a package, whoever may see it: for administrators of the portal."""
+    """Return a package regardless of its visibility; for portal administrators."""
     return _only(Package.objects.all(), reference)
 
 
 def get_chart(user: User | None, name: str, version: str = "") -> Version:
-    """Return the version of a package that is one service, to install it; IsStack says where a stack is installed."""
+    """Return the version to install of a single-service package; raise IsStack for a stack."""
     found = get_offered(user, get_package(user, name), version)
     if found.package.kind == PackageKind.STACK:
         raise errors.is_stack(name)
@@ -174,7 +175,7 @@ def get_chart(user: User | None, name: str, version: str = "") -> Version:
 
 
 def get_stack(user: User | None, name: str, version: str = "") -> Version:
-    """Return the version of a stack, to install it; IsNotStack when the name is that of a package."""
+    """Return the version to install of a stack; raise IsNotStack for a single-service package."""
     found = get_offered(user, get_package(user, name), version)
     if found.package.kind != PackageKind.STACK:
         raise errors.is_not_stack(name)
@@ -182,9 +183,9 @@ def get_stack(user: User | None, name: str, version: str = "") -> Version:
 
 
 def get_offered(user: User | None, package: Package, version: str = "") -> Version:
-    """Return the version for a new install or an upgrade; raise VersionWithdrawn for one that nobody gets any more.
+    """Return the version for a new install or an upgrade; raise VersionWithdrawn if it was withdrawn.
 
-    Where its repository has a key, raise NotFetched or WrongSignature unless that key has verified it.
+    If its repository has a key, raise NotFetched or WrongSignature unless the version was verified with that key.
     """
     found = get_version(user, package, version)
     if found.state == VersionState.WITHDRAWN:
@@ -195,9 +196,9 @@ def get_offered(user: User | None, package: Package, version: str = "") -> Versi
 
 
 def get_version(user: User | None, package: Package, version: str = "") -> Version:
-    """Return the version of a package, or its newest without a version; raise NotFoundFault, which names it.
+    """Return the given version of a package, by default the newest; raise NotFoundFault if it does not exist.
 
-    One that is not listed yet is there for its provider's organization alone.
+    A version that is not listed yet is visible only to its provider's organization.
     """
     if package.provider.is_repository:
         version = version or package.newest
@@ -222,18 +223,18 @@ def is_publisher(user: User | None, package: Package) -> bool:
 
 
 def visible_versions(user: User | None, package: Package) -> QuerySet[Version]:
-    """Return the versions of a package that the person may know of."""
+    """Return the versions of a package that are visible to the user."""
     return known_to(user, package.provider, package.versions.all())
 
 
 def known_to(user: User | None, provider: Provider, rows: QuerySet[Version]) -> QuerySet[Version]:
-    """Return those of a provider's versions that the person may know of: who publishes them knows all."""
+    """Filter a provider's versions to those visible to the user; the publishing organization sees all."""
     publishes = access.role_of(user, provider.organization_id) is not None
     return rows if publishes else rows.exclude(state__in=UNLISTED)
 
 
 def get_channel(package: Package, name: str) -> ReleaseChannel:
-    """Return the channel of a package; raise NotFoundFault, which lists those it has."""
+    """Return a channel of a package; raise NotFoundFault, which lists the existing channels."""
     found = package.release_channels.select_related("version").filter(name=name).first()
     if found is None:
         known = package.release_channels.order_by("name").values_list("name", flat=True)
@@ -243,7 +244,7 @@ def get_channel(package: Package, name: str) -> ReleaseChannel:
 
 
 def latest_chart(reference: str, home: Provider | None = None) -> Version | None:
-    """Return the newest version of a package that is one service, or None; `home` is who names it in a stack."""
+    """Return the newest version of a single-service package, or None; `home` is the referring stack's provider."""
     package = references.charts([reference], home).get(reference)
     if package is None or package.latest is None or package.latest.state not in INSTALLABLE:
         return None

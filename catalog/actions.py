@@ -1,4 +1,4 @@
-"""Publishing: an archive becomes a version, which then never changes."""
+"""Publishing: turn an archive into an immutable version."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ BUNDLED_PROVIDER = (references.PORTAL, "Anywhere")
 
 
 def create_provider(organization: Organization, actor: User | None, slug: str, name: str) -> Provider:
-    """Return the new provider of an organization."""
+    """Create and return a provider for an organization."""
     try:
         with transaction.atomic():
             provider = Provider.objects.create(organization=organization, slug=slug, name=name)
@@ -46,11 +46,11 @@ def publish_archive(
     example: Mapping[str, Any] | None = None,
     new_corrections: dict[str, Any] | None = None,
 ) -> Version:
-    """Return the version published from a chart's archive, also of a chart that knows nothing of this portal.
+    """Publish a chart archive and return the version; the chart need not be written for this portal.
 
-    The same bytes again give the same version. `listing` is that of a package published for the first time. With
-    `is_held` the version is not listed: a draft, or a checked one when it also renders on older Kubernetes. `example`
-    are values that it renders with when it does not without any; they are not kept. `new_corrections` are kept beside
+    Idempotent for identical bytes. `listing` applies only when the package is published for the first time. With
+    `is_held` the version is not listed: it is a draft, or checked if it also renders on older Kubernetes. `example`
+    holds values to render with if the defaults fail; they are not stored. `new_corrections` are stored alongside
     the chart. Raises InvalidPackage, NameTaken, VersionExists, CorrectionsUnfit. Renders the chart, so a worker or a
     command calls it, never a web process.
     """
@@ -96,7 +96,7 @@ def _check_name_and_version(provider: Provider, chart: Chart, name: str) -> None
 
 
 def _store(provider: Provider, chart: Chart, name: str, listing: Listing, fields: Mapping[str, Any]) -> Version:
-    """Write the version, with what its publisher says of it, and order it among the others, under a lock."""
+    """Store the version with the publisher's `fields` and reorder the package's versions, under a row lock."""
     fresh = {"title": chart.name, "listing": listing}
     provider.packages.get_or_create(name=chart.name, defaults=fresh)
     package = provider.packages.select_for_update().get(name=chart.name)
@@ -127,7 +127,7 @@ def _store(provider: Provider, chart: Chart, name: str, listing: Listing, fields
 
 
 def request_publish(provider: Provider, actor: User | None, data: bytes, choice: Mapping[str, Any]) -> Operation:
-    """Return the operation that publishes an archive; a hostile or broken one is refused before.
+    """Queue and return the operation that publishes an archive; reject a malicious or broken archive first.
 
     `choice` has any of `hold` (do not list it yet), `channel` (a name to point to the version), `release_notes` and
     `corrections`.
@@ -158,16 +158,16 @@ def bundled_provider() -> Provider:
         organization = Organization.objects.create(slug=FIRST_ORGANIZATION[0], name=FIRST_ORGANIZATION[1])
     try:
         return create_provider(organization, None, *BUNDLED_PROVIDER)
-    except ProviderSlugTaken:  # another process was faster
+    except ProviderSlugTaken:  # another process created it first
         return Provider.objects.get(slug=BUNDLED_PROVIDER[0])
 
 
 def publish_bundled(root: Path) -> list[Version]:
-    """Return the versions of the charts in `root` (folders with a package.yaml), published now or before.
+    """Publish the charts in `root` (folders with a package.yaml) and return their versions; idempotent.
 
     A published version never changes: a chart whose content changed without a new version is published as
-    `<version>+<first 8 digits of its digest>`, beside the old one. An invalid one is left out, and the log says
-    why: it does not keep the portal from starting.
+    `<version>+<first 8 digits of its digest>`, next to the old one. An invalid chart is logged and skipped, so that
+    it does not keep the portal from starting.
     """
     provider = bundled_provider()
     found = []
@@ -195,9 +195,9 @@ def _publish_folder(provider: Provider, folder: Path) -> Version:
 
 
 def publish_bundled_stacks(root: Path) -> list[Version]:
-    """Return the versions of the stacks in `root`/stacks, published now or before.
+    """Publish the stacks in `root`/stacks and return their versions; idempotent.
 
-    An invalid one, or whose packages are not published, is left out, and the log says why.
+    A stack that is invalid, or whose packages are not published, is logged and skipped.
     """
     provider = bundled_provider()
     found = []
@@ -210,7 +210,7 @@ def publish_bundled_stacks(root: Path) -> list[Version]:
 
 
 def publish_stack(provider: Provider, data: bytes, name: str) -> Version:
-    """Return the version published from a stack's file; raises InvalidPackage, NameTaken.
+    """Publish a stack file and return the version; raises InvalidPackage, NameTaken.
 
     A file that changed without a new version is published beside the old one, as a bundled chart is.
     """

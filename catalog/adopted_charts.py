@@ -1,4 +1,4 @@
-"""The chart of a release that somebody else installed: found in the catalogue, or made of what Helm keeps of it."""
+"""The chart of an adopted release: found in the catalogue, or rebuilt from Helm's release record."""
 
 from __future__ import annotations
 
@@ -31,9 +31,10 @@ def version_of(
     subcharts: Sequence[str],
     values: Mapping[str, Any],
 ) -> Version:
-    """Return the version with the same templates, or publish the files for the organization alone.
+    """Return the catalogue version with the same templates, or publish the files privately for the organization.
 
-    A package of that name may be found by others, so its new version is not listed: nobody is offered it as an upgrade.
+    An existing package of that name may be visible to others, so the new version is not listed or offered as an
+    upgrade.
     Raise ChartIncomplete when the chart has subcharts, which Helm does not keep, and the catalogue does not have it.
     """
     if found := _known(organization, name, number, files, subcharts):
@@ -52,9 +53,9 @@ def version_of(
 def _known(
     organization: Organization, name: str, number: str, files: Mapping[str, bytes], subcharts: Sequence[str]
 ) -> Version | None:
-    """Return the version that the organization may install and that gives the same objects, or None.
+    """Return a version that the organization may install and that renders the same objects, or None.
 
-    Versions that repositories only list are fetched when none of the others fits.
+    Versions that a repository lists are fetched only if no stored version matches.
     """
     packages = access.packages_of(organization).filter(kind=PackageKind.PACKAGE, name=name)
     is_number = Q(version=number) | Q(version__startswith=f"{number}+")
@@ -63,14 +64,14 @@ def _known(
     for row in chain(rows.order_by("-position")[:MAX_COMPARED], _fetch_listed(packages, name, is_number)):
         if not _is_verified(row):
             continue
-        has_values = bool(subcharts) or row.values == values  # Helm adds the values of subcharts to those it keeps
+        has_values = bool(subcharts) or row.values == values  # Helm merges subchart values into the stored values
         if has_values and _templates(archive.scan(cache.fetch(row.digest).read_bytes()).files) == _templates(files):
             return row
     return None
 
 
 def _is_verified(version: Version) -> bool:
-    """Return whether the key of its repository, if there is one, has verified the version."""
+    """Return whether the version was verified with its repository's key, or needs no verification."""
     try:
         verification.check_verified(version)
     except AppError:
@@ -79,7 +80,7 @@ def _is_verified(version: Version) -> bool:
 
 
 def _fetch_listed(packages: QuerySet[Package], name: str, is_number: Q) -> Iterator[Version]:
-    """Yield the versions of this number that nobody has opened yet, each fetched when its turn comes."""
+    """Lazily fetch and yield the listed versions with this version number that have not been fetched yet."""
     rows = ListedVersion.objects.filter(
         is_number, repository__provider__in=packages.values("provider"), name=name, gone=False, refusal=""
     )
@@ -98,7 +99,7 @@ def _templates(files: Mapping[str, bytes]) -> dict[str, bytes]:
 
 
 def provider_of(organization: Organization, actor: User | None) -> Provider:
-    """Return the provider of what an organization has for itself; the first time, one of its own name is made."""
+    """Return the provider for an organization's private charts; create one named after the organization if needed."""
     own = organization.providers.filter(is_repository=False).exclude(slug=references.PORTAL)
     found = own.order_by("created_at").first()
     if found is not None:

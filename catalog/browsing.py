@@ -1,4 +1,4 @@
-"""The catalogue as people browse it: packages of one name are one card, and what concerns the person comes first."""
+"""Catalogue browsing: one card per package name, with the packages most relevant to the user first."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ from catalog.reach import Reach, installs
 
 
 class Slices(Protocol):
-    """A list of which parts can be read."""
+    """A sequence that supports slicing."""
 
     def __getitem__(self, part: slice) -> Any:
-        """Return a part of it."""
+        """Return a slice."""
 
 
 @dataclass(frozen=True)
 class Precedence:
-    """What comes first for a person: packages of the nearest providers, then those installed most."""
+    """Ranking inputs for a user: packages of the nearest providers come first, then the most installed."""
 
     nearest: Collection[UUID]
     installs: Mapping[UUID, int]
@@ -37,14 +37,14 @@ class ByPublisher:
         self.found = FoundRows(rows).of_name(name, reach.nearest)
 
     def __getitem__(self, part: slice) -> list[Package]:
-        """Return a part of them."""
+        """Return a slice of the cards."""
         return _cards(self.found[part])
 
 
 def grouped(rows: QuerySet[Package], sort: str, reach: Reach) -> Slices:
-    """Return one card for each name, that of its first publisher, with the number of `publishers`.
+    """Return one card per package name, from its top-ranked publisher, with the number of `publishers`.
 
-    `sort` is "score" for rows of a search, a name of `selectors.SORTS`, or "" for what concerns the person first.
+    `sort` is "score" for search results, a key of `selectors.SORTS`, or "" for relevance to the user.
     """
     names: Slices
     if sort == "score":
@@ -60,9 +60,9 @@ def grouped(rows: QuerySet[Package], sort: str, reach: Reach) -> Slices:
 
 
 class _Names:
-    """Names of packages: those of nearest providers and with installs, then all others by name, deprecated ones last.
+    """Package names: those from the nearest providers or with installs, then the rest by name, deprecated ones last.
 
-    Only the first ones are sorted as a whole; the index has the order of the others.
+    Only the first group is sorted in memory; the database index orders the rest.
     """
 
     def __init__(self, rows: QuerySet[Package], precedence: Precedence, *, nearest_first: bool) -> None:
@@ -87,7 +87,7 @@ class _Names:
 
 
 class _Best:
-    """A card for each name that a search finds, the best first."""
+    """One card per package name in the search results, best match first."""
 
     def __init__(self, rows: QuerySet[Package], nearest: Collection[UUID]) -> None:
         self.rows, self.nearest = FoundRows(rows, SCORED), nearest
@@ -109,7 +109,7 @@ class _Groups:
 
 
 def _of_groups(found: Sequence[Card]) -> list[Package]:
-    """Return cards that each stand for all packages of a name."""
+    """Return cards that each represent all packages of the same name."""
     cards, publishers = _cards(found), {one.pk: one.publishers for one in found}
     for card in cards:
         card.publishers = publishers[card.pk]  # type: ignore[attr-defined]
@@ -117,7 +117,7 @@ def _of_groups(found: Sequence[Card]) -> list[Package]:
 
 
 def _cards(found: Sequence[Card]) -> list[Package]:
-    """Return the packages with what cards show, in this order."""
+    """Return the packages with their card fields loaded, in the given order."""
     rows = selectors.without_installs(Package.objects.all()).in_bulk([one.pk for one in found])
     there = [one for one in found if one.pk in rows]
     for one in there:

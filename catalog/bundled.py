@@ -27,7 +27,7 @@ def stacks(root: Path) -> list[Path]:
 
 
 def pack_folder(folder: Path) -> bytes:
-    """Return the archive of a chart's folder, with the charts it takes from beside it under charts/."""
+    """Pack a chart's folder, including its dependencies from sibling folders under charts/."""
     files = _files(folder)
     for dependency in _local_dependencies(files["Chart.yaml"], folder):
         files |= {f"charts/{dependency.name}/{path}": data for path, data in _files(dependency).items()}
@@ -49,7 +49,7 @@ def with_version(files: Mapping[str, bytes], version: str) -> dict[str, bytes]:
 
 
 def changed_version(version: str, data: bytes) -> str:
-    """Return the version under which changed content is published: the same, with the content's digest behind it."""
+    """Return the version number for changed content: the original with the content's digest appended."""
     return f"{version}{'.' if '+' in version else '+'}{digest(data)[:8]}"
 
 

@@ -17,19 +17,19 @@ from catalog.rules.packing import digest
 
 
 def path_of(name: str) -> Path:
-    """Return where the archive of a digest lies, or would lie."""
+    """Return the cache path for a digest, whether or not the file exists."""
     return Path(settings.CHART_CACHE) / f"{name}.tgz"
 
 
 def store(data: bytes) -> str:
-    """Return the digest of an archive after keeping it in the database."""
+    """Store an archive in the database and return its digest."""
     name = digest(data)
     Archive.objects.get_or_create(digest=name, defaults={"data": data})
     return name
 
 
 def fetch(name: str) -> Path:
-    """Return the file of a digest, its bytes checked; a missing or damaged file is made again from the database.
+    """Return the verified cache file for a digest; restore a missing or corrupt file from the database.
 
     Raises ChartDamaged when the database does not have these bytes.
     """
@@ -45,8 +45,8 @@ def fetch(name: str) -> Path:
 
 @contextmanager
 def beside(data: bytes) -> Iterator[Path]:
-    """Yield the file of an archive that is not published; it is deleted afterwards."""
-    path = path_of(f"{digest(data)}-{uuid4().hex}")  # another worker may render the same
+    """Yield a temporary file with an unpublished archive."""
+    path = path_of(f"{digest(data)}-{uuid4().hex}")  # another worker may render the same archive
     _write(path, data)
     try:
         yield path
@@ -55,7 +55,7 @@ def beside(data: bytes) -> Iterator[Path]:
 
 
 def _write(path: Path, data: bytes) -> None:
-    """Write the whole file or nothing."""
+    """Write the file atomically."""
     path.parent.mkdir(parents=True, exist_ok=True)
     handle, temporary = tempfile.mkstemp(dir=path.parent, prefix=".", suffix=".part")
     try:

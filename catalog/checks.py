@@ -1,4 +1,4 @@
-"""What a version has to pass before it can be listed, beyond what its archive has to pass to be stored."""
+"""Checks that a version must pass to be listed, in addition to those for storing its archive."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ OLDER_KUBERNETES = ("v1.32.0", "v1.34.0")
 
 
 def problems_on_older_kubernetes(chart: Chart, path: Path) -> list[str]:
-    """Return why the chart does not render for the versions of Kubernetes that it says it runs on."""
+    """Return the errors from rendering the chart for the older Kubernetes versions that it claims to support."""
     wanted = str(chart.metadata.get("kubeVersion") or "*")
     found: list[str] = []
     example = reading.working_example(chart, path)

@@ -1,6 +1,6 @@
-"""Corrections of a publisher, kept beside the chart: each version has those of the one before until they change.
+"""A publisher's corrections, stored alongside the chart; a version inherits those of the previous version.
 
-`definition`, `schema` and `icon` of a version have them in, so whatever reads these reads the corrections.
+They are already applied to a version's `definition`, `schema` and `icon`, so readers need no extra step.
 """
 
 from __future__ import annotations
@@ -17,17 +17,17 @@ from catalog.rules.corrections import Corrected, Published
 
 
 def in_force(version: Version) -> dict[str, Any]:
-    """Return the corrections that are in a version."""
+    """Return the corrections applied to a version."""
     return dict((version.corrected or {}).get("by") or {})
 
 
 def preview(version: Version, corrections: dict[str, Any]) -> Corrected:
-    """Return what people would see of a version with these corrections; nothing is kept."""
+    """Return the version's data with these corrections applied; nothing is saved."""
     return rules.correct(replace(_published(version), **(version.published or {})), corrections)
 
 
 def check(chart: Chart | Version, corrections: dict[str, Any]) -> None:
-    """Raise CorrectionsUnfit, which names each correction that the chart has no place for."""
+    """Raise CorrectionsUnfit, listing each correction that does not apply to the chart."""
     found = preview(chart, corrections) if isinstance(chart, Version) else rules.correct(_published(chart), corrections)
     if found.unfit:
         raise errors.corrections_unfit(found.unfit)
@@ -38,13 +38,13 @@ def _published(chart: Chart | Version) -> Published:
 
 
 def warnings(version: Version) -> list[str]:
-    """Return what the publisher should know of corrections that this version took over and has no place for."""
+    """Return warnings for the publisher about inherited corrections that do not apply to this version."""
     unfit = (version.corrected or {}).get("unfit") or {}
     return [f"A correction does not fit this version any more, {place}: {why}" for place, why in unfit.items()]
 
 
 def view(version: Version, corrections: dict[str, Any] | None = None) -> dict[str, Any]:
-    """Return what people see of a version: card, install form and Connect page, as it is or with these corrections."""
+    """Return a version's card, install form and Connect page, with its current corrections or the given ones."""
     state = version.corrected or {}
     by = in_force(version) if corrections is None else corrections
     found = preview(version, by)
@@ -70,7 +70,7 @@ def view(version: Version, corrections: dict[str, Any] | None = None) -> dict[st
 
 
 def propagate(package: Package) -> None:
-    """Bring the versions of a package up to date, oldest first; the caller has locked the package."""
+    """Apply corrections to a package's versions, oldest first; the caller must hold the package's row lock."""
     if package.kind == PackageKind.STACK:
         return
     corrections: dict[str, Any] = {}

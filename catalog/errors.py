@@ -1,4 +1,4 @@
-"""Errors of the catalogue: the code and title of each, and below it the functions that word its details."""
+"""Catalogue errors: each class defines a code and title, and the functions below it build the detail messages."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from anywhere.lib import chart_findings as findings
 from anywhere.lib.api.faults import InvalidRequest
 from anywhere.lib.errors import ConflictFault, ForbiddenFault, NotFoundFault, PlatformFault, UserFault
 
-MAX_CHOICES = 20  # packages of the same name that a refusal lists
+MAX_CHOICES = 20  # maximum number of same-named packages listed in an error
 
 
 def package_not_found(name: str) -> NotFoundFault:
@@ -18,14 +18,14 @@ def package_not_found(name: str) -> NotFoundFault:
 
 
 def provider_not_found(slug: str, own: Sequence[str]) -> NotFoundFault:
-    """Return the error of a provider that does not exist or belongs to others, with those of the person."""
+    """Return the error for a provider that is missing or belongs to others, listing the user's providers."""
     yours = f"Yours are: {', '.join(own)}" if own else "You have none yet"
     way = "An owner of an organization creates one: anywhere providers create"
     return NotFoundFault.of_field("provider", f"You have no provider {slug}. {yours}. {way} {slug}")
 
 
 def priced_by_administrators(package: str) -> ForbiddenFault:
-    """Return the error of an owner who sets a price that other organizations would have, too."""
+    """Return the error for an owner who sets a price that would also apply to other organizations."""
     return ForbiddenFault(
         f"Only an administrator of the portal sets prices of {package}: it comes from a repository for everybody, or "
         "from one that was removed."
@@ -58,20 +58,20 @@ def version_not_found(package: str, version: str, known: Sequence[str]) -> NotFo
 
 
 class NotFetched(ConflictFault):
-    """A repository lists this version, but nobody has opened it yet: its chart has to be fetched first."""
+    """A repository lists this version, but its chart has not been downloaded yet. Fetch it first."""
 
     code = "package.not_fetched"
     title = "The chart of this version has to be fetched first"
 
 
 def not_fetched(package: str, version: str) -> NotFetched:
-    """Return the error with what to send to have the chart fetched."""
+    """Return the error with the API request that fetches the chart."""
     detail = f"{package} {version} is in its repository. Its chart is fetched when it is opened or installed."
     return _to_fetch(package, version, detail)
 
 
 def not_verified(package: str, version: str) -> NotFetched:
-    """Return the error of a chart that was fetched before its repository got its present key."""
+    """Return the error for a chart that was fetched before its repository's current key was set."""
     detail = f"{package} {version} has not been checked with its repository's present key. Refresh the repository."
     return _to_fetch(package, version, detail)
 
@@ -103,7 +103,7 @@ def stack_not_offered(name: str, why: str, code: str) -> InvalidPackage:
 
 
 class VersionExists(ConflictFault):
-    """The version is published already, with another content."""
+    """This version is already published with different content."""
 
     code = "package.version_exists"
     title = "This version is published already"
@@ -116,55 +116,55 @@ def version_exists(package: str, version: str) -> VersionExists:
 
 
 class PackageNameTaken(ConflictFault):
-    """The provider has a package of this name that is something else."""
+    """The provider already uses this name for a package of another kind (chart or stack)."""
 
     code = "package.name_taken"
     title = "The provider has another package of this name"
 
 
 def name_of_stack(name: str) -> PackageNameTaken:
-    """Return the error of a chart that is called like a stack."""
+    """Return the error for a chart that has the name of a stack."""
     return PackageNameTaken(f"{name} is the name of a stack. Rename the chart.")
 
 
 def name_of_other_package(name: str) -> PackageNameTaken:
-    """Return the error of a stack that is called like a package."""
+    """Return the error for a stack that has the name of a package."""
     return PackageNameTaken(f"{name} is the name of another package. Rename the stack.")
 
 
 class ProviderSlugTaken(ConflictFault):
-    """Another provider has this name in the address."""
+    """Another provider already uses this slug."""
 
     code = "provider.slug_taken"
     title = "This name is taken"
 
 
 def provider_slug_taken() -> ProviderSlugTaken:
-    """Return the error of a provider's address that is not free."""
+    """Return the error for a provider slug that is already in use."""
     return ProviderSlugTaken.of_field("slug", "This name is taken. Choose another.")
 
 
 class IsStack(UserFault):
-    """A stack was named where a package of one service is wanted."""
+    """A stack was given where a single-service package is expected."""
 
     code = "package.is_stack"
     title = "This is a stack"
 
 
 def is_stack(name: str) -> IsStack:
-    """Return the error of a stack's name in the place of a package's."""
+    """Return the error for a stack given instead of a package."""
     return IsStack.of_field("package", f"{name} is a stack of several services. Install it as a stack.")
 
 
 class IsNotStack(UserFault):
-    """A package of one service was named where a stack is wanted."""
+    """A single-service package was given where a stack is expected."""
 
     code = "package.is_no_stack"
     title = "This is not a stack"
 
 
 def is_not_stack(name: str) -> IsNotStack:
-    """Return the error of a package's name in the place of a stack's."""
+    """Return the error for a package given instead of a stack."""
     return IsNotStack.of_field("stack", f"{name} is a package, not a stack. Install it as a service.")
 
 
@@ -181,7 +181,7 @@ def chart_damaged() -> ChartDamaged:
 
 
 class ChartIncomplete(ConflictFault):
-    """A release cannot be adopted: Helm keeps its chart without the charts below it."""
+    """The release cannot be adopted because Helm does not store its chart's subcharts."""
 
     code = "release.chart_incomplete"
     title = "Its chart is not in the catalogue"
@@ -196,27 +196,27 @@ def chart_incomplete(name: str, version: str, subcharts: Sequence[str]) -> Chart
 
 
 class VersionWithdrawn(ConflictFault):
-    """The publisher withdrew the version: services that have it keep it, and no others get it."""
+    """The publisher withdrew this version. Existing services keep it, but it cannot be installed or upgraded to."""
 
     code = "package.version_withdrawn"
     title = "This version was withdrawn"
 
 
 def version_withdrawn(package: str, version: str, reason: str, instead: str) -> VersionWithdrawn:
-    """Return the error of an install or upgrade to a withdrawn version, with why and what to choose."""
+    """Return the error for an install or upgrade to a withdrawn version, with the reason and an alternative."""
     way = f" Choose {instead}." if instead else ""
     return VersionWithdrawn.of_field("version", f"{package} {version} was withdrawn: {reason}{way}")
 
 
 class StateNotPossible(ConflictFault):
-    """A version cannot get this state from the one it has."""
+    """The version cannot change from its current state to the requested one."""
 
     code = "package.state_not_possible"
     title = "This state change is not allowed"
 
 
 def state_not_possible(version: str, state: str, possible: Sequence[str]) -> StateNotPossible:
-    """Return the error with the states that may follow."""
+    """Return the error with the allowed next states."""
     detail = f"{version} is {state}. It can become {' or '.join(possible)}."
     return StateNotPossible.of_field("state", detail)
 
@@ -247,38 +247,38 @@ def successor_not_found(name: str) -> SuccessorNotFound:
 
 
 class VersionNotListed(ConflictFault):
-    """A channel is to point to a version that people cannot install."""
+    """A channel can only point to a version that users can install."""
 
     code = "package.version_not_listed"
     title = "This version is not listed"
 
 
 def version_not_listed(version: str, state: str) -> VersionNotListed:
-    """Return the error of a channel and a version that is a draft, only checked, or withdrawn."""
+    """Return the error for pointing a channel to a draft, checked or withdrawn version."""
     return VersionNotListed.of_field("version", f"{version} is {state}. A channel points to a listed version.")
 
 
 class CorrectionsUnfit(UserFault):
-    """A publisher corrects something that the chart does not have."""
+    """A correction refers to something that the chart does not have."""
 
     code = "package.corrections_unfit"
     title = "This correction does not apply to the chart"
 
 
 def corrections_unfit(reasons: Mapping[str, str]) -> CorrectionsUnfit:
-    """Return the error with the reason for each correction, by its place."""
+    """Return the error with the reason for each rejected correction, keyed by its path."""
     return CorrectionsUnfit(next(iter(reasons.values())), fields={place: [why] for place, why in reasons.items()})
 
 
 class TooManyReleaseChannels(ConflictFault):
-    """A package has as many channels as it can have."""
+    """The package has reached its maximum number of channels."""
 
     code = "package.too_many_channels"
     title = "There are too many channels"
 
 
 def too_many_channels(most: int) -> TooManyReleaseChannels:
-    """Return the error of one channel too many."""
+    """Return the error for exceeding the channel limit."""
     return TooManyReleaseChannels(f"A package has at most {most} channels. Remove one.")
 
 
@@ -289,7 +289,7 @@ def channel_not_found(package: str, channel: str, known: Sequence[str]) -> NotFo
 
 
 def organization_not_found(slug: str) -> NotFoundFault:
-    """Return the error of an organization that a package is to be shared with, or is not shared with."""
+    """Return the error for an organization that does not exist, or that the package is not shared with."""
     return NotFoundFault.of_field("organization", f"There is no organization {slug}. Check how it is spelled.")
 
 
@@ -302,18 +302,18 @@ class RunNotTrusted(UserFault):
 
 
 def not_a_run_token() -> RunNotTrusted:
-    """Return the error of a text that is no token of a run."""
+    """Return the error for a string that is not a CI run's OIDC token."""
     return RunNotTrusted("This is not an OIDC token of a CI job.")
 
 
 def run_not_trusted(provider: str, issuer: str, run: str) -> RunNotTrusted:
-    """Return the error of a run that fits none of the provider's trusted jobs, with what it says of itself."""
+    """Return the error for a run that matches none of the provider's trusted jobs, with the run's claims."""
     detail = f"{provider} trusts no job like this: issuer {issuer[:200]}, {run[:500]}. An owner adds it under Packages."
     return RunNotTrusted(detail)
 
 
 def wrong_audience(audience: str) -> RunNotTrusted:
-    """Return the error of a token that was made for somebody else."""
+    """Return the error for a token issued for another audience."""
     return RunNotTrusted(f"The token is for another audience. Ask for one with the audience {audience}.")
 
 
@@ -336,17 +336,17 @@ class IssuerNotReachable(PlatformFault):
 
 
 def issuer_not_reachable(issuer: str, reason: str) -> IssuerNotReachable:
-    """Return the error with why the keys are not there."""
+    """Return the error with the reason why the keys could not be fetched."""
     return IssuerNotReachable(f"{issuer}: {reason}")
 
 
 class TooManyJobs(ConflictFault):
-    """A provider trusts as many jobs as it can."""
+    """The provider has reached its maximum number of trusted jobs."""
 
     code = "provider.too_many_jobs"
     title = "There are too many trusted jobs"
 
 
 def too_many_jobs(most: int) -> TooManyJobs:
-    """Return the error of one job too many."""
+    """Return the error for exceeding the limit of trusted jobs."""
     return TooManyJobs(f"A provider trusts at most {most} jobs. Remove one.")

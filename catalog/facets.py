@@ -1,4 +1,4 @@
-"""How packages divide: by category and by badge, with counts, and the filters that go with them."""
+"""Search facets: package counts by category and badge, and the corresponding filters."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ _FILTERS = {
     "signed": Q(signed=True),
     "deprecated": Q(deprecated=True),
 }
-LARGE = 5_000  # packages of a catalogue whose counts are kept for a while
+LARGE = 5_000  # above this many packages, the counts are cached
 KEPT_SECONDS = 60
 
 
 class Cell(NamedTuple):
-    """A number of packages that have category and badges in common."""
+    """The number of packages with the same category and badges."""
 
     category: str
     badges: frozenset[str]
@@ -33,7 +33,7 @@ class Cell(NamedTuple):
 
 
 def badges_of(package: Package) -> list[str]:
-    """Return the names of its badges."""
+    """Return the names of a package's badges."""
     return _badges(package.weight, package.provider.verified, package.signed, package.deprecated)
 
 
@@ -43,7 +43,7 @@ def _badges(weight: float, verified: bool, signed: bool, deprecated: bool) -> li
 
 
 def narrowed(rows: QuerySet[Package], category: str, badges: Iterable[str]) -> QuerySet[Package]:
-    """Return the rows of a category, all when it is "", that have every one of the badges."""
+    """Filter the rows by category ("" for any) and by all of the given badges."""
     rows = rows.filter(category=category) if category else rows
     for badge in badges:
         rows = rows.filter(_FILTERS[badge])
@@ -51,7 +51,7 @@ def narrowed(rows: QuerySet[Package], category: str, badges: Iterable[str]) -> Q
 
 
 def cells(rows: QuerySet[Package]) -> list[Cell]:
-    """Return how the rows divide."""
+    """Count the rows by category and badges."""
     return cells_of(_counted(rows, "category", "weight", "provider__verified", "signed", "deprecated"))
 
 
@@ -69,9 +69,9 @@ def _cell(category: str, weight: float, verified: bool, signed: bool, deprecated
 
 
 def of_catalogue(reach: Reach) -> list[Cell]:
-    """Return how all packages that a person finds divide; of a large catalogue as it was up to a minute ago.
+    """Return the facet counts of all packages visible to a user; in a large catalogue they may be a minute old.
 
-    They are counted once for everybody, by provider, so that the first page of 100 000 packages need not count them.
+    Counts are computed per provider and shared by all users, so the first page need not count 100 000 packages.
     """
     counts = cache.get("catalog.counts")
     if counts is None:
@@ -86,7 +86,7 @@ def of_catalogue(reach: Reach) -> list[Cell]:
 
 
 def document(found: Iterable[Cell], category: str, badges: Collection[str]) -> dict[str, Any]:
-    """Return the facets: how many packages each category and each badge would leave beside the other filters."""
+    """Return the facets: how many packages match each category and each badge, given the other filters."""
     categories: Counter[str] = Counter()
     marked: Counter[str] = Counter()
     for cell in found:

@@ -1,6 +1,6 @@
-"""Statements over the packages that a person finds: Django builds that condition once, the rest is written here.
+"""Raw SQL queries over the packages visible to a user; Django compiles the visibility condition only once.
 
-A search asks several times. Queries that Django builds again each time take longer in Python than in the database.
+A search runs several queries, and building each with the ORM takes longer than the database needs to run it.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ FROM ({rows}) AS package JOIN {provider} AS provider ON provider.id = package.pr
 WHERE package.document @@ to_tsquery('simple', %s) GROUP BY 1, 2, 3, 4, 5
 """
 
-# All rows with a word are counted: to find only one, the database would read all in turn, not the index of words.
+# Count all matching rows: asked for just one, the planner would choose a sequential scan over the full-text index.
 _HAS_ROWS = """
 CROSS JOIN LATERAL (SELECT count(*) AS number FROM ({rows}) AS package
                     WHERE package.document @@ to_tsquery('simple', quote_literal(near.word) || ':*')) AS used
@@ -36,7 +36,7 @@ _NEAREST = f"""
 ORDER BY likeness DESC, word LIMIT 12) AS near {_HAS_ROWS}
 ORDER BY near.likeness DESC, near.word LIMIT 3
 """
-# The planner would weigh each of the hundreds of words if it saw them; the subquery hides them.
+# The subquery hides the hundreds of words from the planner, which would otherwise estimate each of them.
 AMONG = f"""
 SELECT near.word FROM (
     SELECT word, similarity(word, %s) + (word = ANY (%s))::int AS likeness
@@ -48,7 +48,7 @@ SELECT near.word FROM (
     FROM {{words}} WHERE word %% %s AND abs(length(word) - %s) <= 3 {_NEAREST}
 """
 
-# (package, how many there are of its name, its installs)
+# (package, number of packages with its name, its installs)
 _CARDS = """
 package.pk, count(*) OVER (PARTITION BY package.name), used.installs
 FROM {found} AS package JOIN {provider} AS provider ON provider.id = package.provider
@@ -74,7 +74,7 @@ ORDER BY best.score DESC, {_PRECEDENCE}
 
 
 class Card(NamedTuple):
-    """A package, how many there are of its name, and how often it is installed."""
+    """A package, the number of packages with its name, and its number of installs."""
 
     pk: UUID
     publishers: int
@@ -82,25 +82,25 @@ class Card(NamedTuple):
 
 
 class FoundRows:
-    """Packages, asked by written statements."""
+    """A set of packages, queried with raw SQL."""
 
     def __init__(self, rows: QuerySet[Package], columns: Sequence[str] = COLUMNS) -> None:
         self._sql, self._given = rows.order_by().values(*columns).query.sql_with_params()
 
     def cells(self, query: str) -> list[tuple[Any, ...]]:
-        """Return how the rows that fit the text of a query divide, as `facets.cell` reads it."""
+        """Return the facet counts of the rows that match a tsquery, in the format of `facets.cells_of`."""
         return self._ask(CELLS, [], [query])
 
     def used(self, words: Sequence[str]) -> set[str]:
-        """Return those of the words that a row has, or has the beginning of."""
+        """Return the words that occur in some row, as a whole word or as a prefix."""
         return {word for (word,) in self._ask(USED, [list(words)], [])}
 
     def among(self, word: str, candidates: Collection[str], preferred: Collection[str]) -> list[str]:
-        """Return up to three of the candidates that the rows have: preferred ones, then those most like the word."""
+        """Return up to three candidates that occur in the rows: preferred ones first, then by similarity."""
         return [found for (found,) in self._ask(AMONG, [word, list(preferred), " ".join(candidates)], [])]
 
     def similar(self, word: str) -> list[str]:
-        """Return up to three words that the rows have and that share most trigrams with this one."""
+        """Return up to three words in the rows that share the most trigrams with `word`."""
         return [found for (found,) in self._ask(SIMILAR, [word, word, len(word)], [])]
 
     def of_name(self, name: str, nearest: Collection[UUID]) -> list[Card]:
@@ -112,12 +112,12 @@ class FoundRows:
         return [Card(*row) for row in self._ask(FIRST, [], [list(names), list(nearest)])]
 
     def best(self, part: slice, nearest: Collection[UUID]) -> list[Card]:
-        """Return the first package of each name, those names first that have the row with the highest score."""
+        """Return the top-ranked package of each name, ordered by the highest score among packages of that name."""
         place = [part.stop - part.start, part.start]
         return [Card(*row) for row in self._ask(BEST, [], [*place, list(nearest)])]
 
     def _ask(self, statement: str, before: list[Any], after: list[Any]) -> list[tuple[Any, ...]]:
-        """Return the answer; values stand before and after those of the rows."""
+        """Run a statement and return its rows; `before` and `after` are the parameters around the subquery's."""
         installed = {what: installed_of(what).model for what in ("services", "stacks")}
         tables: dict[str, type[Model]] = {"provider": Provider, "words": SearchWord, **installed}
         names = {name: model._meta.db_table for name, model in tables.items()}

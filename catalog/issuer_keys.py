@@ -1,4 +1,4 @@
-"""The public keys by which an issuer signs the tokens of CI runs, asked for where the portal may connect to."""
+"""The public keys with which an issuer signs CI run tokens, fetched under the portal's outbound policy."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from anywhere.lib.addresses import AddressRefused
 from catalog import errors
 
 KEPT_SECONDS = 3600
-PAUSE_SECONDS = 60  # between questions for a key that the issuer does not have
+PAUSE_SECONDS = 60  # minimum time between refetches for an unknown key ID
 READ_SECONDS = 5.0
 MAX_BYTES = 256 * 1024
 DISCOVERY = "/.well-known/openid-configuration"
@@ -32,7 +32,7 @@ def find(issuer: str, key_id: str) -> dict[str, Any]:
 
 
 def _ask(issuer: str) -> dict[str, Any]:
-    """Return the issuer's keys by their ids."""
+    """Fetch the issuer's keys and return them by key ID."""
     try:
         address = _get_json(issuer.rstrip("/") + DISCOVERY).get("jwks_uri")
         if not isinstance(address, str) or outgoing.parse(address).origin != outgoing.parse(issuer).origin:
@@ -46,7 +46,7 @@ def _ask(issuer: str) -> dict[str, Any]:
 
 
 def _get_json(url: str) -> dict[str, Any]:
-    """Return the JSON object at an address; no redirect is followed."""
+    """Fetch the JSON object at a URL without following redirects."""
     target = outgoing.parse(url)
     connection = http.client.HTTPConnection(target.host, target.port)
     try:

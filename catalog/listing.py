@@ -1,4 +1,4 @@
-"""Who finds a package: its provider's organization, others that it names, and everybody after an approval."""
+"""Package visibility: the provider's organization, organizations it is shared with, or everybody once approved."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from catalog.models import Listing, Package, PackageShare, Provider
 
 
 def request_public(package: Package, actor: User) -> Package:
-    """Return the package, waiting for approval; one that an administrator of the portal asks for is public at once."""
+    """Request a public listing and return the package; a portal administrator's request is approved immediately."""
     if package.listing == Listing.PUBLIC:
         return package
     if actor.is_staff:
@@ -20,14 +20,14 @@ def request_public(package: Package, actor: User) -> Package:
 
 
 def approve(package: Package, actor: User) -> Package:
-    """Return the package, which everybody finds from now on, with all its versions."""
+    """List the package and all its versions publicly, and return it."""
     return _set_listing(package, actor, Listing.PUBLIC, "package.approve_listing")
 
 
 def decline(package: Package, actor: User, message: str = "") -> Package:
-    """Return the package, which is not listed for everybody from now on; its publisher reads the message.
+    """Decline or remove the package's public listing and return it; the message is shown to the publisher.
 
-    Installed services stay, and organizations that it was shared with still find it.
+    Installed services stay, and the package remains visible to organizations that it was shared with.
     """
     return _set_listing(package, actor, Listing.ORGANIZATION, "package.decline_listing", message)
 
@@ -44,7 +44,7 @@ def _set_listing(package: Package, actor: User, listing: Listing, action: str, m
 
 
 def _remember(package: Package, *, is_declined: bool) -> None:
-    """Record what holds for the package also when its repository does not have it for a while."""
+    """Record the decision on the provider, so that it survives the package's temporary absence from its repository."""
     provider = Provider.objects.select_for_update().get(pk=package.provider_id)
     provider.declined = sorted(
         {*provider.declined, package.name} if is_declined else {*provider.declined} - {package.name}
@@ -63,7 +63,7 @@ def verify(provider: Provider, actor: User, verified: bool) -> Provider:
 
 
 def share_with(package: Package, actor: User, slug: str) -> PackageShare:
-    """Return the share by which an organization finds the package; NotFoundFault when there is no such organization."""
+    """Share the package with an organization and return the share; raise NotFoundFault for an unknown organization."""
     organization = Organization.objects.filter(slug=slug).first()
     if organization is None:
         raise errors.organization_not_found(slug)

@@ -19,12 +19,12 @@ logger = logging.getLogger(__name__)
 
 
 def panels_of(version: Version) -> list[dict[str, Any]]:
-    """Return the panels of a version's dashboard; none when it has no dashboard, or one that is refused today."""
+    """Return a version's dashboard panels; empty if it has no dashboard or the dashboard no longer validates."""
     return _of(version, "dashboard", monitoring.read_panels)
 
 
 def alerts_of(version: Version) -> list[dict[str, Any]]:
-    """Return the alert rules that a version brings as {name, expression, for, severity, summary, help}."""
+    """Return a version's alert rules as {name, expression, for, severity, summary, help}."""
     return _of(version, "alerts", monitoring.read_alerts)
 
 

@@ -1,4 +1,4 @@
-"""What of the catalogue a person finds."""
+"""Which packages of the catalogue are visible to a user."""
 
 from __future__ import annotations
 
@@ -15,14 +15,15 @@ from anywhere.accounts.models import Membership, User
 from catalog.models import Listing, Package, PackageShare, Provider
 from catalog.references import PORTAL
 
-MANY = 1_000  # installs, from which on their numbers are kept for a while
+MANY = 1_000  # above this many installs, the counts are cached
 KEPT_SECONDS = 60
 
 
 def found_by(published: Q, shared: Q, installed: Q) -> Q:
-    """Return the condition of packages that are found by who publishes them, was given them or has them installed.
+    """Return the visibility filter, given the filters for published, shared and installed packages.
 
-    Everybody finds public ones. One without a version to install is found only by who publishes it or has it installed.
+    Public packages are visible to all. A package with no installable version is visible only to organizations that
+    publish it or have it installed.
     """
     return (Q(listing=Listing.PUBLIC) | shared) & Q(is_offered=True) | published | installed
 
@@ -49,16 +50,16 @@ SELECT ARRAY(SELECT id FROM {provider} WHERE organization_id IN (TABLE mine)),
 
 @dataclass(frozen=True)
 class Reach:
-    """What a person finds, read once: the statements of a long list are then short, and their plans good."""
+    """The IDs that determine what a user can see, loaded once to keep list queries short and their plans efficient."""
 
     providers: frozenset[UUID]  # of the person's organizations
     nearest: frozenset[UUID]  # the portal's provider and those of the organizations, without repositories
-    shared: frozenset[UUID]  # packages that the organizations were given
+    shared: frozenset[UUID]  # packages shared with the organizations
     installed: frozenset[UUID]  # packages that they have installed
 
     @classmethod
     def of(cls, user: User) -> Reach:
-        """Return that of a person."""
+        """Load the reach of a user."""
         tables = {"membership": Membership, "provider": Provider, "share": PackageShare}
         names = {key: model._meta.db_table for key, model in tables.items()}
         with connection.cursor() as cursor:
@@ -67,14 +68,14 @@ class Reach:
             return cls(*map(frozenset, cursor.fetchone()))
 
     def packages(self) -> QuerySet[Package]:
-        """Return the packages with a version."""
+        """Return the visible packages that have a version."""
         published = Q(provider__in=self.providers)
         shared, installed = Q(pk__in=self.shared), Q(pk__in=self.installed)
         return Package.objects.filter(found_by(published, shared, installed)).exclude(newest="")
 
 
 def installs() -> Mapping[UUID, int]:
-    """Return the present services and stacks of each package that has any; of many as they were up to a minute ago."""
+    """Count the present services and stacks per package; with many installs, the counts may be a minute old."""
     found: dict[UUID, int] | None = cache.get("catalog.installs")
     if found is None:
         present = [

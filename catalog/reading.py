@@ -1,4 +1,4 @@
-"""From the bytes of a chart to all that the catalogue keeps of it. Nothing is written here."""
+"""Parse a chart archive into the data that the catalogue stores. Nothing is written here."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ from catalog.rules.values import overlay
 
 logger = logging.getLogger(__name__)
 NO_CLUSTER = ClusterAccess(server="https://127.0.0.1")  # rendering contacts no cluster
-NEWEST_KUBERNETES = "v1.36.0"  # a plan may need it; preflight checks which a cluster has
+NEWEST_KUBERNETES = "v1.36.0"  # a plan may need it; preflight checks the cluster's actual version
 README_LIMIT = 512 * 1024
 MAX_EXAMPLES = 5
 _FAILED_EXPRESSION = re.compile(r'executing "[^"]*" at <(.*?)>:')
@@ -56,7 +56,7 @@ _MISSING_DATA = re.compile(r"\bnil\b|invalid value; expected|wrong type for valu
 
 @dataclass
 class Chart:
-    """What an archive says."""
+    """The parsed contents of a chart archive."""
 
     metadata: Mapping[str, Any]
     definition: dict[str, Any]
@@ -68,10 +68,10 @@ class Chart:
     icon: str
     secret_paths: list[str]
     release_notes: str = ""
-    examples: list[dict[str, Any]] = field(default_factory=lambda: [{}])  # of what a person has to give
+    examples: list[dict[str, Any]] = field(default_factory=lambda: [{}])  # examples of the values a user must supply
     findings: list[str] = field(default_factory=list)  # warnings for the publisher
     required: dict[str, str] = field(default_factory=dict)  # {path: why} of values that it may require
-    reach: dict[str, Any] | None = None  # how a service is reached, as rendering shows
+    reach: dict[str, Any] | None = None  # how to connect to a service, derived from the rendered chart
 
     @property
     def name(self) -> str:
@@ -111,7 +111,7 @@ def stack_schema() -> dict[str, Any]:
 
 
 def read_stack(data: bytes, name: str) -> dict[str, Any]:
-    """Return what the file of a stack says. Raises InvalidPackage."""
+    """Parse a stack file. Raises InvalidPackage."""
     try:
         return stack.read(data, name, stack_schema())
     except ArchiveRefused as refusal:
@@ -119,7 +119,7 @@ def read_stack(data: bytes, name: str) -> dict[str, Any]:
 
 
 def read(data: bytes, definition: Mapping[str, Any] | None = None) -> Chart:
-    """Return what the archive says; `definition` takes the place of its package.yaml. Raises InvalidPackage."""
+    """Parse a chart archive; `definition`, if given, replaces its package.yaml. Raises InvalidPackage."""
     try:
         return _read(archives.scan(data), definition)
     except ArchiveRefused as refusal:
@@ -170,7 +170,7 @@ def _read(archive: ChartFiles, definition: Mapping[str, Any] | None) -> Chart:
 
 
 def _examples(archive: ChartFiles, has_definition: bool) -> list[dict[str, Any]]:
-    """Return values to render the chart with, the first that works: a chart may need some that have no default."""
+    """Return candidate values to render the chart with, tried in order: it may require values without a default."""
     if has_definition:
         return [documents.load_values(archive.files.get(archives.REQUIRED_VALUES, b""), archives.REQUIRED_VALUES)]
     found: list[dict[str, Any]] = [{}]
@@ -179,7 +179,7 @@ def _examples(archive: ChartFiles, has_definition: bool) -> list[dict[str, Any]]
             try:
                 found.append(documents.load_values(archive.files[path], path, []))
             except ArchiveRefused:
-                continue  # it is of tests of the chart, not of the chart
+                continue  # the file belongs to the chart's tests, not to the chart
     return found[:MAX_EXAMPLES]
 
 
@@ -211,7 +211,7 @@ def _schema(
 
 
 def _questions(archive: ChartFiles) -> list[dict[str, Any]]:
-    """Return what Rancher would ask a person, [] when questions.yaml is not there or not right."""
+    """Return the entries of Rancher's questions.yaml; [] if the file is missing or invalid."""
     name = next((name for name in ("questions.yaml", "questions.yml") if name in archive.files), "")
     try:
         found = documents.load(archive.files[name], name, []) if name else {}
@@ -253,7 +253,7 @@ def _rendering(path: Path, values: Mapping[str, Any]) -> Iterator[tuple[HelmGate
 
 
 def explain(path: Path, values: Mapping[str, Any], kubernetes: str) -> Explanation:
-    """Return what a chart in the cache tells about its use, with its notes where they can be rendered."""
+    """Return a cached chart's own objects, its subcharts' objects, and its notes if they can be rendered."""
     archive = archives.scan(path.read_bytes())
     if reach.NOTES_FILE in archive.files:
         template = {f"templates/{reach.NOTES_OBJECT}.yaml": reach.NOTES_TEMPLATE.encode()}
@@ -273,7 +273,7 @@ def _explained(path: Path, values: Mapping[str, Any], kubernetes: str) -> Explan
 
 
 def _first_objects(chart: Chart, path: Path, values: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return the objects of the first plan, and keep how a service is reached by them."""
+    """Render the first plan and return its objects; set `chart.reach` from them."""
     if chart.definition.get("derived"):
         explanation = explain(path, values, chart.kubernetes)
     else:
@@ -286,7 +286,7 @@ def _first_objects(chart: Chart, path: Path, values: Mapping[str, Any]) -> list[
 
 
 def complete(chart: Chart, path: Path) -> Chart:
-    """Return the chart with what rendering shows: what each plan asks for, and for foreign charts what they create."""
+    """Render the chart and add each plan's resource requests and, for a third-party chart, what it creates."""
     example = working_example(chart, path)
     if example is None:
         return chart
@@ -310,7 +310,7 @@ def complete(chart: Chart, path: Path) -> Chart:
 
 
 def _domain(chart: Chart, path: Path, values: Mapping[str, Any]) -> dict[str, str]:
-    """Return the values that share a foreign chart under a domain; empty when rendering does not confirm any."""
+    """Return the value paths that expose a third-party chart on a domain; empty unless rendering confirms them."""
     paths = derived_domain.guess(chart.values)
     if not paths:
         return {}
@@ -322,10 +322,10 @@ def _domain(chart: Chart, path: Path, values: Mapping[str, Any]) -> dict[str, st
 
 
 def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:
-    """Return the first example that the chart renders with; raise InvalidPackage for why it does not without any.
+    """Return the first example values that render; if none do, raise the InvalidPackage from the first attempt.
 
-    None for a chart of others that itself reports missing values: the person who installs it supplies them.
-    None, too, for one that renders only with what it looks up in a cluster.
+    Return None for a third-party chart that itself reports missing values: the user supplies them on install.
+    Also return None for a chart that renders only with data from `lookup` in a cluster.
     """
     first, *others = chart.examples
     if not chart.definition.get("derived"):
@@ -348,7 +348,7 @@ def working_example(chart: Chart, path: Path) -> dict[str, Any] | None:
         if isinstance(refusal.__cause__, RefusedByChart):
             chart.findings.append(f"It needs values that have no default. {refusal.__cause__.detail[:500]}")
             return None
-        if "parse error" not in refusal.detail:  # no value fixes a template that cannot be read
+        if "parse error" not in refusal.detail:  # no value can fix a template syntax error
             advice = "If it needs a value that has no default, put an example into ci/default-values.yaml."
             refusal.detail = f"{refusal.detail.rstrip('. ')}. {advice}"
         raise

@@ -1,4 +1,4 @@
-"""What a package is called: `provider/name`, or its name alone while that is clear."""
+"""Package references: `provider/name`, or just the name if it is unambiguous."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ PATTERN = r"^(?:[-a-zA-Z0-9_]{1,40}/)?[-a-zA-Z0-9_]{1,100}$"
 
 
 def find(rows: QuerySet[Package], references: Iterable[str], home: Provider | None = None) -> dict[str, list[Package]]:
-    """Return the packages that each reference may mean: one when it is clear, none when there is none.
+    """Return the candidate packages for each reference: exactly one if it is unambiguous, none if it is unknown.
 
-    A name alone means the package of `home`, else the portal's own, else the only one published on this portal, else
-    the only one of a repository.
+    A bare name resolves to the package of `home`, else the portal's own, else the only one published on this portal,
+    else the only one from a repository.
     """
     requested = set(references)
     packages = list(by_precedence(rows.filter(named("", requested)), home))
@@ -25,7 +25,7 @@ def find(rows: QuerySet[Package], references: Iterable[str], home: Provider | No
 
 
 def by_precedence(rows: QuerySet[Package], home: Provider | None = None) -> QuerySet[Package]:
-    """Return the packages in the order in which a name alone means them."""
+    """Order the packages by their precedence in resolving a bare name."""
     nearness = Case(
         *([When(provider=home, then=Value(0))] if home else []),
         When(provider__slug=PORTAL, then=Value(1)),
@@ -36,19 +36,19 @@ def by_precedence(rows: QuerySet[Package], home: Provider | None = None) -> Quer
 
 
 def matching(reference: str, packages: Iterable[Package]) -> list[Package]:
-    """Return those of the packages, which are ordered `by_precedence`, that the reference may mean."""
+    """Return the candidates for a reference among `packages`, which must be ordered with `by_precedence`."""
     return _nearest([row for row in packages if _fits(row, reference)])
 
 
 def charts(names: Iterable[str], home: Provider | None = None) -> dict[str, Package]:
-    """Return the published packages of one service that the names mean clearly, as a provider's stack says them."""
+    """Resolve the package names in a provider's stack to published single-service packages; omit ambiguous names."""
     rows = Package.objects.filter(kind=PackageKind.PACKAGE, latest__isnull=False).select_related("latest")
     found = find(rows, names, home)
     return {name: packages[0] for name, packages in found.items() if len(packages) == 1}
 
 
 def named(prefix: str, references: Collection[str]) -> Q:
-    """Return the condition that a package, which columns of `prefix` belong to, has one of the names or references."""
+    """Return a filter for packages with one of the names or references; `prefix` is the lookup path to the package."""
     wanted = Q(**{f"{prefix}name__in": [text for text in references if "/" not in text]})
     for provider, _, name in (text.rpartition("/") for text in references if "/" in text):
         wanted |= Q(**{f"{prefix}provider__slug": provider, f"{prefix}name": name})
@@ -60,7 +60,7 @@ def _fits(package: Package, reference: str) -> bool:
 
 
 def _nearest(packages: list[Package]) -> list[Package]:
-    """Return those that are as near as the first one."""
+    """Return the packages with the same precedence as the first."""
     return [row for row in packages if row.nearness == packages[0].nearness]  # type: ignore[attr-defined]
 
 
@@ -70,15 +70,15 @@ def reference(name: str, provider: str = "") -> str:
 
 
 def short(provider: str, name: str, title: str) -> dict[str, str]:
-    """Return how documents name a package."""
+    """Return the short representation of a package used in API responses."""
     return {"name": name, "provider": provider, "title": title, "icon_url": icon_url(provider, name)}
 
 
 def address(provider: str, name: str) -> str:
-    """Return the address of a package in the API."""
+    """Return the API path of a package."""
     return f"/api/v1/providers/{provider}/packages/{name}/"
 
 
 def icon_url(provider: str, name: str) -> str:
-    """Return the address of a package's icon."""
+    """Return the URL of a package's icon."""
     return f"{address(provider, name)}icon/"

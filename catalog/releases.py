@@ -1,4 +1,4 @@
-"""What a publisher does with published versions: their state, their release notes, and the channels that name them."""
+"""Publisher actions on published versions: state changes, release notes and release channels."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from catalog.rules.corrections import CARD
 
 MAX_CHANNELS = 20
 CURATED = 1.0  # the weight of the portal's own packages in the search
-# What a person may make of a version. Only the checks make a draft a checked one.
+# The state transitions that a user may make. Only the checks move a version from draft to checked.
 NEXT_STATES: dict[str, tuple[VersionState, ...]] = {
     VersionState.DRAFT: (VersionState.WITHDRAWN,),
     VersionState.CHECKED: (VersionState.LISTED, VersionState.WITHDRAWN),
@@ -25,8 +25,8 @@ NEXT_STATES: dict[str, tuple[VersionState, ...]] = {
     VersionState.DEPRECATED: (VersionState.LISTED, VersionState.WITHDRAWN),
     VersionState.WITHDRAWN: (VersionState.LISTED, VersionState.DEPRECATED),
 }
-# What a package shows of itself: the newest version that is listed and not staged, else one that comes next to it.
-# Who has a withdrawn version installed sees the package, too, so one that is not listed yet comes last.
+# Which version a package shows, in order of preference; the first choice is the newest listed, unstaged version.
+# Users with a withdrawn version installed also see the package, so versions that are not listed yet come last.
 _SHOWN: tuple[tuple[tuple[VersionState, ...], tuple[bool, ...]], ...] = (
     ((VersionState.LISTED,), (False,)),
     ((VersionState.DEPRECATED,), (False,)),
@@ -54,7 +54,7 @@ def order_versions(package: Package) -> None:
     terms = [package.name, package.title, *package.keywords, package.category, package.summary]
     terms += [term for member in definition.get("members") or [] for term in (member["package"], member["title"])]
     package.search_text = " ".join(terms).lower()
-    if not package.provider.is_repository:  # there, its index says what is the newest
+    if not package.provider.is_repository:  # for a repository, the index determines the newest version
         package.newest, package.newest_app_version = latest.version, latest.app_version
         package.deprecated = latest.state == VersionState.DEPRECATED or latest.metadata.get("deprecated") is True
         package.updated_at = latest.created_at
@@ -64,9 +64,9 @@ def order_versions(package: Package) -> None:
 
 @transaction.atomic
 def describe_version(version: Version, actor: User | None, description: dict[str, Any]) -> Version:
-    """Return the version with what its publisher says of it now: any of state, reason, successor, release_notes.
+    """Update any of a version's state, reason, successor and release_notes, and return the version.
 
-    Raise StateNotPossible for a state that does not follow the present one, and for a withdrawal without a reason.
+    Raise StateNotPossible for an invalid state transition, and ReasonMissing for a withdrawal without a reason.
     """
     package = Package.objects.select_for_update().get(pk=version.package_id)
     row = Version.objects.get(pk=version.pk)
@@ -95,9 +95,9 @@ def describe_version(version: Version, actor: User | None, description: dict[str
 
 @transaction.atomic
 def correct_version(version: Version, actor: User | None, wanted: dict[str, Any]) -> Version:
-    """Return the version with these corrections in place of the ones it had; later versions take them over.
+    """Replace a version's corrections and return the version; later versions inherit them.
 
-    Raise CorrectionsUnfit, which names each that the chart has no place for.
+    Raise CorrectionsUnfit, listing each correction that does not apply to the chart.
     """
     package = Package.objects.select_for_update().get(pk=version.package_id)
     if package.kind == PackageKind.STACK:
@@ -131,7 +131,7 @@ def _check_successor(package: Package, version: Version) -> None:
     if others.filter(version=name).exists():
         return
     provider, _, short = name.rpartition("/")
-    known = Q(listing=Listing.PUBLIC) | Q(provider=package.provider_id)  # a hidden one is not reported
+    known = Q(listing=Listing.PUBLIC) | Q(provider=package.provider_id)  # do not reveal hidden packages
     packages = Package.objects.filter(known, name=short, is_offered=True).exclude(pk=package.pk)
     if not (packages.filter(provider__slug=provider) if provider else packages).exists():
         raise errors.successor_not_found(name)
@@ -139,7 +139,7 @@ def _check_successor(package: Package, version: Version) -> None:
 
 @transaction.atomic
 def move_channel(package: Package, actor: User | None, name: str, version: Version) -> ReleaseChannel:
-    """Return the channel, which points to this version from now on; raise VersionNotListed for one nobody installs."""
+    """Point the channel to this version and return it; raise VersionNotListed if the version is not installable."""
     if version.state not in INSTALLABLE:
         raise errors.version_not_listed(version.version, version.state)
     Package.objects.select_for_update().get(pk=package.pk)
@@ -159,7 +159,7 @@ def move_channel(package: Package, actor: User | None, name: str, version: Versi
 
 @transaction.atomic
 def remove_channel(channel: ReleaseChannel, actor: User) -> None:
-    """Remove the name; services that followed it are offered the newest version again."""
+    """Remove the channel; services that followed it are offered the newest version again."""
     package = channel.package
     write_audit(package.provider.organization, actor, "package.remove_channel", package, {"channel": channel.name})
     channel.delete()

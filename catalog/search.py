@@ -1,4 +1,4 @@
-"""The search of the catalogue: whole words and beginnings by index, and words nobody uses corrected to near ones."""
+"""Catalogue search: indexed word and prefix matching, with spelling correction for unknown words."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from catalog.found_rows import FoundRows
 from catalog.models import Package
 
 MAX_WORDS = 8
-SHORTEST = 3  # letters of a word that is corrected
-LONGEST = 30  # letters up to which a word is also compared letter by letter
+SHORTEST = 3  # minimum length of a word to be corrected
+LONGEST = 30  # maximum word length for trying single-letter edits
 LETTERS = string.ascii_lowercase + string.digits
 RANK_WEIGHTS = [0.02, 0.2, 0.4, 1.0]  # of the words in other texts, summary, keywords, name
 SCORE = """
@@ -28,11 +28,11 @@ SCORE = """
            + CASE WHEN NOT catalog_package.provider_id = ANY (%s::uuid[]) THEN 0
                   WHEN catalog_package.name LIKE %s THEN 3 ELSE 0.2 END
            + catalog_package.weight * 0.2 - CASE WHEN catalog_package.deprecated THEN 4 ELSE 0 END))::int
-"""  # a whole number, after which the next page continues
+"""  # an integer, so that it can serve as the pagination cursor
 
 
 class SearchResult(NamedTuple):
-    """The packages that fit, each with its `score`, how they divide, and the words meant where some were corrected."""
+    """The matching packages with their `score`, the facet counts, and the corrected query, if any."""
 
     rows: QuerySet[Package]
     cells: list[Cell]
@@ -45,9 +45,9 @@ def words_of(query: str) -> list[str]:
 
 
 def search(rows: QuerySet[Package], query: str, nearest: Collection[UUID]) -> SearchResult:
-    """Return those of the rows that fit every word; packages of the `nearest` providers score higher.
+    """Return the rows that match every word; packages of the `nearest` providers score higher.
 
-    Messages of others are not included.
+    Spelling suggestions never reveal words that occur only in packages outside `rows`.
     """
     words, searched = words_of(query), FoundRows(rows)
     meant = [[word] for word in words]
@@ -58,7 +58,7 @@ def search(rows: QuerySet[Package], query: str, nearest: Collection[UUID]) -> Se
         if all(near):
             meant = near
             cells = facets.cells_of(searched.cells(_begins(meant)))
-        if used and not cells:  # the words occur, but not together: those that begin another word may be mistyped, too
+        if used and not cells:  # the words occur, but not together: a word that matches as a prefix may be a typo too
             near = [_near(searched, word) if word in used else others for word, others in zip(words, near, strict=True)]
             if all(near) and (found := facets.cells_of(searched.cells(_begins(near)))):
                 meant, cells = near, found
@@ -69,14 +69,14 @@ def search(rows: QuerySet[Package], query: str, nearest: Collection[UUID]) -> Se
 
 
 def _begins(meant: list[list[str]]) -> str:
-    """Return the query for what has any word of each list, or the beginning of one."""
+    """Return a tsquery that requires a prefix match on at least one word of each list."""
     return " & ".join("({})".format(" | ".join(f"'{word}':*" for word in near)) for near in meant)
 
 
 def _near(rows: FoundRows, word: str) -> list[str]:
-    """Return up to three words near to this one that the rows have: those one typing error away, else similar ones.
+    """Return up to three corrections that occur in the rows: words one edit away, else similar words by trigrams.
 
-    Looking up every single error is quicker than comparing trigrams, of which short words share too few anyway.
+    Looking up every single-letter edit is faster than comparing trigrams, and short words share too few trigrams.
     """
     if len(word) < SHORTEST:
         return []
@@ -91,8 +91,8 @@ def _near(rows: FoundRows, word: str) -> list[str]:
 
 
 def _score(query: str, name: str, nearest: Collection[UUID]) -> RawSQL:
-    """Return how well a package fits: its name before its words, one's own and curated ones before others.
+    """Return the relevance score: name matches rank above text matches, own and curated packages above others.
 
-    Who searches for postgres finds the curated postgresql before a package of others that is called just so.
+    A search for postgres ranks the curated postgresql above a third-party package named exactly postgres.
     """
     return RawSQL(SCORE, [RANK_WEIGHTS, query, name, f"{name}%", list(nearest), f"{name}%"], IntegerField())

@@ -1,4 +1,4 @@
-"""Reads of the catalogue: cards, the chart of a version, the form's document."""
+"""Read queries of the catalogue: cards, the chart of a version, and the install form."""
 
 from __future__ import annotations
 
@@ -42,13 +42,13 @@ def chart_path(version: Version) -> Path:
 
 
 def cards(packages: QuerySet[Package] | None = None) -> QuerySet[Package]:
-    """Return the packages, all when none are given, with what cards show and the number of installs, in one query."""
+    """Return the packages (all by default) with their card fields and number of installs, in one query."""
     rows = Package.objects.all() if packages is None else packages
     return without_installs(rows.exclude(newest="")).annotate(installs=_number_of("services") + _number_of("stacks"))
 
 
 def without_installs(packages: QuerySet[Package]) -> QuerySet[Package]:
-    """Return the packages with what cards show besides the number of installs."""
+    """Return the packages with their card fields, except the number of installs."""
     unused = (*(f"latest__{name}" for name in LARGE_FIELDS if name != "plans"), "document", "search_text")
     return packages.select_related("provider", "latest").defer(*unused)
 
@@ -61,7 +61,7 @@ def _number_of(what: str) -> Any:
 
 
 def package_facts(names: Iterable[str], home: Provider) -> dict[str, PackageFacts]:
-    """Return what a provider's stack has to know of the newest version of each package that is published."""
+    """Return the PackageFacts of the newest version of each published package named in a provider's stack."""
     return {
         name: PackageFacts(
             plans=tuple(plan["name"] for plan in row.latest.plans),
@@ -102,7 +102,7 @@ def _member(member: Member, package: Package | None, plans: list[str]) -> dict[s
 
 
 def requests_of_plan(members: list[dict[str, Any]], plan: str) -> dict[str, float] | None:
-    """Return what all members ask for with a plan of their stack; None when one of them is not known."""
+    """Return the members' total resource requests under a plan of their stack; None if any of them is unknown."""
     requested = [each["requests"] for member in members for each in member["plans"] if each["plan"] == plan]
     if not requested or None in requested:
         return None
@@ -111,12 +111,12 @@ def requests_of_plan(members: list[dict[str, Any]], plan: str) -> dict[str, floa
 
 
 def listed(versions: QuerySet[Version]) -> QuerySet[Version]:
-    """Return the versions, newest first, with what a list of them shows."""
+    """Return the versions, newest first, with only the fields needed for a list."""
     return versions.order_by("-position").only(*VERSION_FIELDS).prefetch_related("release_channels")
 
 
 def release_notes(versions: QuerySet[Version], after: str, until: str) -> list[Version]:
-    """Return the versions that an upgrade goes through, newest first: after the one that runs, until the new one."""
+    """Return the versions that an upgrade goes through, newest first: later than `after`, up to `until`."""
     positions = dict(versions.filter(version__in=[after, until]).values_list("version", "position"))
     rows = versions.filter(position__gt=positions.get(after, 0)).exclude(state=VersionState.WITHDRAWN)
     if until:
@@ -127,7 +127,7 @@ def release_notes(versions: QuerySet[Version], after: str, until: str) -> list[V
 def with_listed(package: Package, known: QuerySet[Version]) -> list[Version | ListedVersion]:
     """Return the known versions of a package and those whose chart is still in its repository, newest first.
 
-    Of a repository, pre-releases older than the newest version are left out.
+    For a repository's package, pre-releases older than the newest version are omitted.
     """
     if not package.provider.is_repository:
         return list(known)
@@ -137,7 +137,7 @@ def with_listed(package: Package, known: QuerySet[Version]) -> list[Version | Li
     ).defer("url", "mark")
     for row in rows:
         if row.version in there:
-            there[row.version].created_at = row.created_at  # not the day on which somebody opened it
+            there[row.version].created_at = row.created_at  # the repository's date, not the date it was fetched
     found = {row.version: row for row in rows} | there
     newest = order.key(package.newest)
     shown = [row for row in found.values() if order.is_stable(row.version) or order.key(row.version) >= newest]
@@ -145,7 +145,7 @@ def with_listed(package: Package, known: QuerySet[Version]) -> list[Version | Li
 
 
 def form(version: Version) -> dict[str, Any]:
-    """Return the document an install form is made of; that of a stack has everything by member."""
+    """Return the data for an install form; for a stack, everything is keyed by member."""
     if version.package.kind == PackageKind.STACK:
         return _form_of_stack(version)
     return {
@@ -180,7 +180,7 @@ def _form_of_stack(version: Version) -> dict[str, Any]:
 
 
 def _values_of(version: Version) -> dict[str, Any]:
-    """Return the values of a chart with the defaults that its publisher corrected: those of a new service."""
+    """Return the initial values of a new service: the chart's values with the publisher's corrected defaults."""
     return overlay([version.values, version.definition.get("defaults") or {}])
 
 

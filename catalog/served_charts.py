@@ -17,12 +17,12 @@ from catalog.rules.chart_source import ChartSource
 
 
 def address(provider: Provider) -> str:
-    """Return the address of the provider's Helm repository on this portal."""
+    """Return the URL of the provider's Helm repository on this portal."""
     return f"{str(settings.PUBLIC_URL).rstrip('/')}/api/v1/providers/{provider.slug}/charts"
 
 
 def source_of(version: Version) -> ChartSource:
-    """Return where others get the chart: in its own repository, or on this portal when it is not or no longer there."""
+    """Return where Helm clients can get the chart: its original repository if it is listed there, else this portal."""
     package = version.package
     provider = package.provider
     repository = Repository.objects.filter(provider=provider).first() if provider.is_repository else None
@@ -40,7 +40,7 @@ def source_of(version: Version) -> ChartSource:
 def index(user: User | None, provider: Provider) -> dict[str, Any]:
     """Return the index of the versions that the person may install.
 
-    Helm takes the newest, so withdrawn ones are out, and those that a rollout has not offered to everybody.
+    Helm picks the newest version, so withdrawn versions and those still in a staged rollout are omitted.
     """
     rows = _versions(user, provider).exclude(state=VersionState.WITHDRAWN).exclude(is_staged=True)
     rows = rows.order_by("package__name", "-position")
@@ -60,7 +60,7 @@ def index(user: User | None, provider: Provider) -> dict[str, Any]:
 
 
 def find(user: User | None, provider: Provider, file_name: str) -> Version | None:
-    """Return the version whose archive Helm calls so; one that the index leaves out is there for who names it."""
+    """Return the version with this archive file name, even if the index omits it."""
     name = Concat("package__name", Value("-"), "version", Value(".tgz"))
     return _versions(user, provider).annotate(file_name=name).filter(file_name=file_name).first()
 

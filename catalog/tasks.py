@@ -1,4 +1,4 @@
-"""What beat asks for: repositories read when they are due."""
+"""Periodic Celery task that refreshes repositories."""
 
 from __future__ import annotations
 
@@ -9,5 +9,5 @@ from catalog.repositories import refreshing
 
 @shared_task(name="catalog.refresh_due_repositories", ignore_result=True, expires=60)
 def refresh_due_repositories() -> None:
-    """Read the repositories whose time has come."""
+    """Refresh the repositories that are due."""
     refreshing.refresh_due()

@@ -1,4 +1,4 @@
-"""Publishing from CI without a stored secret: the signed token of a run is exchanged for one that only publishes."""
+"""Publishing from CI without a stored secret: a run's OIDC token is exchanged for a publish-only token."""
 
 from __future__ import annotations
 
@@ -29,14 +29,14 @@ MAX_JOBS = 50
 
 
 def audience() -> str:
-    """Return whom the token of a run has to be made for: this portal."""
+    """Return the audience that a run's token must have: this portal's URL."""
     return str(settings.PUBLIC_URL).rstrip("/")
 
 
 def trust(provider: Provider, actor: User, job: Mapping[str, str]) -> TrustedJob:
-    """Return the job, which may publish for the provider from now on; the same one again is no other.
+    """Allow a CI job to publish for the provider and return it; idempotent.
 
-    It publishes in the actor's name when who trusted it before is no owner any more.
+    If the user who trusted it before is no longer an owner, it publishes on behalf of the actor from now on.
     """
     if provider.trusted_jobs.count() >= MAX_JOBS:
         raise errors.too_many_jobs(MAX_JOBS)
@@ -63,7 +63,7 @@ def end_trust(job: TrustedJob, actor: User) -> None:
 
 
 def exchange(slug: str, given: str) -> tuple[PublishToken, str]:
-    """Return (the new token's row, the token) for the token of a run; RunNotTrusted says what was checked."""
+    """Exchange a run's OIDC token for a publish token and return (its row, the token); raise RunNotTrusted."""
     try:
         unchecked = jwt.decode(given, options={"verify_signature": False})
         key_id = str(jwt.get_unverified_header(given).get("kid", ""))
@@ -76,7 +76,7 @@ def exchange(slug: str, given: str) -> tuple[PublishToken, str]:
         )
     )
     run = run_claims.of_claims(unchecked)
-    if not jobs:  # nobody asks an issuer that no owner has named
+    if not jobs:  # never contact an issuer that no owner has configured
         raise errors.run_not_trusted(slug, issuer, str(run))
     claims = _checked(given, issuer, key_id)
     run = run_claims.of_claims(claims)
@@ -97,7 +97,7 @@ def exchange(slug: str, given: str) -> tuple[PublishToken, str]:
 
 
 def _checked(given: str, issuer: str, key_id: str) -> dict[str, Any]:
-    """Return the claims of a token that the issuer signed for this portal, and that holds now."""
+    """Verify a token's signature, issuer, audience and expiry, and return its claims."""
     key = issuer_keys.find(issuer, key_id)
     try:
         claims: dict[str, Any] = jwt.decode(
@@ -112,7 +112,7 @@ def _checked(given: str, issuer: str, key_id: str) -> dict[str, Any]:
 
 
 def _fits(job: TrustedJob, run: run_claims.JobRun) -> bool:
-    """Return whether the run is one of this job, and who trusts it is still an owner."""
+    """Return whether the run belongs to this job and the user who trusts the job is still an owner."""
     is_same = (job.repository_id, job.workflow) == (run.repository_id, run.workflow)
     is_there = job.environment in ("", run.environment)
     return is_same and is_there and is_owner(job)

@@ -1,4 +1,4 @@
-"""The only ways from an id to a service or a stack."""
+"""Permission-checked lookups: the only way to get a service or a stack by ID."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.selectors import service_details, stack_details
 
 
 def get_service(user: User | None, service_id: Any, *, to: access.To = "view") -> Service:
-    """Return the service if the user may do this in its organization; else it looks as if it were not there."""
+    """Return the service if the user has the permission `to` in its organization; otherwise treat it as not found."""
     return access.get_compiled_row(_with_related, user, service_id, to=to)
 
 
@@ -23,7 +23,7 @@ def _with_related() -> QuerySet[Service]:
 
 
 def get_measured_service(user: User | None, service_id: Any) -> Service:
-    """Return the service with what its metrics are read by: planning the query for all else takes longer than they."""
+    """Return the service with only the relations that metrics need; planning the full query costs more than they do."""
     return access.get_compiled_row(_with_measured, user, service_id)
 
 
@@ -32,12 +32,12 @@ def _with_measured() -> QuerySet[Service]:
 
 
 def get_stack(user: User | None, stack_id: Any, *, to: access.To = "view") -> Stack:
-    """Return the stack if the user may do this in its organization; else it looks as if it were not there."""
+    """Return the stack if the user has the permission `to` in its organization; otherwise treat it as not found."""
     return access.get_row(stack_details.stacks_with_related(Stack.objects.all()), user, stack_id, to=to)
 
 
 def get_service_for_console(user: User | None, service_id: Any) -> Service:
-    """Return the service if the user may open its consoles: who may change it, unless the owners say otherwise."""
+    """Return the service if the user may open its consoles: needs `change`, unless the owners restrict it further."""
     service = get_service(user, service_id, to="change")
     allowed = service.organization.consoles
     if allowed == ConsoleUsers.NOBODY:

@@ -4,14 +4,14 @@ from django.apps import AppConfig
 
 
 class ServicesConfig(AppConfig):
-    """Registers what workers do with services."""
+    """Configuration of the services app."""
 
     name = "services"
     label = "services"
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Register the handlers, and what alerts hear of services."""
+        """Register the operation handlers and the sources of alerts about services."""
         from services.operations import (  # noqa: F401
             adopt,
             apply_desired_state,

@@ -1,4 +1,4 @@
-"""Errors of installed services: the code and title of each, and below it the functions that word its details."""
+"""Service errors: each class defines a code and title, and the functions below it build the detail messages."""
 
 from __future__ import annotations
 
@@ -30,12 +30,12 @@ def pods_not_listed() -> TimedOut:
 
 
 def alert_rules_too_slow() -> GatewayError:
-    """Return the error of alert rules that need more time or requests than a round has."""
+    """Return the error for alert rules that exceed the time or request budget of an evaluation round."""
     return GatewayError("The alert rules of this cluster take too long to evaluate.")
 
 
 def not_a_prometheus_answer() -> BadResponse:
-    """Return the error of an answer without series."""
+    """Return the error for a response without series."""
     return BadResponse("The response is not from Prometheus.")
 
 
@@ -45,7 +45,7 @@ def log_removed() -> NotFound:
 
 
 class ServiceNameTaken(ConflictFault):
-    """A service of this name is in this namespace of the cluster already."""
+    """A service with this name already exists in this namespace of the cluster."""
 
     code = "service.name_taken"
     title = "This name is taken"
@@ -85,14 +85,14 @@ def stack_name_taken(name: str, namespace: str, cluster: str) -> ServiceNameTake
 
 
 class ReleaseNotOwned(ConflictFault):
-    """The Helm release of the service's name has another owner, so nothing of it is changed or shown."""
+    """The Helm release with the service's name has another owner, so the portal neither changes nor shows it."""
 
     code = "release.not_owned"
     title = "This release has another owner"
 
 
 def release_not_made_here(name: str, namespace: str) -> ReleaseNotOwned:
-    """Return the error of a release that no portal, or another one, installed."""
+    """Return the error for a release that was installed manually or by another portal."""
     return ReleaseNotOwned(f"The Helm release {name} in {namespace} was not installed by this portal.")
 
 
@@ -129,14 +129,14 @@ def release_of_other_service(name: str, namespace: str) -> ReleaseNotOwned:
 
 
 class SecretNameTaken(ConflictFault):
-    """A Secret that the portal did not make has the name that the copy of a binding needs."""
+    """The name needed for a copy of a binding is taken by a Secret that the portal did not create."""
 
     code = "service.secret_taken"
     title = "A Secret of this name exists already"
 
 
 def secret_name_taken(name: str, namespace: str) -> SecretNameTaken:
-    """Return the error of a Secret in the place of a binding's copy."""
+    """Return the error for an unrelated Secret that has the name of a binding's copy."""
     return SecretNameTaken(
         f"The Secret {name} in {namespace} is not a copy of a binding. Rename it, or choose another service."
     )
@@ -192,7 +192,7 @@ def unknown_plan(version: str, plan: str, known: Sequence[str]) -> UnknownPlan:
 
 
 class ChangeRefused(UserFault):
-    """A guard of the package refuses the change; nothing was touched."""
+    """A guard of the package rejects the change; nothing was changed."""
 
     code = "service.change_refused"
     title = "This cannot be changed"
@@ -208,7 +208,7 @@ class CannotScale(UserFault):
 
 
 class CannotShare(UserFault):
-    """The package does not say which of its values are the domain, or its certificate."""
+    """The package does not declare which of its values set the domain or its certificate."""
 
     code = "service.cannot_share"
     title = "It cannot be shared like this"
@@ -267,7 +267,7 @@ def revision_not_found(service: str, number: int) -> RevisionNotFound:
 
 
 class ProcedureNotFound(UserFault):
-    """The package has no such procedure, or not with these values."""
+    """The package has no such procedure, or it is not available with the service's current values."""
 
     code = "service.no_such_procedure"
     title = "There is no such procedure"
@@ -275,7 +275,7 @@ class ProcedureNotFound(UserFault):
 
 
 def procedure_not_found(package: str, name: str, known: Sequence[str]) -> ProcedureNotFound:
-    """Return the error with the procedures that there are with the present values."""
+    """Return the error with the procedures available under the current values."""
     detail = f"{package} has no procedure {name!r} with the present values. It has: {', '.join(known) or 'none'}."
     return ProcedureNotFound(detail)
 
@@ -288,7 +288,7 @@ class ConfirmationMissing(UserFault):
 
 
 def confirmation_missing(name: str) -> ConfirmationMissing:
-    """Return the error of data that would be deleted without the name of its owner."""
+    """Return the error for deleting data without typing the name as confirmation."""
     return ConfirmationMissing.of_field("confirm", f"Type {name} to delete its data permanently.")
 
 
@@ -315,7 +315,7 @@ def stack_uninstalled(name: str) -> ServiceUninstalled:
 
 
 class ServiceChanged(UserFault):
-    """The service was changed after the client saw it; `edits` lists what, who and when."""
+    """The service was changed after the client read it; `edits` lists what changed, by whom and when."""
 
     code = "service.changed_meanwhile"
     title = "The service was changed in the meantime"
@@ -341,7 +341,7 @@ def unknown_generation(name: str, generation: int) -> ServiceChanged:
 
 
 class ServiceInUse(ConflictFault):
-    """Other services are bound to this one, and would lose what they use."""
+    """Other services are bound to this one and would stop working without it."""
 
     code = "service.others_are_bound"
     title = "Other services are bound to this one"
@@ -360,7 +360,7 @@ def service_in_use(name: str, users: Sequence[str]) -> ServiceInUse:
 
 
 class InvalidStack(UserFault):
-    """The choices of a stack do not fit it; `fields` says which."""
+    """The options given for the stack are invalid; `fields` says which."""
 
     code = "stack.bad_choice"
     title = "This stack cannot be installed like this"
@@ -399,7 +399,7 @@ def cluster_not_connected(name: str, state: str) -> ClusterNotConnected:
 
 
 class BindingNotFound(ConflictFault):
-    """The package publishes no credentials, or the service is not installed far enough."""
+    """The package publishes no credentials, or the install has not published them yet."""
 
     code = "service.no_binding"
     title = "There are no credentials to show"
@@ -411,7 +411,7 @@ def binding_not_published() -> BindingNotFound:
 
 
 def binding_secret_missing(name: str, namespace: str, kind: str = "Secret") -> BindingNotFound:
-    """Return the error of a Secret, or another kind that has the login, that somebody deleted."""
+    """Return the error for a deleted Secret, or other object, that held the login."""
     return BindingNotFound(f"The {kind} {name} no longer exists in {namespace}. Apply the service again to restore it.")
 
 
@@ -443,7 +443,7 @@ def monitoring_not_in_catalogue() -> MonitoringRefused:
 
 
 class ConsoleRefused(ForbiddenFault):
-    """The organization's owners decided who may open consoles."""
+    """The organization's owners have restricted who may open consoles."""
 
     code = "console.not_allowed"
     title = "You may not open consoles here"
@@ -472,7 +472,7 @@ def unknown_console(name: str, known: Sequence[str]) -> NotFoundFault:
 
 
 def no_place_for_console(pod: str, container: str) -> ConsoleUnavailable:
-    """Return the error of a service without a fitting container."""
+    """Return the error for a service without a matching container."""
     wanted = "/".join(part for part in (pod, container) if part)
     return ConsoleUnavailable(
         f"The service has no container {wanted} for this console." if wanted else "It has no pod for this console."
@@ -492,7 +492,7 @@ def container_without_shell(pod: str, container: str) -> ConsoleUnavailable:
 
 
 class NoReadyPod(ConflictFault):
-    """No pod of the service takes connections on this port now."""
+    """No pod of the service is currently ready to accept connections on this port."""
 
     code = "service.no_ready_pod"
     title = "The service is not ready"
@@ -519,7 +519,7 @@ def ports_forbidden(cluster: str) -> PortsForbidden:
 
 
 class PageNotFound(NotFoundFault):
-    """No page has this address, or it is not yours."""
+    """There is no page at this address, or you do not have access to it."""
 
     code = "page.not_found"
     title = "There is no such page"
@@ -539,7 +539,7 @@ def unknown_page(name: str, known: Sequence[str]) -> PageNotFound:
 
 
 class ForeignRequest(ForbiddenFault):
-    """A page gets no requests that pages of other sites send."""
+    """A service's web page rejects cross-site requests."""
 
     code = "page.foreign_request"
     title = "This request is refused"
@@ -558,7 +558,7 @@ def pages_off() -> PagesOff:
 
 
 def pages_without_https() -> PagesOff:
-    """Return the error of pages over plain HTTP, where browsers keep no cookie that only this page can read."""
+    """Return the error for pages over plain HTTP, where browsers cannot restrict a cookie to one page."""
     return PagesOff("Browsers open them over https, or on the portal's own machine. Meanwhile: " + FORWARD)
 
 
@@ -575,7 +575,7 @@ def page_of_uninstalled(service: str) -> PageClosed:
 
 
 def page_unanswered(service: str, port: int) -> PageClosed:
-    """Return the error of a pod that is ready but takes no connection."""
+    """Return the error for a pod that is ready but does not accept connections."""
     return PageClosed(f"Nothing answers on port {port} of {service}. Its logs show whether it is still starting.")
 
 
@@ -591,24 +591,24 @@ def page_silent(service: str, seconds: float) -> PageClosed:
 
 
 def not_a_store(service: str) -> PageClosed:
-    """Return the error of a page of buckets whose endpoint answers with something else."""
+    """Return the error for an S3 page whose endpoint does not return an S3 listing."""
     return PageClosed(f"The answer of {service} is not an S3 listing.", http_status=502)
 
 
 def not_in_store(service: str) -> PageClosed:
-    """Return the error of a request that a page of buckets does not have."""
+    """Return the error for a request that names no bucket or file on an S3 page."""
     return PageClosed(f"This address names no bucket or file of {service}.", http_status=404)
 
 
 class StoreRefuses(ForbiddenFault):
-    """An object store refuses what its page asks with the service's key; `reason` is the store's own code."""
+    """The object store rejected a request made with the service's key; `reason` is the store's own error code."""
 
     code = "page.store_refuses"
     title = "The object store refused the request"
 
 
 def store_refuses(service: str, status: int, reason: str) -> StoreRefuses:
-    """Return the error of an answer of S3 that is no success."""
+    """Return the error for an unsuccessful S3 response."""
     advice = " This page may do what the service's key may." if status == 403 else ""
     detail = f"{service} answers {reason or status}.{advice}"
     return StoreRefuses(detail, http_status=status if status in (403, 404) else 502, reason=reason)
@@ -628,12 +628,12 @@ def code_used() -> VisitEnded:
 
 
 def foreign_page() -> ForeignRequest:
-    """Return the error of a request that the page of another site sends."""
+    """Return the error for a cross-site request."""
     return ForeignRequest("Another web page sent this request. Only the page itself may.")
 
 
 def visit_ended() -> VisitEnded:
-    """Return the error of a visit that is over: its owner signed out, or it was never begun."""
+    """Return the error for a visit that has ended because its user signed out, or that never started."""
     return VisitEnded("You are not signed in here any more.")
 
 
@@ -645,7 +645,7 @@ def unknown_port(endpoint: str, known: Sequence[str]) -> NotFoundFault:
 
 
 def too_many_connections(most: int) -> TooManyRequests:
-    """Return the error of a person who has as many forwarded connections as the settings allow."""
+    """Return the error for a user who has reached the configured limit of forwarded connections."""
     return TooManyRequests(
         f"You have {most} forwarded connections open already. Close one, or let your program use fewer.",
         code="forward.too_many",
@@ -653,22 +653,22 @@ def too_many_connections(most: int) -> TooManyRequests:
 
 
 def too_many_consoles(most: int) -> TooManyRequests:
-    """Return the error of a person who has as many consoles open as the settings allow."""
+    """Return the error for a user who has reached the configured limit of open consoles."""
     return TooManyRequests(f"You have {most} consoles open already. Close one.", code="console.too_many")
 
 
 def too_many_log_streams(most: int) -> TooManyRequests:
-    """Return the error of a person who follows as many logs as one may."""
+    """Return the error for a user who has reached the limit of log streams."""
     return TooManyRequests(f"You follow {most} logs already. Close one.", retry_after=5)
 
 
 def input_cannot_end() -> ConsoleUnavailable:
-    """Return the error of piped input on a cluster that cannot end it."""
+    """Return the error for piped input on a cluster that cannot signal the end of stdin."""
     return ConsoleUnavailable("Piped input needs Kubernetes 1.30 or newer on the cluster. Open the console without it.")
 
 
 class RestartRefused(ConflictFault):
-    """What was applied last has never worked; only a retry or a rollback finishes that."""
+    """The last install or change never became ready; only a retry or a rollback can complete it."""
 
     code = "restart.unfinished_change"
     title = "Its last install or change is not finished"

@@ -1,4 +1,4 @@
-"""Services: installed packages. Desired, operation and health are three facts, kept apart."""
+"""Models of services (installed packages). Desired state, operation state and health are stored separately."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from catalog.models import Package, ReleaseChannel, Version
 
 
 class Verdict(models.TextChoices):
-    """What is seen of a service, best to worst in `rules.health`."""
+    """The observed health of a service."""
 
     HEALTHY = "healthy"
     PROGRESSING = "progressing"
@@ -26,7 +26,7 @@ class Verdict(models.TextChoices):
 
 
 class ServiceState(models.TextChoices):
-    """Whether the service is wanted; a planned one is a member of a stack that was not found to fit yet."""
+    """The desired state of a service; a planned service is a stack member that has not passed its checks yet."""
 
     PLANNED = "planned"
     PRESENT = "present"
@@ -50,12 +50,12 @@ class ReleaseState(models.TextChoices):
 
 
 def is_installed(state: str, release: str, applied_generation: int) -> bool:
-    """Return whether a service with these columns is installed; a portal of the version before wrote no `release`."""
+    """Return whether a service with these columns is installed; the previous portal version wrote no `release`."""
     return state != ServiceState.UNINSTALLED and (release != ReleaseState.NONE or applied_generation > 0)
 
 
 class StackState(models.TextChoices):
-    """Whether the stack is wanted."""
+    """The desired state of a stack."""
 
     PRESENT = "present"
     UNINSTALLED = "uninstalled"
@@ -64,7 +64,7 @@ class StackState(models.TextChoices):
 class Stack(Row):
     """Several services that were installed as one on a cluster, in one namespace; `version` is the catalogue's stack.
 
-    Each member is a service of its own, called `<name>-<member>`. The stack has no health but theirs.
+    Each member is a separate service named `<name>-<member>`. The stack's health is derived from its members.
     """
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="stacks")
@@ -75,7 +75,7 @@ class Stack(Row):
     namespace = models.CharField(max_length=63)
     plan = models.CharField(max_length=40)
     state = models.CharField(max_length=12, choices=StackState.choices, default=StackState.PRESENT)
-    # The generations of the members whose rows were deleted: they still count in that of the stack.
+    # The generations of deleted members, which still count towards the stack's generation.
     dropped_generations = models.PositiveIntegerField(default=0, db_default=0)
     requested_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
@@ -110,26 +110,26 @@ class Service(Row):
     # The version that a staged rollout offers to this service.
     staged = models.ForeignKey(Version, null=True, blank=True, on_delete=models.SET_NULL, related_name="+")
     plan = models.CharField(max_length=40, blank=True)
-    values = models.JSONField(default=dict)  # the person's difference to chart and plan, secrets taken out
+    values = models.JSONField(default=dict)  # the user's overrides of the chart and plan, without secrets
     secrets_blob = SealedField()  # {"auth.password": "…"}: given or generated
     scaled = models.JSONField(null=True, blank=True, default=list)  # the paths in `values` that Scale has set
     labels = models.JSONField(default=dict, db_default=Value({}, models.JSONField()), blank=True)
     generation = models.PositiveIntegerField(default=1)
     hook_seconds = models.PositiveIntegerField(null=True, blank=True)  # how long a hook may run
-    # what has been applied last, by an operation
+    # applied: what an operation applied last
     release = models.CharField(
         max_length=10, choices=ReleaseState.choices, default=ReleaseState.NONE, db_default=ReleaseState.NONE
     )
     applied_generation = models.PositiveIntegerField(default=0)
     release_revision = models.PositiveIntegerField(default=0)
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
-    # health: what is seen, written by the watcher only
+    # health: the observed state, written only by the watcher
     verdict = models.CharField(max_length=12, choices=Verdict.choices, default=Verdict.UNKNOWN)
     reason = models.CharField(max_length=500, blank=True)
     health_code = models.CharField(max_length=60, blank=True)
     health_since = models.DateTimeField(null=True, blank=True)
     observed_at = models.DateTimeField(null=True, blank=True)
-    severity = models.GeneratedField(  # what a person should look at first; what is not there comes last
+    severity = models.GeneratedField(  # sort key, worst first; services that are not present come last
         expression=Case(
             When(~Q(state="present"), then=Value(len(WORST_FIRST))),
             *(When(verdict=verdict.value, then=Value(place)) for place, verdict in enumerate(WORST_FIRST)),
@@ -168,14 +168,14 @@ class Service(Row):
 
 
 class Volume(Row):
-    """A volume claim that was left in the cluster when its service was uninstalled, or no longer wanted it."""
+    """A volume claim that was left in the cluster when its service was uninstalled or stopped using it."""
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="volumes")
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="volumes")
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="volumes")
     namespace = models.CharField(max_length=63)
     name = models.CharField(max_length=253)
-    uid = models.CharField(max_length=64, blank=True)  # of the claim: one made later under the name is another
+    uid = models.CharField(max_length=64, blank=True)  # the claim's UID, to tell it from a later one of the same name
     size = models.CharField(max_length=40, blank=True)
     storage_class = models.CharField(max_length=253, blank=True)
     made_at = models.DateTimeField(null=True, blank=True)  # when the claim was created; `created_at`: when it was left
@@ -190,7 +190,7 @@ class Volume(Row):
 
 
 class Revision(Row):
-    """What a service was at one applied state; rolling back goes to one of these."""
+    """A snapshot of one applied state of a service; the target of a rollback."""
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="revisions")
     number = models.PositiveIntegerField()
@@ -215,7 +215,7 @@ class Revision(Row):
 
 
 class Sighting(Row):
-    """Something seen of a service: a cluster's event, a restart of a container, or a change of its health."""
+    """An observation of a service: a Kubernetes event, a container restart, or a change of health."""
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="sightings")
     kind = models.CharField(max_length=10)  # cluster | restart | health
@@ -238,17 +238,17 @@ class Sighting(Row):
 
 
 class RuleRound(models.Model):
-    """When the alert rules of the services on a cluster were evaluated last, and why not since."""
+    """When the alert rules of a cluster's services were last evaluated, and any problem since then."""
 
     cluster = models.OneToOneField(Cluster, primary_key=True, on_delete=models.CASCADE, related_name="rule_round")
     began_at = models.DateTimeField()
     evaluated_at = models.DateTimeField(null=True, blank=True)
-    resumed_at = models.DateTimeField(null=True, blank=True)  # since when without a pause
+    resumed_at = models.DateTimeField(null=True, blank=True)  # start of the current uninterrupted evaluation
     problem = models.CharField(max_length=500, blank=True)
-    refused = models.JSONField(default=dict, blank=True)  # {service: {rule: why Prometheus does not take it}}
+    refused = models.JSONField(default=dict, blank=True)  # {service: {rule: why Prometheus rejects it}}
     objects_of = models.JSONField(default=dict, blank=True)  # {service: [spec of a PrometheusRule of its release]}
     objects_at = models.DateTimeField(null=True, blank=True)
-    longest = models.PositiveIntegerField(default=60_000)  # characters that Prometheus takes at once
+    longest = models.PositiveIntegerField(default=60_000)  # maximum query length that Prometheus accepts
 
     def __str__(self) -> str:
         return f"{self.began_at:%H:%M:%S}"
@@ -261,7 +261,7 @@ class ActiveRule(models.Model):
     rule = models.CharField(max_length=120)
     fires = models.BooleanField(default=False)
     since = models.DateTimeField()
-    missing_since = models.DateTimeField(null=True, blank=True)  # its series are not there, so nobody knows
+    missing_since = models.DateTimeField(null=True, blank=True)  # its series are missing, so its state is unknown
     series = models.JSONField(default=list)  # [{labels, value, since}], see rules/alerting/firing.py
     severity = models.CharField(max_length=10)
     title = models.CharField(max_length=200)
@@ -276,21 +276,21 @@ class ActiveRule(models.Model):
 
 
 class OpenConsole(Row):
-    """A console that somebody has open. The row goes when it is closed; the audit trail keeps what is to be known."""
+    """An open console session. The row is deleted when it closes; the audit trail keeps the record."""
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="open_consoles")
     user = models.ForeignKey("accounts.User", on_delete=models.CASCADE, related_name="open_consoles")
     name = models.CharField(max_length=40)
     pod = models.CharField(max_length=253)
     container = models.CharField(max_length=63)
-    seen_at = models.DateTimeField()  # the last sign of life of the process that serves it
+    seen_at = models.DateTimeField()  # the last heartbeat of the process that serves it
 
     def __str__(self) -> str:
         return f"{self.name} in {self.pod}"
 
 
 class ServicePage(Row):
-    """The host name of a service's web page: `label` before that of all pages. No other page ever gets it."""
+    """The host name of a service's web page: `label` is its subdomain of the pages domain, and is never reused."""
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="pages")
     name = models.CharField(max_length=80)
@@ -304,7 +304,7 @@ class ServicePage(Row):
 
 
 class PageVisit(Row):
-    """Somebody's way into a page: a code that works once, then the cookie it was exchanged for. Only digests are kept.
+    """A user's access to a page: a one-time code, then the cookie it was exchanged for. Only digests are stored.
 
     It ends with the session of the portal that it was opened from.
     """
@@ -321,7 +321,7 @@ class PageVisit(Row):
 
 
 class PortForward(Row):
-    """What goes through the ports that somebody forwards with one command. The audit trail has it in the end."""
+    """Traffic counters of one port-forwarding command, written to the audit trail when it ends."""
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="port_forwards")
     user = models.ForeignKey("accounts.User", on_delete=models.CASCADE, related_name="port_forwards")
@@ -329,7 +329,7 @@ class PortForward(Row):
     connections = models.PositiveIntegerField(default=0)
     sent = models.BigIntegerField(default=0)  # bytes to the service
     received = models.BigIntegerField(default=0)
-    seen_at = models.DateTimeField()  # when a connection was open last
+    seen_at = models.DateTimeField()  # when a connection was last open
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["service", "user", "session"], name="port_forward_once")]

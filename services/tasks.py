@@ -1,4 +1,4 @@
-"""What beat sends for services."""
+"""Periodic Celery tasks for services."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def refresh_bindings() -> None:
 
 @shared_task(name="services.forget_old_history", ignore_result=True, expires=3000)
 def delete_old_history() -> None:
-    """Delete history that is older than the settings say."""
+    """Delete history that is older than the configured retention period."""
     found = retention.delete_old_history()
     if any(found.values()):
         logger.info("history.forgotten", extra=found)
@@ -59,11 +59,11 @@ def evaluate_alert_rules_of(cluster: str) -> None:
 
 @shared_task(name="services.close_lost_consoles", ignore_result=True, expires=25)
 def close_lost_consoles() -> None:
-    """Close the consoles whose process of the portal is gone; what ran in the container has ended on its own."""
+    """Close consoles whose portal process is gone; the command in the container has already ended."""
     consoles.close_lost()
 
 
 @shared_task(name="services.end_unused_forwards", ignore_result=True, expires=55)
 def end_unused_forwards() -> None:
-    """Record what went through forwarded ports that nobody uses any more."""
+    """End idle port forwards and record their traffic."""
     forwards.end_unused()

@@ -37,7 +37,7 @@ class BasicTokenScheme(OpenApiAuthenticationExtension):  # type: ignore[no-untyp
 
 
 class IndexRenderer(BaseRenderer):
-    """Writes an index.yaml; a refusal stays JSON."""
+    """Renders an index.yaml; error responses stay JSON."""
 
     media_type = "application/yaml"
     format = "yaml"
@@ -46,17 +46,17 @@ class IndexRenderer(BaseRenderer):
     def render(
         self, data: Any, accepted_media_type: str | None = None, renderer_context: Mapping[str, Any] | None = None
     ) -> bytes:
-        """Return the text."""
+        """Return the encoded response body."""
         if (renderer_context or {})["response"].exception:
             return bytes(JSONRenderer().render(data))
         return to_yaml(data).encode()
 
 
 class OneRenderer(BaseContentNegotiation):
-    """Answers in one form whatever a client says it takes: for an archive, Helm says gzip and no JSON of a refusal."""
+    """Ignores the Accept header: for an archive Helm accepts only gzip, but error responses are JSON."""
 
     def select_parser(self, request: Request, parsers: Any) -> Any:
-        """Return the first parser; nothing is read."""
+        """Return the first parser; no request body is read."""
         return parsers[0]
 
     def select_renderer(self, request: Request, renderers: Any, format_suffix: str | None = None) -> Any:
@@ -80,7 +80,7 @@ class ChartIndex(ApiView):
 
 
 class ChartArchive(ApiView):
-    """One archive."""
+    """A chart archive."""
 
     authentication_classes = ChartIndex.authentication_classes
     content_negotiation_class = OneRenderer
@@ -88,7 +88,7 @@ class ChartArchive(ApiView):
 
     @extend_schema(operation_id="providers_chart", responses={(200, ARCHIVE): OpenApiResponse(OpenApiTypes.BINARY)})
     def get(self, request: ApiRequest, slug: str, file_name: str) -> HttpResponse:
-        """Return the archive that the index calls so."""
+        """Download a chart archive by its file name in the index."""
         version = served_charts.find(request.user, access.get_charts_provider(request.user, slug), file_name)
         if version is None:
             raise not_found()

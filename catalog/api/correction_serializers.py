@@ -1,4 +1,4 @@
-"""The shapes of a publisher's corrections."""
+"""Serializers for a publisher's corrections."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ MAX_FIELDS = 60
 
 
 class FieldCorrectionIn(In):
-    """A value of the chart in the install form. What is left out stays as the chart has it."""
+    """A chart value in the install form. Omitted attributes keep the chart's settings."""
 
     path = serializers.CharField(max_length=300, help_text="Such as auth.password.")
     ask = serializers.BooleanField(required=False, help_text="False hides it from the form.")
@@ -42,35 +42,35 @@ class SecretKeyIn(In):
 
 
 class LoginEntryIn(In):
-    """A user or a database: the text itself, or a key of a Secret."""
+    """A user name or database name: a literal value, or a key of a Secret."""
 
     value = serializers.CharField(required=False, max_length=100)
     secret = serializers.RegexField(OBJECT_NAME, required=False)
     key = serializers.RegexField(r"^[-._a-zA-Z0-9]{1,253}$", required=False)
 
     def validate(self, body: dict[str, Any]) -> dict[str, Any]:
-        """Return the body; refuse one that is neither, or both."""
+        """Require either a value or a Secret key, but not both."""
         if set(body) not in ({"value"}, {"secret", "key"}):
             raise serializers.ValidationError("Specify a value, or a Secret and its key.")
         return body
 
 
 class LoginIn(In):
-    """Where the login is. An empty one says that there is none."""
+    """Where to find the login credentials. An empty object means that there is no login."""
 
     username = LoginEntryIn(required=False)
     password = SecretKeyIn(required=False)
     database = LoginEntryIn(required=False)
 
     def validate(self, body: dict[str, Any]) -> dict[str, Any]:
-        """Return the body; a login has a password."""
+        """Require a password unless the login is empty."""
         if body and "password" not in body:
             raise serializers.ValidationError({"password": ["A login needs a password."]})
         return body
 
 
 class CorrectionsIn(In):
-    """All corrections of a version: what is left out is as the chart says."""
+    """All corrections of a version. Omitted fields keep the chart's settings."""
 
     title = serializers.CharField(required=False, max_length=80)
     summary = serializers.CharField(required=False, max_length=300)
@@ -91,7 +91,7 @@ class CorrectionsIn(In):
 
 
 class UnfitOut(Out):
-    """A correction that the chart of this version has no place for; people see the chart's own there."""
+    """A correction that does not apply to this version's chart; users see the chart's own setting instead."""
 
     place = serializers.CharField(help_text="Such as fields.auth.password.")
     detail = serializers.CharField()
@@ -105,14 +105,14 @@ class ServicePortOut(Out):
 
 
 class ChartServiceOut(Out):
-    """A Service that the chart makes."""
+    """A Service that the chart creates."""
 
     name = serializers.CharField()
     ports = ServicePortOut(many=True)
 
 
 class ChartSecretOut(Out):
-    """A Secret that the chart makes."""
+    """A Secret that the chart creates."""
 
     name = serializers.CharField()
     keys = serializers.ListField(child=serializers.CharField())
@@ -128,7 +128,7 @@ class ShownAddressOut(Out):
 
 
 class LoginEntryOut(Out):
-    """An entry of the login: a text, or a key of a Secret or ConfigMap."""
+    """A login entry: a literal value, or a key of a Secret or ConfigMap."""
 
     name = serializers.CharField()
     value = serializers.CharField()
@@ -146,7 +146,7 @@ class ShownLoginOut(Out):
 
 
 class ShownConnectOut(Out):
-    """What the Connect page of a service will have, and what there is to choose from."""
+    """What a service's Connect page will show, and the Services and Secrets to choose from."""
 
     address = ShownAddressOut(allow_null=True)
     login = ShownLoginOut(allow_null=True)

@@ -1,4 +1,4 @@
-"""The address by which a publisher corrects what people see of a chart."""
+"""API view for a publisher's corrections to how a chart is presented."""
 
 from __future__ import annotations
 
@@ -15,25 +15,25 @@ from catalog.models import Version
 
 
 class Corrections(ApiView):
-    """What a publisher corrects of a version and of those after it; the chart itself stays as it is."""
+    """A publisher's corrections to a version and all later versions; the chart itself is not changed."""
 
     is_compressed = True
     is_question = True
 
     @extend_schema(operation_id="packages_corrections", responses=CorrectionsOut)
     def get(self, request: ApiRequest, name: str, version: str) -> Response:
-        """Return card, install form and Connect page as people see them, and what is corrected in them."""
+        """Return the card, install form and Connect page as users see them, with the corrections in effect."""
         return self.show(CorrectionsOut, corrections.view(_version(request, name, version)))
 
     @extend_schema(operation_id="packages_preview_corrections", request=CorrectionsIn, responses=CorrectionsOut)
     def post(self, request: ApiRequest, name: str, version: str) -> Response:
-        """Return the same as it would be with these corrections; nothing is kept."""
+        """Preview the card, install form and Connect page with these corrections; nothing is saved."""
         row = _version(request, name, version)
         return self.show(CorrectionsOut, corrections.view(row, self.read(CorrectionsIn)))
 
     @extend_schema(operation_id="packages_correct", request=CorrectionsIn, responses=CorrectionsOut)
     def put(self, request: ApiRequest, name: str, version: str) -> Response:
-        """Keep these corrections in place of all that there were, for this version and later ones; an owner does it."""
+        """Replace all corrections for this version and later ones. Requires an owner."""
         row = _version(request, name, version, to="own")
         body: dict[str, Any] = self.read(CorrectionsIn)
         return self.show(CorrectionsOut, corrections.view(releases.correct_version(row, request.user, body)))

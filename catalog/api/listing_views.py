@@ -1,4 +1,4 @@
-"""The addresses by which a package gets into everybody's catalogue."""
+"""API views for listing a package publicly and sharing it with organizations."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ class Share(ApiView):
 
     @extend_schema(operation_id="packages_share", request=EmptyIn, responses=ListingOut)
     def post(self, request: ApiRequest, name: str) -> Response:
-        """Ask the portal's administrators to list the package for everybody; an owner of its organization does it."""
+        """Ask the portal's administrators to list the package for everybody. Requires an owner."""
         package = access.get_own_package(request.user, name, to="own")
         self.read(EmptyIn)
         return self.show(ListingOut, listing.request_public(package, request.user))
@@ -61,7 +61,7 @@ class Decline(_Decision):
 
     @extend_schema(operation_id="packages_decline", request=DeclineIn, responses=ListingOut)
     def post(self, request: ApiRequest, name: str) -> Response:
-        """List the package, also a public one, no longer for everybody; for administrators of the portal."""
+        """Decline a listing request, or remove a public package's listing; for administrators of the portal."""
         package = self._package(request, name)
         return self.show(ListingOut, listing.decline(package, request.user, self.read(DeclineIn)["message"]))
 
@@ -87,13 +87,13 @@ class Verification(ApiView):
 
 
 class Shares(ApiView):
-    """The organizations that find a package although it is not listed for everybody."""
+    """The organizations that a package is shared with."""
 
     is_paged = True
 
     @extend_schema(operation_id="packages_shares", responses=page_of(PackageShareOut))
     def get(self, request: ApiRequest, name: str) -> Response:
-        """Return a page of organizations, the last added first."""
+        """Return a page of organizations, most recently added first."""
         package = access.get_own_package(request.user, name, to="view")
         return self.page(package.shares.select_related("organization"), PackageShareOut)
 
@@ -106,11 +106,11 @@ class Shares(ApiView):
 
 
 class OneShare(ApiView):
-    """One organization that finds a package."""
+    """One organization that a package is shared with."""
 
     @extend_schema(operation_id="packages_show_share", responses=PackageShareOut)
     def get(self, request: ApiRequest, name: str, org: str) -> Response:
-        """Return since when the organization finds the package."""
+        """Return when the package was shared with the organization."""
         return self.show(PackageShareOut, listing.get_share(access.get_own_package(request.user, name, to="view"), org))
 
     @extend_schema(operation_id="packages_end_share", responses={204: None})

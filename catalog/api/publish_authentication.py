@@ -1,4 +1,4 @@
-"""Lets runs of trusted CI jobs in at the addresses that publish, and only there."""
+"""Authentication for runs of trusted CI jobs, accepted only by the publishing endpoints."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from catalog.trusted_jobs import TOKEN_PREFIX, is_owner
 
 
 class PublishTokenAuthentication(BaseAuthentication):
-    """Signs in by the token of a run; the provider must be that of the address."""
+    """Authenticates with a CI run's publish token, which must belong to the provider in the URL."""
 
     def authenticate(self, request: Request) -> tuple[User, PublishToken] | None:
-        """Return (the owner who trusts the job, the token), or None for other tokens; one that has ended is a 401."""
+        """Return (the owner who trusts the job, the token), or None for other token types; 401 if it has expired."""
         given = get_authorization_header(request).partition(b" ")[2].decode("latin-1")
         if not given.startswith(TOKEN_PREFIX):
             return None
@@ -32,7 +32,7 @@ class PublishTokenAuthentication(BaseAuthentication):
         return found.job.created_by, found
 
     def authenticate_header(self, request: Request) -> str:
-        """Return what a 401 asks for."""
+        """Return the WWW-Authenticate header of a 401 response."""
         return 'Bearer realm="anywhere"'
 
 

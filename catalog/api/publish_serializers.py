@@ -1,4 +1,4 @@
-"""What is sent to publish a chart."""
+"""Request serializers for publishing a chart."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ class _PublishChoiceIn(In):
     )
 
     def validate(self, body: dict[str, Any]) -> dict[str, Any]:
-        """Return the body; a channel points to what is listed."""
+        """Reject a channel for a version on hold: a channel must point to a listed version."""
         if body["hold"] and body.get("channel"):
             raise serializers.ValidationError({"channel": ["A version on hold has no channel. List it first."]})
         return body

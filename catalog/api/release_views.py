@@ -1,4 +1,4 @@
-"""The addresses by which a publisher maintains published versions, and others read what changed."""
+"""API views for maintaining published versions and reading their release notes."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ class OneVersion(ApiView):
         operation_id="packages_describe_version", request=shapes.DescribeVersionIn, responses=shapes.DescribedOut
     )
     def patch(self, request: ApiRequest, name: str, version: str) -> Response:
-        """List, deprecate or withdraw a version, or write its release notes; an owner of its organization does it."""
+        """List, deprecate or withdraw a version, or set its release notes. Requires an owner."""
         package = access.get_own_package(request.user, name, to="own")
         row = access.get_version(request.user, package, version)
         return self.show(
@@ -42,7 +42,7 @@ class Upload(ApiView):
 
     @extend_schema(operation_id="providers_upload", responses=shapes.UploadOut)
     def get(self, request: ApiRequest, slug: str, id: UUID) -> Response:
-        """Return how far it is, and what was found in it; `id` is that of the operation that publishes it."""
+        """Return the upload's state and findings; `id` is the ID of its publish operation."""
         provider = access.get_provider(request.user, slug)
         return self.show(shapes.UploadOut, access.get_upload(provider, id))
 
@@ -83,7 +83,7 @@ class ReleaseChannels(ApiView):
         operation_id="packages_move_channel", request=shapes.MoveChannelIn, responses=shapes.ReleaseChannelOut
     )
     def post(self, request: ApiRequest, name: str) -> Response:
-        """Point a channel, also a new one, to a version; an owner does it. Services that follow it are offered that."""
+        """Create or move a channel. Services that follow the channel are offered its version. Requires an owner."""
         package = access.get_own_package(request.user, name, to="own")
         body = self.read(shapes.MoveChannelIn)
         version = access.get_version(request.user, package, body["version"])
@@ -100,7 +100,7 @@ class OneChannel(ApiView):
 
     @extend_schema(operation_id="packages_remove_channel", responses={204: None})
     def delete(self, request: ApiRequest, name: str, channel: str) -> Response:
-        """Remove a channel; its version stays. An owner does it."""
+        """Remove a channel; its version stays. Requires an owner."""
         package = access.get_own_package(request.user, name, to="own")
         releases.remove_channel(access.get_channel(package, channel), request.user)
         return Response(status=204)

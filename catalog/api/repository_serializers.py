@@ -1,4 +1,4 @@
-"""The shapes of repositories."""
+"""Serializers for chart repositories."""
 
 from __future__ import annotations
 
@@ -60,13 +60,13 @@ class RepositoryIn(_SettingsIn):
 
 
 class RepositoryChangeIn(_SettingsIn, PartialIn):
-    """What changes of a repository; what is left out stays."""
+    """Changes to a repository; omitted fields are unchanged."""
 
     url = serializers.CharField(required=False, max_length=500)
 
 
 class RefreshIn(In):
-    """How a repository is read."""
+    """Options for refreshing a repository."""
 
     accept_removals = serializers.BooleanField(
         default=False, help_text="Accept the list even if more than half of the packages are gone."
@@ -89,7 +89,7 @@ class RefusedVersionOut(Out):
 
 
 class RepositoryReportOut(Out):
-    """What the last refresh that went well found."""
+    """The result of the last successful refresh."""
 
     packages = serializers.IntegerField(default=0)
     versions = serializers.IntegerField(default=0)
@@ -103,7 +103,7 @@ class RepositoryReportOut(Out):
 
 
 class RepositoryErrorOut(Out):
-    """Why the repository could not be read the last time."""
+    """Why the last refresh failed."""
 
     code = serializers.CharField()
     title = serializers.CharField()
@@ -136,15 +136,15 @@ class RepositoryOut(Out):
     report = RepositoryReportOut()
 
     def get_signed_in(self, row: Repository) -> bool:
-        """Return whether it is read with user and password."""
+        """Return whether the repository is accessed with a user name and password."""
         return row.credentials_blob is not None
 
     def get_own_ca(self, row: Repository) -> bool:
-        """Return whether it has a certificate authority of its own."""
+        """Return whether the repository has a custom certificate authority."""
         return bool(row.ca)
 
     def get_secrets_version(self, row: Repository) -> str:
-        """Return a text that changes with what is not shown: user, password, certificate authority and key."""
+        """Return a fingerprint of the hidden fields: user, password, certificate authority and key."""
         return version_of(row.credentials_blob, row.ca, row.verification_key)
 
     @extend_schema_field(serializers.ChoiceField(choices=["", "provenance", "cosign"]))
@@ -156,7 +156,7 @@ class RepositoryOut(Out):
 
     @extend_schema_field(serializers.ChoiceField(choices=STATES))
     def get_state(self, row: Repository) -> str:
-        """Return how it is: kept means that the previous list was kept, since too much had vanished."""
+        """Return the refresh state; `kept` means the previous list was kept because too many packages vanished."""
         if row.error:
             return "failing"
         if row.refreshed_at is None:

@@ -1,4 +1,4 @@
-"""The addresses of repositories."""
+"""API views for chart repositories."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from catalog.repositories.suggestions import SUGGESTIONS
 
 
 class Repositories(ApiView):
-    """The repositories whose packages an organization finds."""
+    """The repositories available to an organization."""
 
     is_paged = True
     keep_answers = "sealed"
@@ -35,7 +35,7 @@ class Repositories(ApiView):
 
     @extend_schema(operation_id="repositories_add", request=shapes.RepositoryIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Add a repository, and return the operation that reads it: its result says what came and what was refused."""
+        """Add a repository and return its first refresh operation, whose result reports what was added or refused."""
         organization = organizations.get_organization(request.user, org, to="own")
         operation = actions.add(organization, request.user, **self.read(shapes.RepositoryIn))
         return self.accepted(OperationOut(operation, context=self.get_serializer_context()).data)
@@ -46,7 +46,7 @@ class Suggestions(ApiView):
 
     @extend_schema(operation_id="repositories_suggestions", responses=shapes.SuggestionOut(many=True))
     def get(self, request: ApiRequest) -> Response:
-        """Return well-known public repositories, to be added by who wants them."""
+        """Return well-known public repositories that can be added."""
         return Response(shapes.SuggestionOut(SUGGESTIONS, many=True).data)
 
 
@@ -64,7 +64,7 @@ class RepositoryDetail(ApiView):
         operation_id="repositories_change", request=shapes.RepositoryChangeIn, responses=shapes.RepositoryOut
     )
     def patch(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the changed repository; what is left out stays."""
+        """Update the repository and return it; omitted fields are unchanged."""
         row = access.get_repository(request.user, id, to="own")
         return self.show(
             shapes.RepositoryOut, actions.change(row, request.user, **self.read(shapes.RepositoryChangeIn))
@@ -78,18 +78,18 @@ class RepositoryDetail(ApiView):
 
 
 class RepositoryRefresh(ApiView):
-    """A refresh that does not wait for its time."""
+    """An immediate refresh, outside the schedule."""
 
     @extend_schema(operation_id="repositories_refresh", request=shapes.RefreshIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Read the repository now, and return the operation whose result says what was found."""
+        """Refresh the repository now and return the operation, whose result reports what was found."""
         row = access.get_repository(request.user, id, to="change")
         operation = actions.request_refresh(row, request.user, **self.read(shapes.RefreshIn))
         return self.accepted(OperationOut(operation, context=self.get_serializer_context()).data)
 
 
 class Fetch(ApiView):
-    """The way from a listed version to one that can be installed."""
+    """Fetching a listed version so that it can be installed."""
 
     @extend_schema(operation_id="packages_fetch", request=shapes.FetchIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:

@@ -1,4 +1,4 @@
-"""The shapes of the catalogue."""
+"""Serializers of the catalogue API."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ from catalog.rules.release_notes import MAX_CHARACTERS
 
 
 def _icon(package: str) -> str:
-    """Return the icon of a stack's member, as the stack names its package."""
+    """Return the icon URL of a stack member, given the package reference in the stack."""
     provider, _, name = package.rpartition("/")
     return icon_url(provider, name) if provider else f"/api/v1/catalog/packages/{quote(name)}/icon/"
 
 
 class PackageReferenceField(serializers.RegexField):
-    """A package: `provider/name`, or its name alone while that is clear."""
+    """A package reference: `provider/name`, or just the name if it is unambiguous."""
 
     def __init__(self, **options: Any) -> None:
         super().__init__(references.PATTERN, max_length=141, **options)
@@ -72,7 +72,7 @@ class PackageCardOut(Out):
 
     @extend_schema_field(serializers.ListField(child=serializers.ChoiceField(choices=[*facets.BADGES])))
     def get_badges(self, package: Package) -> list[str]:
-        """Return what sets it apart."""
+        """Return the package's badges."""
         return facets.badges_of(package)
 
     def get_successor(self, package: Package) -> str:
@@ -81,11 +81,11 @@ class PackageCardOut(Out):
 
     @extend_schema_field(serializers.IntegerField(allow_null=True))
     def get_publishers(self, package: Package) -> int | None:
-        """Return how many packages of this name a card stands for; null where each has its own."""
+        """Return how many packages of this name the card represents; null if results are not grouped."""
         return getattr(package, "publishers", None)
 
     def get_icon_url(self, package: Package) -> str:
-        """Return the icon's address; it changes with the version and with a corrected icon, so it can be kept."""
+        """Return the icon URL; it changes with the version and with a corrected icon, so it can be cached."""
         latest = package.latest
         digest = (latest.definition.get("icon_mark") or latest.digest[:8]) if latest else ""
         return f"{icon_url(package.provider.slug, package.name)}?v={digest}"
@@ -108,7 +108,7 @@ class PackageCardOut(Out):
         ]
 
     def version_of(self, package: Package) -> Version:
-        """Return the version shown: the newest; an empty one of a package of a repository that nobody has opened."""
+        """Return the newest version, or an empty placeholder for a repository package that was never fetched."""
         return package.latest or _unopened()
 
 
@@ -118,7 +118,7 @@ def _unopened() -> Version:
 
 
 class ListingOut(Out):
-    """Who finds a package: its provider's organization, everybody, or (requested) everybody after an approval."""
+    """A package's visibility: its provider's organization, everybody, or `requested` while awaiting approval."""
 
     name = serializers.CharField()
     title = serializers.CharField()
@@ -145,11 +145,11 @@ class CategoryOut(Out):
 
 
 class BadgeOut(CategoryOut):
-    """A badge with the number of packages found that have it."""
+    """A badge with the number of matching packages that have it."""
 
 
 class FacetsOut(Out):
-    """How the found packages divide."""
+    """Counts of the matching packages by category and badge."""
 
     categories = CategoryOut(many=True)
     badges = BadgeOut(many=True)
@@ -174,7 +174,7 @@ class VersionOut(Out):
 
 
 class RequestsOut(Out):
-    """What a plan asks a cluster for."""
+    """The resources that a plan requests."""
 
     cpu = serializers.FloatField()
     memory = serializers.IntegerField()
@@ -183,7 +183,7 @@ class RequestsOut(Out):
 
 
 class PlanOut(Out):
-    """A plan: values laid over the chart's own."""
+    """A plan: values that override the chart's defaults."""
 
     name = serializers.CharField()
     title = serializers.CharField()
@@ -201,7 +201,7 @@ class LinkOut(Out):
 
 
 class PackageScalingOut(Out):
-    """A part of a service whose number can be changed."""
+    """A component of a service that can be scaled."""
 
     component = serializers.CharField()
     title = serializers.CharField()
@@ -213,7 +213,7 @@ class PackageScalingOut(Out):
     reason = serializers.CharField(required=False)
 
     def get_fields(self) -> dict[str, Any]:
-        """Return the fields with `in`, a word Python keeps for itself."""
+        """Return the fields; `in` is a Python keyword, so it is added here."""
         return super().get_fields() | {"in": serializers.CharField()}
 
 
@@ -228,7 +228,7 @@ class PackageEndpointOut(Out):
 
 
 class MemberPlanOut(Out):
-    """What a member of a stack is with one plan of the stack."""
+    """A stack member's own plan and resource requests under one plan of the stack."""
 
     plan = serializers.CharField()
     of_package = serializers.CharField()
@@ -252,7 +252,7 @@ class PackageMemberOut(CardMemberOut):
 
 
 class PackageOut(PackageCardOut):
-    """All that the page of a package shows, for one version."""
+    """The details of a package, for one version."""
 
     version = serializers.SerializerMethodField()  # type: ignore[assignment]
     app_version = serializers.SerializerMethodField()  # type: ignore[assignment]
@@ -273,7 +273,7 @@ class PackageOut(PackageCardOut):
     keywords = serializers.ListField(child=serializers.CharField())
 
     def version_of(self, package: Package) -> Version:
-        """Return the version asked for."""
+        """Return the requested version."""
         version: Version = self.context["version"]
         return version
 
@@ -285,7 +285,7 @@ class PackageOut(PackageCardOut):
         return self.version_of(package).version
 
     def get_app_version(self, package: Package) -> str:
-        """Return the version of the server in it."""
+        """Return the version of the packaged server."""
         return self.version_of(package).app_version
 
     @extend_schema_field(serializers.ChoiceField(choices=VersionState.choices))
@@ -307,22 +307,22 @@ class PackageOut(PackageCardOut):
         return VersionOut(self.context["versions"], many=True).data
 
     def get_readme_html(self, package: Package) -> str:
-        """Return the README as harmless HTML."""
+        """Return the README as sanitized HTML."""
         return readme.html(self.version_of(package).readme)
 
     @extend_schema_field(serializers.ListField(child=serializers.CharField()))
     def get_creates(self, package: Package) -> Any:
-        """Return what it creates, in plain words."""
+        """Return what the package creates, in plain words."""
         return self._from_definition(package, "creates", [])
 
     @extend_schema_field(serializers.DictField())
     def get_requires(self, package: Package) -> Any:
-        """Return what it needs of a cluster."""
+        """Return the package's cluster requirements."""
         return self._from_definition(package, "requires", {})
 
     @extend_schema_field(PlanOut(many=True))
     def get_plans(self, package: Package) -> Any:
-        """Return the plans; those of a stack ask for what its members ask for together."""
+        """Return the plans; a stack's resource requests are the sum of its members' requests."""
         members = self.context.get("members")
         plans = self.version_of(package).plans
         if members:
@@ -356,7 +356,7 @@ class PackageOut(PackageCardOut):
         return self._from_definition(package, "endpoints", [])
 
     def get_notes(self, package: Package) -> str:
-        """Return what one should know before installing."""
+        """Return the notes to read before installing."""
         return str(self._from_definition(package, "notes", ""))
 
 
@@ -368,7 +368,7 @@ class FormPlanOut(Out):
 
 
 class FormOut(Out):
-    """What an install form is made of."""
+    """The data needed to build an install form."""
 
     schema = serializers.DictField()
     values = serializers.DictField()
@@ -409,13 +409,13 @@ class PublishedOut(VersionOut):
 
 
 class DescribedOut(PublishedOut):
-    """A version with all that its publisher says of it."""
+    """A version with its state and release notes."""
 
     release_notes = serializers.CharField(allow_blank=True)
 
 
 class DescribeVersionIn(In):
-    """What a publisher says of a version. What is left out stays."""
+    """Changes to a version's state or release notes. Omitted fields are unchanged."""
 
     state = serializers.ChoiceField(choices=VersionState.choices, required=False)
     reason = serializers.CharField(required=False, allow_blank=True, max_length=500)
@@ -432,7 +432,7 @@ class ReleaseNotesOut(Out):
     notes_html = serializers.SerializerMethodField()
 
     def get_notes_html(self, version: Version) -> str:
-        """Return the notes as harmless HTML."""
+        """Return the notes as sanitized HTML."""
         return readme.html(version.release_notes)
 
 
@@ -458,20 +458,20 @@ class ReleaseChannelOut(Out):
 
 
 class ShareIn(In):
-    """An organization that is to find a package."""
+    """An organization to share a package with."""
 
     organization = serializers.SlugField(max_length=40)
 
 
 class PackageShareOut(Out):
-    """An organization that finds a package although it is not listed for everybody."""
+    """An organization that a package is shared with."""
 
     organization = serializers.CharField(source="organization.slug")
     since = serializers.DateTimeField(source="created_at")
 
 
 class DeclineIn(In):
-    """Why a package is not listed for everybody; its publisher reads it."""
+    """The reason for declining a public listing, shown to the publisher."""
 
     message = serializers.CharField(required=False, allow_blank=True, max_length=500, default="")
 
@@ -489,7 +489,7 @@ class VerificationOut(ProviderNameOut):
 
 
 class ChartFindingOut(Out):
-    """Something that was found in a chart, with its place as far as it is known."""
+    """An error or warning about a chart, with its location if known."""
 
     level = serializers.ChoiceField(choices=["error", "warning"])
     file = serializers.CharField(help_text="Below the chart's folder; empty when it is about the whole chart.")
@@ -519,7 +519,7 @@ class UploadOut(Out):
 
     @extend_schema_field(ChartFindingOut(many=True))
     def get_findings(self, operation: Operation) -> list[dict[str, Any]]:
-        """Return what was found, also when it was refused for it."""
+        """Return the findings, including the error if the chart was rejected."""
         if operation.error:
             return [chart_findings.located("error", str(operation.error.get("detail") or ""))]
         return list((operation.result or {}).get("findings") or [])
@@ -533,16 +533,16 @@ class UploadOut(Out):
         return str((operation.result or {}).get("version", ""))
 
     def get_version_state(self, operation: Operation) -> str:
-        """Return `listed`, or for one on hold `checked` or `draft`."""
+        """Return `listed`, or `checked` or `draft` for a version on hold."""
         return str((operation.result or {}).get("state", ""))
 
     def get_channel(self, operation: Operation) -> str:
-        """Return the channel that was pointed to it."""
+        """Return the channel that was moved to this version."""
         return str((operation.result or {}).get("channel", ""))
 
 
 class TrustedJobIn(In):
-    """A CI job that is to publish without a stored secret."""
+    """A CI job to be allowed to publish without a stored secret."""
 
     issuer = serializers.URLField(max_length=200, default="https://token.actions.githubusercontent.com")
     repository_id = serializers.RegexField(
@@ -554,7 +554,7 @@ class TrustedJobIn(In):
     environment = serializers.CharField(required=False, allow_blank=True, default="", max_length=100)
 
     def validate_issuer(self, value: str) -> str:
-        """Return the issuer; refuse one that the portal may not ask."""
+        """Return the issuer; reject a host that the portal may not connect to."""
         try:
             outgoing.policy().check_host(outgoing.parse(value).host)
         except AddressRefused as refused:
@@ -575,7 +575,7 @@ class TrustedJobOut(Out):
 
 
 class RunTokenIn(In):
-    """The OIDC token of a CI run, made for the portal's address as audience."""
+    """The OIDC token of a CI run, issued with the portal's URL as its audience."""
 
     token = serializers.CharField(max_length=8000)
 

@@ -1,4 +1,4 @@
-"""The addresses by which CI jobs publish without a stored secret."""
+"""API views that let CI jobs publish without a stored secret."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ class OneTrustedJob(ApiView):
 
 
 class RunToken(ApiView):
-    """The exchange of a run's token."""
+    """Token exchange for a CI run."""
 
     permission_classes = [AllowAny]
     authentication_classes = []
@@ -67,6 +67,6 @@ class RunToken(ApiView):
         auth=[],
     )
     def post(self, request: ApiRequest, slug: str) -> Response:
-        """Return a token that publishes for this provider for 15 minutes, for the OIDC token of a trusted CI job."""
+        """Exchange a trusted CI job's OIDC token for a token that can publish for this provider for 15 minutes."""
         row, token = trusted_jobs.exchange(slug, self.read(shapes.RunTokenIn)["token"])
         return self.show(shapes.PublishTokenOut, row, status=201, token=token)

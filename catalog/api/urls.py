@@ -1,4 +1,4 @@
-"""The addresses of the catalogue."""
+"""URL routes of the catalogue API."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ from catalog.references import reference
 
 
 def _package(rest: str, view: type[ApiView], **operations: str) -> list[URLPattern]:
-    """Return the two addresses of something of a package: by its name alone, and by its provider and name.
+    """Return the two routes of a package resource: by name alone, and by provider and name.
 
-    `operations` has what each method does.
+    `operations` maps each HTTP method to the suffix of its OpenAPI operation ID.
     """
 
     def dispatch(self: ApiView, request: HttpRequest, provider: str, name: str, **more: Any) -> HttpResponseBase:

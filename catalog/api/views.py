@@ -1,4 +1,4 @@
-"""The addresses of the catalogue."""
+"""API views for packages and providers."""
 
 from __future__ import annotations
 
@@ -54,10 +54,10 @@ class Packages(ApiView):
         ),
     )
     def get(self, request: ApiRequest) -> Response:
-        """Return a page of packages that fit the words and the filters.
+        """Return a page of packages that match the search words and filters.
 
-        Grouped ones come by relevance unless `sort` says otherwise: without words, those of your organizations and
-        curated ones first, then by installs, deprecated ones last.
+        Grouped results are ordered by relevance unless `sort` is given. Without search words, your organizations'
+        packages and curated ones come first, then the rest by number of installs, and deprecated ones last.
         """
         parameters = request.query_params
         category, badges = parameters.get("category", ""), [badge for badge in parameters.getlist("badge") if badge]
@@ -79,7 +79,7 @@ class Packages(ApiView):
 
     @staticmethod
     def _found(request: ApiRequest, reach: Reach) -> SearchResult:
-        """Return what fits name and words."""
+        """Return the packages that match the `name` and `q` parameters."""
         query, name = request.query_params.get("q", "")[:200], request.query_params.get("name", "")
         rows = reach.packages().filter(name=name) if name else reach.packages()
         if words_of(query):
@@ -105,7 +105,7 @@ class OnePackage(ApiView):
         responses=shapes.PackageOut,
     )
     def get(self, request: ApiRequest, name: str) -> Response:
-        """Return the package, for its newest version or the one asked for."""
+        """Return the package with its newest version, or with the requested version."""
         package = selectors.cards().get(pk=access.get_package(request.user, name).pk)
         version = access.get_version(request.user, package, request.query_params.get("version", ""))
         members = selectors.members_of(version) if package.kind == PackageKind.STACK else []
@@ -120,7 +120,7 @@ class Form(ApiView):
 
     @extend_schema(operation_id="packages_form", responses=shapes.FormOut)
     def get(self, request: ApiRequest, name: str, version: str) -> Response:
-        """Return the schema, the values with their comments, the plans, and where the secrets are."""
+        """Return the schema, the values with their comments, the plans, and the paths of secret values."""
         package = access.get_package(request.user, name)
         return Response(selectors.form(access.get_version(request.user, package, version)))
 
@@ -136,7 +136,7 @@ class Icon(ApiView):
         responses={(200, "image/svg+xml"): OpenApiResponse(OpenApiTypes.STR)},
     )
     def get(self, request: ApiRequest, name: str) -> HttpResponse:
-        """Return the SVG, which may do nothing."""
+        """Return the icon as an SVG, sandboxed by a Content-Security-Policy header."""
         package = access.get_package(request.user, name)
         drawing = (package.latest.icon if package.latest else "") or icon.letter(package.title)
         headers = {"Content-Security-Policy": SANDBOX, "Cache-Control": "private, max-age=86400"}
@@ -151,14 +151,14 @@ class Providers(ApiView):
 
     @extend_schema(operation_id="providers_list", responses=page_of(shapes.ProviderOut))
     def get(self, request: ApiRequest) -> Response:
-        """Return a page of providers, without those of repositories: nobody publishes there."""
+        """Return a page of providers. Providers of repositories are excluded, since nobody publishes to them."""
         own = Provider.objects.filter(is_repository=False).select_related("organization")
         rows = organizations.visible_to(own, request.user)
         return self.page(rows, shapes.ProviderOut)
 
     @extend_schema(operation_id="providers_create", request=shapes.ProviderIn, responses={201: shapes.ProviderOut})
     def post(self, request: ApiRequest) -> Response:
-        """Return a new provider; an owner of the organization makes it."""
+        """Create a provider. Requires an owner of the organization."""
         body = self.read(shapes.ProviderIn)
         organization = organizations.get_organization(request.user, body.pop("organization"), to="own")
         return self.show(shapes.ProviderOut, actions.create_provider(organization, request.user, **body), status=201)
@@ -185,7 +185,7 @@ class Versions(ApiView):
         responses={202: OperationOut},
     )
     def post(self, request: ApiRequest, slug: str) -> Response:
-        """Publish a chart's archive; an owner does it. Hostile and broken archives are refused at once."""
+        """Publish a chart archive. Malicious and broken archives are rejected immediately. Requires an owner."""
         provider = access.get_provider(request.user, slug, to="own")
         if request.FILES:
             body = self.read(PublishFileIn)

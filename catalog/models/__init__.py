@@ -1,4 +1,4 @@
-"""The tables of the catalogue."""
+"""Models of the catalogue."""
 
 from catalog.models.packages import (
     Archive,

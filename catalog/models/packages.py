@@ -20,12 +20,12 @@ class Provider(Row):
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="providers")
     slug = models.SlugField(max_length=40, unique=True)
     name = models.CharField(max_length=80)
-    is_repository = models.BooleanField(default=False, db_default=False)  # its packages come from an index elsewhere
-    verified = models.BooleanField(default=False, db_default=False)  # it has shown who it is
-    # Where its repository was that has been removed while packages of it were installed.
+    is_repository = models.BooleanField(default=False, db_default=False)  # its packages come from an external index
+    verified = models.BooleanField(default=False, db_default=False)  # its identity has been verified
+    # The URL of its repository, if that was removed while some of its packages were installed.
     left_url = models.CharField(max_length=500, blank=True, default="", db_default="")
-    # Names of packages of its repository that an administrator does not list for everybody, whether they are there now
-    # or not: a package that its repository has again is a new one.
+    # Names of repository packages whose public listing an administrator declined. Kept here even while a package is
+    # absent, because a package that returns to its repository gets a new row.
     declined = models.JSONField(default=list, db_default=[], blank=True)
 
     def __str__(self) -> str:
@@ -33,14 +33,14 @@ class Provider(Row):
 
 
 class PackageKind(models.TextChoices):
-    """What installing it makes: one service, or several that are bound to each other."""
+    """What an install creates: one service, or several that are bound to each other."""
 
     PACKAGE = "package"
     STACK = "stack"
 
 
 class Listing(models.TextChoices):
-    """Who finds a package in the catalogue: its provider's organization, or everybody once that was approved."""
+    """A package's visibility in the catalogue: its provider's organization, or everybody once approved."""
 
     ORGANIZATION = "organization"
     REQUESTED = "requested"
@@ -48,21 +48,21 @@ class Listing(models.TextChoices):
 
 
 class VersionState(models.TextChoices):
-    """What a publisher says of a version. Services that have it keep it in every state."""
+    """The lifecycle state that a publisher gives a version. Existing services keep the version in every state."""
 
     DRAFT = "draft"  # its checks have not passed; its provider's organization sees it
     CHECKED = "checked"  # its provider's organization sees it, and may install it to try it
     LISTED = "listed"
-    DEPRECATED = "deprecated"  # installed after a notice that names the successor
+    DEPRECATED = "deprecated"  # installable after a notice that names the successor
     WITHDRAWN = "withdrawn"  # no new installs; the reason says why
 
 
-INSTALLABLE = (VersionState.LISTED, VersionState.DEPRECATED)  # by whoever finds the package
-UNLISTED = (VersionState.DRAFT, VersionState.CHECKED)  # known to the provider's organization alone
+INSTALLABLE = (VersionState.LISTED, VersionState.DEPRECATED)  # by anyone who can see the package
+UNLISTED = (VersionState.DRAFT, VersionState.CHECKED)  # visible only to the provider's organization
 
 
 def _words(*texts: Any, weight: str, language: str = "simple") -> Func:
-    """Return the words of the texts for the search; A weighs most, D least."""
+    """Return a weighted search vector of the texts; A is the highest weight, D the lowest."""
     plain = Func(*texts, template="%(expressions)s", arg_joiner=" || ' ' || ", output_field=models.TextField())
     apart = Func(plain, Value("-_./"), Value("    "), function="translate", output_field=models.TextField())
     template = f"setweight(to_tsvector('{language}', %(expressions)s), '{weight}')"
@@ -70,9 +70,9 @@ def _words(*texts: Any, weight: str, language: str = "simple") -> Func:
 
 
 class Package(Row):
-    """Something that can be installed, known by its provider and its name.
+    """Something that can be installed, identified by its provider and name.
 
-    What a card shows stands here. `latest` is empty while nobody has opened a package of a repository.
+    Holds the fields shown on its card. `latest` is null for a repository package until a version is fetched.
     """
 
     kind = models.CharField(max_length=10, choices=PackageKind.choices, default=PackageKind.PACKAGE)
@@ -82,14 +82,14 @@ class Package(Row):
     summary = models.CharField(max_length=300)
     category = models.CharField(max_length=40)
     keywords = models.JSONField(default=list)
-    search_text = models.TextField(blank=True)  # more words to be found by
-    # A portal of the version before writes none of the columns below while this one comes.
+    search_text = models.TextField(blank=True)  # additional search terms
+    # During an upgrade, the previous portal version writes none of the columns below.
     listing = models.CharField(
         max_length=12, choices=Listing.choices, default=Listing.ORGANIZATION, db_default=Listing.ORGANIZATION
     )
-    # What the administrator of the portal who declined the last request has to say to the publisher.
+    # The message to the publisher from the portal administrator who declined the last request.
     listing_message = models.CharField(max_length=500, blank=True, default="", db_default="")
-    # Whether somebody else than the publisher can install a version of it.
+    # Whether anyone other than the publisher can install a version of it.
     is_offered = models.BooleanField(default=True, db_default=True)
     latest = models.ForeignKey("Version", null=True, on_delete=models.SET_NULL, related_name="+")
     newest = models.CharField(max_length=100, blank=True, default="", db_default="")
@@ -97,9 +97,9 @@ class Package(Row):
     deprecated = models.BooleanField(default=False, db_default=False)
     signed = models.BooleanField(default=False, db_default=False)  # `newest` was verified with its repository's key
     updated_at = models.DateTimeField(db_default=Now())  # when the newest version was published
-    # What the publisher corrected of the card: an import of its repository keeps it.
+    # The publisher's corrections to the card; a repository import preserves them.
     corrected = models.JSONField(default=dict, db_default={})
-    weight = models.FloatField(default=0, db_default=0)  # what lifts it among packages that fit equally well
+    weight = models.FloatField(default=0, db_default=0)  # search boost among equally good matches
     document = models.GeneratedField(
         expression=Func(
             _words(F("name"), F("title"), weight="A"),
@@ -128,12 +128,12 @@ class Package(Row):
 
     @property
     def reference(self) -> str:
-        """Return what names it for certain."""
+        """Return the unambiguous reference, `provider/name`."""
         return f"{self.provider.slug}/{self.name}"
 
 
 class SearchWord(models.Model):
-    """A word of some package, as a search may mean it; a trigger of the database writes them."""
+    """A word that occurs in some package, used to correct search terms; written by a database trigger."""
 
     word = models.CharField(max_length=40, primary_key=True)
 
@@ -158,9 +158,9 @@ class Archive(models.Model):
 class Version(Row):
     """One published chart: `digest` (sha256 of the archive) names the file in the cache; its content never changes.
 
-    What the publisher says of it may change: state, reason, successor, release notes, and corrections, which
-    `definition`, `schema` and `icon` have in them. A version of a stack has no archive: `definition` is its whole
-    file, `digest` that of the file.
+    The publisher may change its state, reason, successor, release notes and corrections; corrections are already
+    applied to `definition`, `schema` and `icon`. A version of a stack has no archive: `definition` is its whole
+    file, and `digest` is the digest of that file.
     """
 
     package = models.ForeignKey(Package, on_delete=models.CASCADE, related_name="versions")
@@ -183,10 +183,10 @@ class Version(Row):
     state_reason = models.CharField(max_length=500, blank=True, default="", db_default="")
     successor = models.CharField(max_length=100, blank=True, default="", db_default="")  # a version or a package
     release_notes = models.TextField(blank=True, default="", db_default="")  # Markdown
-    reach = models.JSONField(null=True)  # how a service is reached, as its rendering shows
-    corrections = models.JSONField(null=True)  # for this version and later ones; null: those of the version before
-    corrected = models.JSONField(null=True)  # {by, since, unfit}: the corrections that are in it
-    published = models.JSONField(null=True)  # definition, schema and icon without them; null while there are none
+    reach = models.JSONField(null=True)  # how to connect to a service, derived from the rendered chart
+    corrections = models.JSONField(null=True)  # for this and later versions; null: inherited from the previous one
+    corrected = models.JSONField(null=True)  # {by, since, unfit}: the corrections applied to this version
+    published = models.JSONField(null=True)  # uncorrected definition, schema and icon; null without corrections
     # Whether a rollout decides who is offered it. Everybody else gets the newest version that is not staged.
     is_staged = models.BooleanField(default=False, db_default=False)
     # The last check of its signature: the digest of the repository's key, and why it failed ("" when it passed).

@@ -1,4 +1,4 @@
-"""What a publisher decides about packages that are published: release channels, and who else finds them."""
+"""Models for publishing: release channels, package shares, trusted CI jobs and their tokens."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class ReleaseChannel(Row):
 
 
 class PackageShare(Row):
-    """An organization that finds a package although it is not listed for everybody."""
+    """An organization that a package is shared with, so that it is visible there without being public."""
 
     package = models.ForeignKey(Package, on_delete=models.CASCADE, related_name="shares")
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="shared_packages")
@@ -38,15 +38,15 @@ class PackageShare(Row):
 
 
 class TrustedJob(Row):
-    """A CI job that may publish for a provider with the token of its run, so that nothing secret is stored there.
+    """A CI job that may publish for a provider with its run's OIDC token, so that CI stores no secret.
 
-    It does so in the name of the owner who trusts it, as long as they are an owner.
+    It publishes on behalf of the owner who trusts it, as long as they remain an owner.
     """
 
     provider = models.ForeignKey(Provider, on_delete=models.CASCADE, related_name="trusted_jobs")
     created_by = models.ForeignKey("accounts.User", on_delete=models.CASCADE, related_name="+")
     issuer = models.CharField(max_length=200)  # who signs the tokens of runs, such as https://gitlab.com
-    repository_id = models.CharField(max_length=40)  # a name can be given up and taken by somebody else
+    repository_id = models.CharField(max_length=40)  # an ID, since a name can be reused by somebody else
     workflow = models.CharField(max_length=200)  # the file in the repository, such as .github/workflows/release.yml
     environment = models.CharField(max_length=100, blank=True)  # any when empty
     last_used_at = models.DateTimeField(null=True, blank=True)
@@ -63,7 +63,7 @@ class TrustedJob(Row):
 
 
 class PublishToken(Row):
-    """What a run got for its own token: it publishes for one provider, for some minutes. Only its digest is kept."""
+    """A short-lived token issued to a CI run to publish for one provider. Only its digest is stored."""
 
     job = models.ForeignKey(TrustedJob, on_delete=models.CASCADE, related_name="tokens")
     digest = models.CharField(max_length=64, unique=True)

@@ -1,4 +1,4 @@
-"""Repositories of charts that others keep, and the versions that they list."""
+"""Third-party chart repositories and the versions that they list."""
 
 from __future__ import annotations
 
@@ -29,18 +29,18 @@ class Repository(Row):
     name = models.SlugField(max_length=40)
     kind = models.CharField(max_length=4, choices=RepositoryKind.choices)
     url = models.CharField(max_length=500)
-    mirror = models.CharField(max_length=500, blank=True)  # asked in place of the URL
-    is_public = models.BooleanField(default=False)  # everybody on this portal finds its packages
-    charts = models.JSONField(default=list, blank=True)  # of a registry that does not list its charts
-    plain_http = models.BooleanField(default=False)  # of a registry without TLS
-    ca = models.TextField(blank=True)  # certificates in PEM, trusted beside the usual ones
-    auth_host = models.CharField(max_length=255, blank=True)  # another host that gets the credentials, for tokens
+    mirror = models.CharField(max_length=500, blank=True)  # used instead of `url`
+    is_public = models.BooleanField(default=False)  # its packages are visible to all users of the portal
+    charts = models.JSONField(default=list, blank=True)  # chart names, for a registry that does not list them
+    plain_http = models.BooleanField(default=False)  # for a registry without TLS
+    ca = models.TextField(blank=True)  # PEM certificates, trusted in addition to the system's
+    auth_host = models.CharField(max_length=255, blank=True)  # a separate token server that may receive the credentials
     credentials_blob = SealedField()  # {user, password}
-    verification_key = models.TextField(blank=True)  # PGP or cosign; with it, a chart has to have a good signature
+    verification_key = models.TextField(blank=True)  # PGP or cosign; if set, charts need a valid signature
     # how the last refresh went
     due_at = models.DateTimeField(default=timezone.now)
     checked_at = models.DateTimeField(null=True, blank=True)
-    refreshed_at = models.DateTimeField(null=True, blank=True)  # the last time that it went well
+    refreshed_at = models.DateTimeField(null=True, blank=True)  # the last successful refresh
     failures = models.PositiveIntegerField(default=0)  # since then
     error = models.JSONField(null=True, blank=True)  # {code, title, detail}
     report = models.JSONField(default=dict, blank=True)
@@ -65,14 +65,14 @@ class Repository(Row):
 class ListedVersion(models.Model):
     """A version as its repository lists it. A `Version` with the chart is made when somebody opens or installs it.
 
-    What vanishes from the repository is marked `gone`, never deleted.
+    A version that disappears from the repository is marked `gone`, never deleted.
     """
 
     id = models.BigAutoField(primary_key=True)
     repository = models.ForeignKey(Repository, on_delete=models.CASCADE, related_name="versions")
     name = models.CharField(max_length=100)
     version = models.CharField(max_length=100)
-    mark = models.BinaryField(max_length=16)  # tells whether its entry changed
+    mark = models.BinaryField(max_length=16)  # hash of its index entry, to detect changes
     refusal = models.CharField(max_length=20, blank=True)  # why it is not offered
     app_version = models.CharField(max_length=100, blank=True)
     digest = models.CharField(max_length=64, blank=True)  # of the archive; empty when the repository does not say
@@ -85,7 +85,7 @@ class ListedVersion(models.Model):
     class Meta:
         constraints = [models.UniqueConstraint(fields=["repository", "name", "version"], name="version_listed_once")]
 
-    # What a `Version` has, too, so that one list shows both.
+    # Attributes shared with `Version`, so that one list can show both.
     state_reason = ""
     successor = ""
 
@@ -94,10 +94,10 @@ class ListedVersion(models.Model):
 
     @property
     def state(self) -> VersionState:
-        """Return what its publisher says of it."""
+        """Return the state: deprecated or listed."""
         return VersionState.DEPRECATED if self.deprecated else VersionState.LISTED
 
     @property
     def release_channels(self) -> models.QuerySet[ReleaseChannel]:
-        """Return the channels that point to it: none, they point to versions that were fetched."""
+        """Return no channels: channels point only to fetched versions."""
         return ReleaseChannel.objects.none()

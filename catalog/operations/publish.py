@@ -11,7 +11,7 @@ from catalog.models import Provider, VersionState
 
 @handler("publish", steps=[("publish", "Check, render and publish the chart")], deadline_seconds=300)
 def publish(run: Run) -> None:
-    """Publish it; the same archive again gives the same version, so a repeated run does no harm."""
+    """Publish the uploaded archive; safe to repeat, since the same archive yields the same version."""
     with run.step("publish"):
         provider = Provider.objects.select_related("organization").get(pk=run.input["provider"])
         data = cache.fetch(run.input["digest"]).read_bytes()

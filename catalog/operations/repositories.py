@@ -1,4 +1,4 @@
-"""The operations `refresh_repository` and `fetch`: what a repository has, and the chart of one version of it."""
+"""The operations `refresh_repository` (read a repository's index) and `fetch` (download one version's chart)."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from catalog.repositories import errors, fetching, refreshing
 
 @handler("refresh_repository", steps=[("read", "Read the repository index")], deadline_seconds=900)
 def refresh_repository(run: Run) -> None:
-    """Read it; a repository that does not answer keeps what was known of it."""
+    """Refresh the repository; if it does not respond, its previous list is kept."""
     with run.step("read"):
         row = Repository.objects.filter(pk=str(run.operation.subject_id)).first()
         if row is None:
@@ -24,7 +24,7 @@ def refresh_repository(run: Run) -> None:
 
 @handler("fetch", steps=[("fetch", "Download, check and read the chart")], deadline_seconds=300, is_question=True)
 def fetch(run: Run) -> None:
-    """Fetch a listed version; one that is there already is reused."""
+    """Fetch a listed version; a version that was already fetched is reused."""
     with run.step("fetch"):
         package = Package.objects.select_related("provider__organization").get(pk=run.input["package"])
         version = fetching.fetch(package, run.input["version"])

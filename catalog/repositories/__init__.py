@@ -1,1 +1,1 @@
-"""Repositories of charts that others keep: how they are read, checked and brought into the catalogue."""
+"""Third-party chart repositories: reading, verifying and importing them into the catalogue."""

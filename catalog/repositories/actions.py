@@ -1,4 +1,4 @@
-"""What people ask of repositories. Each action writes its rows and its audit entry in one transaction."""
+"""User actions on repositories. Each action writes its rows and its audit entry in one transaction."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ from catalog.repositories.sources import OCI
 MAX_REPOSITORIES = 100
 SHORTENED = 40  # the longest name of a provider
 ASKS_ANEW = {"url", "mirror", "charts", "plain_http", "ca", "auth_host", "user", "password"}
-ORIGIN = ("url", "mirror", "verification_key")  # whose charts they are
+ORIGIN = ("url", "mirror", "verification_key")  # the fields that determine where the charts come from
 
 
 def add(organization: Organization, actor: User, *, name: str, url: str, **given: Any) -> Operation:
-    """Return the operation that reads a new repository for the first time."""
+    """Add a repository and return the operation that refreshes it for the first time."""
     if given.get("is_public"):
         check_administrator(actor)
     if organization.repositories.count() >= MAX_REPOSITORIES:
@@ -46,12 +46,12 @@ def add(organization: Organization, actor: User, *, name: str, url: str, **given
 
 
 def _provider(organization: Organization, name: str, url: str) -> Provider:
-    """Return the provider of a repository: the one that it left when it was removed, or a new one.
+    """Return the provider for a repository: the one left from its earlier removal, or a new one.
 
-    Another repository of the same name gets one of its own, or its charts would be offered as upgrades of the old ones.
+    A different repository with the same name gets a new provider, or its charts would be offered as upgrades.
     """
     left = Provider.objects.filter(organization=organization, is_repository=True, repository__isnull=True, name=name)
-    if found := left.filter(left_url__in=(url, "")).order_by("-left_url").first():  # older portals wrote no address
+    if found := left.filter(left_url__in=(url, "")).order_by("-left_url").first():  # older portals stored no URL
         return found
     long = f"{organization.slug}-{name}"
     slugs = (name, long[:SHORTENED], *(f"{long[: SHORTENED - 4]}-{number}" for number in range(2, MAX_REPOSITORIES)))
@@ -61,9 +61,9 @@ def _provider(organization: Organization, name: str, url: str) -> Provider:
 
 
 def change(row: Repository, actor: User, **given: Any) -> Repository:
-    """Return the changed repository; what is left out stays. It is read again when that may change what it has.
+    """Update the given fields and return the repository; queue a refresh if the change may affect its contents.
 
-    Whose charts everybody finds is decided by administrators of the portal.
+    Only portal administrators may switch a repository's visibility or change the origin of a public one.
     """
     is_switched = given.get("is_public", row.is_public) != row.is_public
     was_public, origin = row.is_public, [getattr(row, name) for name in ORIGIN]
@@ -87,7 +87,7 @@ def change(row: Repository, actor: User, **given: Any) -> Repository:
 
 
 def request_refresh(row: Repository, actor: User, *, accept_removals: bool = False) -> Operation:
-    """Return the operation that asks the repository now."""
+    """Queue and return an operation that refreshes the repository now."""
     with transaction.atomic():
         write_audit(row.organization, actor, "repository.refresh", row, {"accept_removals": accept_removals})
         verification.forget_refusals(row)
@@ -117,7 +117,7 @@ def request_fetch(organization: Organization, actor: User, package: Package, ver
 
 
 def remove(row: Repository, actor: User) -> None:
-    """Remove a repository with its packages. Those that are installed stay for their services, out of the catalogue."""
+    """Remove a repository and its packages. Installed packages are kept for their services, but unlisted."""
     with transaction.atomic():
         provider = row.provider
         write_audit(row.organization, actor, "repository.remove", row, {"url": row.url})
@@ -162,14 +162,14 @@ def _fill(row: Repository, given: Mapping[str, Any]) -> None:
 
 
 def _receivers(row: Repository) -> set[tuple[str, ...]]:
-    """Return who gets user and password: the host that is asked, and the one that signs people in."""
+    """Return the hosts that receive the credentials: the repository or its mirror, and the authentication host."""
     place = urlsplit(row.mirror or row.url)
     is_plain = place.scheme == "http" or row.plain_http
     return {(place.netloc, "plain" if is_plain else "tls"), *([(row.auth_host,)] if row.auth_host else [])}
 
 
 def read_url(text: str) -> str:
-    """Return the address of a repository in the form that is kept; raise ValueError when it cannot be one."""
+    """Return the normalized URL of a repository; raise ValueError if it is invalid."""
     text = text.strip().rstrip("/").removesuffix("/index.yaml").rstrip("/")
     parts = urlsplit(text)
     if parts.query or parts.fragment:

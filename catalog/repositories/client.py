@@ -1,4 +1,4 @@
-"""Requests to repositories of charts: every address on the way is judged again, and secrets go to one host only."""
+"""HTTP client for chart repositories: every redirect target is validated, and credentials go to one host only."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from catalog.repositories import errors
 
 MAX_REDIRECTS = 5
 STEP_SECONDS = 30.0
-DEADLINE_SECONDS = 300.0  # of one answer with its body
+DEADLINE_SECONDS = 300.0  # for one response, including its body
 REDIRECTS = frozenset({301, 302, 303, 307, 308})
 
 
 @dataclass
 class StreamedAnswer:
-    """An answer whose body is read piece by piece; `url` is the address that gave it, after all redirects."""
+    """A streamed HTTP response; `url` is the final URL after all redirects."""
 
     status: int
     headers: http.client.HTTPMessage
@@ -36,7 +36,7 @@ class StreamedAnswer:
     _seen: int = 0
 
     def read(self, size: int) -> bytes:
-        """Return about so many bytes of the unpacked body, b"" at its end; raise RepositoryFault above the limit."""
+        """Read about `size` bytes of the decompressed body, b"" at EOF; raise RepositoryFault above the limit."""
         try:
             if self._zip is None:
                 data = self._body.read(size)
@@ -78,9 +78,9 @@ class RepositoryClient:
         sign_in: bool = True,
         method: str = "GET",
     ) -> Iterator[StreamedAnswer]:
-        """Open the answer to a request, whatever its status; raise RepositoryFault when there is none.
+        """Send a request and yield the response, whatever its status; raise RepositoryFault if there is none.
 
-        Headers of the caller that hold a secret (Authorization) go to the first host only.
+        An Authorization header from the caller is sent to the first host only.
         """
         given = {"User-Agent": "Anywhere", "Accept-Encoding": "gzip", **(headers or {})}
         first = self._target(url).origin
@@ -110,7 +110,7 @@ class RepositoryClient:
         return self._target(self.home).origin
 
     def basic(self) -> str:
-        """Return the header that signs in with user and password."""
+        """Return the Authorization header for basic authentication."""
         return "Basic " + base64.b64encode(f"{self.user}:{self.password}".encode()).decode()
 
     @staticmethod
@@ -132,7 +132,7 @@ class RepositoryClient:
             raise errors.repository_silent(url, error) from None
         sock.settimeout(STEP_SECONDS)
         connection = http.client.HTTPConnection(target.host, target.port)
-        connection.default_port = outgoing.TLS_PORT if target.is_tls else outgoing.PLAIN_PORT  # for the header Host
+        connection.default_port = outgoing.TLS_PORT if target.is_tls else outgoing.PLAIN_PORT  # for the Host header
         connection.sock = sock
         deadline = threading.Timer(DEADLINE_SECONDS, _cut, [sock])
         deadline.start()
@@ -155,7 +155,7 @@ class RepositoryClient:
 
 
 def _cut(sock: socket.socket) -> None:
-    """End a connection that took too long; one that has ended already is fine."""
+    """Shut down a connection that exceeded its deadline, unless it is already closed."""
     try:
         sock.shutdown(socket.SHUT_RDWR)
     except OSError:

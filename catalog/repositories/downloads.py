@@ -1,4 +1,4 @@
-"""The archive of one listed version: fetched from where its repository says, its digest and signature checked."""
+"""Download the archive of a listed version and verify its digest and signature."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def _from_index(repository: Repository, version: ListedVersion) -> bytes:
     if not key:
         return data
     if not signatures.is_pgp(key):
-        raise errors.no_signature(str(version))  # cosign signs what is in registries
+        raise errors.no_signature(str(version))  # cosign signatures exist only in OCI registries
     place = urlsplit(url)
     with client.get(urlunsplit(place._replace(path=f"{place.path}.prov")), limit=MAX_SIGNATURE) as answer:
         if answer.status not in (200, *NOT_THERE):

@@ -1,4 +1,4 @@
-"""Errors of repositories of charts: the code and title of each, and below it the functions that word its details."""
+"""Repository errors: each class defines a code and title, and the functions below it build the detail messages."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ class RepositoryFault(UserFault):
 
 
 def host_of(url: str) -> str:
-    """Return the part of a URL that may be shown: the path or query of a signed address is a secret."""
+    """Return the part of a URL that is safe to show: the path and query of a signed URL are secret."""
     return urlsplit(url).netloc.rpartition("@")[2] or url[:100]
 
 
 def repository_silent(url: str, error: Exception) -> RepositoryFault:
-    """Return the error of a host that gives no answer, or breaks off."""
+    """Return the error for a host that does not respond or drops the connection."""
     if isinstance(error, ssl.SSLCertVerificationError):
         detail = f"The certificate of {host_of(url)} is not trusted: {error.verify_message}. Specify its CA if private."
         return RepositoryFault(detail, code="repository.certificate", title="The certificate is not trusted")
@@ -40,7 +40,7 @@ def repository_silent(url: str, error: Exception) -> RepositoryFault:
 
 
 def repository_status(url: str, status: int) -> RepositoryFault:
-    """Return the error of an answer that is none."""
+    """Return the error for an unsuccessful HTTP status."""
     if status in (401, 403):
         detail = f"{host_of(url)} answered {status}. Check the user and the password or token."
         return RepositoryFault(detail, code="repository.sign_in", title="Authentication to the repository failed")
@@ -56,31 +56,31 @@ def repository_address_refused(url: str, refused: AddressRefused) -> RepositoryF
 
 
 def redirect_without_tls(url: str, following: str) -> RepositoryFault:
-    """Return the error of a redirect that gives up encryption."""
+    """Return the error for a redirect from HTTPS to plain HTTP."""
     detail = f"{host_of(url)} redirects to {host_of(following)} without TLS. The redirect is not followed."
     return RepositoryFault(detail, code="repository.redirect", title="The repository's redirect is not followed")
 
 
 def too_many_redirects(url: str) -> RepositoryFault:
-    """Return the error of redirects without an end."""
+    """Return the error for exceeding the redirect limit."""
     detail = f"{host_of(url)} redirects too many times."
     return RepositoryFault(detail, code="repository.redirect", title="The repository's redirect is not followed")
 
 
 def answer_too_large(url: str, limit: int) -> RepositoryFault:
-    """Return the error of an answer above the limit."""
+    """Return the error for a response above the size limit."""
     detail = f"The answer of {host_of(url)} is larger than {limit // 1024 // 1024} MB."
     return RepositoryFault(detail, code="repository.too_large", title="The repository's answer is too large")
 
 
 def not_an_index(url: str, why: str) -> RepositoryFault:
-    """Return the error of a text that is no index of a repository."""
+    """Return the error for a response that is not a repository index."""
     detail = f"The response of {host_of(url)} is not the index of a Helm repository. {why}"
     return RepositoryFault(detail, code="repository.no_index", title="There is no Helm repository at this address")
 
 
 def not_read() -> RepositoryFault:
-    """Return the error of a repository that the portal itself failed at."""
+    """Return the error for an internal failure of the portal while reading a repository."""
     detail = "An internal error occurred, so the previous list was kept. The portal's log has the cause."
     return RepositoryFault(detail, code="repository.not_read", title="The repository could not be read")
 
@@ -92,19 +92,19 @@ def realm_refused(registry: str, host: str) -> RepositoryFault:
 
 
 def no_charts(url: str) -> RepositoryFault:
-    """Return the error of a registry that does not tell which charts it has."""
+    """Return the error for a registry that does not list its charts."""
     detail = f"{host_of(url)} does not list its charts, and the path is not a chart. Name them: --chart NAME."
     return RepositoryFault(detail, code="repository.charts_unknown", title="Name the charts of this registry")
 
 
 def not_a_chart(name: str, why: str) -> RepositoryFault:
-    """Return the error of an artifact that is no chart."""
+    """Return the error for an artifact that is not a chart."""
     title = "This is not the chart that was listed"
     return RepositoryFault(f"{name} cannot be imported: {why}", code="repository.no_chart", title=title)
 
 
 def another_chart(name: str, found: str) -> RepositoryFault:
-    """Return the error of an archive with another chart than the one that was listed."""
+    """Return the error for an archive that contains a different chart from the one listed."""
     return not_a_chart(name, f"its archive has {found}.")
 
 
@@ -116,24 +116,24 @@ class RepositoryNameTaken(ConflictFault):
 
 
 def repository_name_taken(name: str) -> RepositoryNameTaken:
-    """Return the error of a name that is not free."""
+    """Return the error for a repository name that is already in use."""
     return RepositoryNameTaken.of_field("name", f"There is a repository {name} already. Choose another name.")
 
 
 class TooManyRepositories(ConflictFault):
-    """The organization has as many repositories as it may have."""
+    """The organization has reached its maximum number of repositories."""
 
     code = "repository.too_many"
     title = "There are too many repositories"
 
 
 def too_many_repositories(most: int) -> TooManyRepositories:
-    """Return the error with the number that there may be."""
+    """Return the error for exceeding the repository limit."""
     return TooManyRepositories(f"An organization has at most {most} repositories. Remove one first.")
 
 
 class WrongSignature(UserFault):
-    """The chart of a repository with a key has no signature made with it."""
+    """The repository has a verification key, but the chart has no valid signature from that key."""
 
     code = "package.wrong_signature"
     http_status = 422
@@ -146,12 +146,12 @@ def no_signature(name: str) -> WrongSignature:
 
 
 def wrong_signature(name: str, why: str) -> WrongSignature:
-    """Return the error of a chart that somebody else signed, or that was changed after that."""
+    """Return the error for a chart that was signed with another key, or modified after signing."""
     return WrongSignature(f"{name} was not signed with the repository's key, or changed since: {why}")
 
 
 def signature_unavailable(name: str) -> WrongSignature:
-    """Return the error of a fetched chart that its repository has dropped or replaced, and its signature with it."""
+    """Return the error for a fetched chart whose archive and signature the repository has removed or replaced."""
     return WrongSignature(
         f"The repository no longer has the archive of {name} that was fetched, so its key cannot verify it. "
         "Choose another version."
@@ -159,7 +159,7 @@ def signature_unavailable(name: str) -> WrongSignature:
 
 
 class DigestDiffers(UserFault):
-    """An archive is not what its repository lists."""
+    """The archive does not match the digest that its repository lists."""
 
     code = "package.digest_differs"
     http_status = 422
@@ -167,5 +167,5 @@ class DigestDiffers(UserFault):
 
 
 def digest_differs(name: str) -> DigestDiffers:
-    """Return the error of an archive whose bytes are others than the index says."""
+    """Return the error for an archive that does not match the digest in the index."""
     return DigestDiffers(f"The archive of {name} does not match the digest in the repository's index. Refresh it.")

@@ -1,4 +1,4 @@
-"""From a listed version to one that can be installed: its archive is downloaded, checked, read and rendered."""
+"""Make a listed version installable: download, verify, parse and render its archive."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from catalog.repositories.errors import another_chart
 
 
 def fetch(package: Package, version: str) -> Version:
-    """Return the version of a repository's package with its chart, made now unless it is there.
+    """Return a version of a repository's package, downloading and publishing its chart if needed.
 
-    One that is there is checked with the repository's key, if that has not verified it.
+    An already fetched version is verified with the repository's key, unless it has passed that check before.
     Raise RepositoryFault, DigestDiffers, WrongSignature, InvalidPackage.
     """
     repository = Repository.objects.filter(provider=package.provider_id).first()
@@ -38,7 +38,7 @@ def fetch(package: Package, version: str) -> Version:
 def fetch_upgrades(repository: Repository) -> list[dict[str, str]]:
     """Fetch the newest version of each package that is installed somewhere, so that it is offered as an upgrade.
 
-    Return those that cannot be offered, with the reason: [{package, version, detail}].
+    Return the versions that cannot be offered, with the reason: [{package, version, detail}].
     """
     packages = Package.objects.filter(provider=repository.provider_id, services__state="present").exclude(newest="")
     refused = []

@@ -1,4 +1,4 @@
-"""Brings what a repository lists into the catalogue: only entries that changed are parsed and written."""
+"""Import a repository's versions into the catalogue; only changed entries are parsed and written."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ SOURCE_FIELDS = ("url", "mirror", "charts", "plain_http", "ca", "auth_host", "cr
 
 
 class ImportItem(Protocol):
-    """A version as the repository has it; it is read only when its mark is new."""
+    """A version entry in a repository; it is parsed only if its `mark` is new."""
 
     @property
     def name(self) -> str:
@@ -31,10 +31,10 @@ class ImportItem(Protocol):
 
     @property
     def mark(self) -> bytes:
-        """Return 16 bytes that change when it does."""
+        """Return a 16-byte hash that changes when the entry changes."""
 
     def listed(self) -> Listed:
-        """Return what it says."""
+        """Parse the entry."""
 
 
 @dataclass
@@ -44,7 +44,7 @@ class Report:
     packages: int = 0
     versions: int = 0
     added: int = 0
-    changed: int = 0  # versions whose archive is another one now
+    changed: int = 0  # versions whose archive digest changed
     gone: int = 0
     libraries: int = 0
     refused: int = 0
@@ -52,12 +52,12 @@ class Report:
     kept: str = ""
 
     def as_json(self) -> dict[str, Any]:
-        """Return it for the repository's column."""
+        """Return the report as JSON for the repository's row."""
         return asdict(self)
 
 
 class TooManyVanished(Exception):
-    """More than half of the packages are missing: rather the repository is broken than empty."""
+    """More than half of the packages are missing, so the repository is more likely broken than emptied."""
 
     def __init__(self, vanished: int, known: int) -> None:
         super().__init__(f"{vanished} of {known}")
@@ -65,16 +65,16 @@ class TooManyVanished(Exception):
 
 
 class SourceChanged(Exception):
-    """The repository has another address or other credentials than those that these versions came by."""
+    """The repository's URL or credentials changed after these versions were read."""
 
 
 def with_same_source(repository: Repository) -> QuerySet[Repository]:
-    """Return its row, unless the address or the credentials changed since it was read: an older answer is void then."""
+    """Return a queryset of the repository's row; empty if its URL or credentials changed since it was loaded."""
     return Repository.objects.filter(pk=repository.pk, **{name: getattr(repository, name) for name in SOURCE_FIELDS})
 
 
 def import_versions(repository: Repository, items: Iterable[ImportItem], *, accept_removals: bool = False) -> Report:
-    """Bring in all versions that a repository has now, in one transaction, and return what came of it.
+    """Import a repository's current versions in one transaction and return the report.
 
     Raise SourceChanged when they came from the repository's former address.
     """
@@ -136,7 +136,7 @@ class _Import:
         return self.cursor.fetchone()
 
     def _read(self, items: Iterable[ImportItem]) -> list[int]:
-        """Write what is new to the table of fresh rows, and return the ids of known rows that were not found again."""
+        """Write new entries to the temporary table `fresh`; return the IDs of known rows that are no longer listed."""
         left = dict(self.known)
         package, versions = "", set[str]()
         for count, item in enumerate(items):
@@ -178,7 +178,7 @@ class _Import:
 
 
 def summary(repository: Repository) -> Report:
-    """Return what the repository has, as it is stored."""
+    """Return a report of the repository's stored contents."""
     refused = ListedVersion.objects.filter(repository=repository, gone=False).exclude(refusal__in=["", LIBRARY])
     with connection.cursor() as cursor:
         cursor.execute(statements.COUNTS, {"repository": repository.pk, "library": LIBRARY})

@@ -1,4 +1,4 @@
-"""What happens to packages that their repository does not have any more."""
+"""Cleanup of packages that are no longer in their repository."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from catalog.models import Listing, Package, Version
 def delete_unused(packages: QuerySet[Package]) -> int:
     """Delete the packages, except those that somebody has installed: their archives are kept for repairs and rollbacks.
 
-    Return how many stay; only who has them installed finds them.
+    Return the number kept; they are visible only to organizations that have them installed.
     """
     packages.filter(services__isnull=True, stacks__isnull=True).delete()
     newest = Version.objects.filter(pk=OuterRef("latest"))

@@ -28,9 +28,9 @@ CLAIM = timedelta(minutes=10)  # a repository whose worker was lost is due again
 
 
 def refresh(repository: Repository, *, accept_removals: bool = False) -> Report:
-    """Return what the repository has; raise RepositoryFault when it does not tell. Both are written to its row.
+    """Refresh a repository and return the report, or raise RepositoryFault. Either result is saved on its row.
 
-    Nothing is written when its address or credentials are others by then.
+    Nothing is saved if its URL or credentials changed in the meantime.
     """
     try:
         if accept_removals:
@@ -77,12 +77,12 @@ def _save_failure(repository: Repository, fault: AppError) -> None:
 
 
 def _spread(wait: timedelta) -> timedelta:
-    """Return about this time, so that many portals do not ask at the same moment."""
+    """Add jitter to a delay, so that many portals do not send requests at the same moment."""
     return wait * random.uniform(1 - SPREAD, 1 + SPREAD)  # noqa: S311 - no secret
 
 
 def refresh_due() -> int:
-    """Refresh the repositories that are due, and return how many were asked."""
+    """Refresh the repositories that are due, and return how many were attempted."""
     moment, requested, ends = timezone.now(), 0, time.monotonic() + BUDGET_SECONDS
     for repository in Repository.objects.filter(due_at__lte=moment).order_by("due_at")[:AT_ONCE]:
         if time.monotonic() > ends:

@@ -1,4 +1,4 @@
-"""An OCI registry, as far as charts need it: names, tags, manifests and blobs."""
+"""A minimal OCI registry client for charts: names, tags, manifests and blobs."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ CONFIG = "application/vnd.cncf.helm.config.v1+json"
 CHART = ("application/vnd.cncf.helm.chart.content.v1.tar+gzip", "application/tar+gzip")
 PROVENANCE = "application/vnd.cncf.helm.chart.provenance.v1.prov"
 DOCKER_HUB = "registry-1.docker.io"
-SIGN_IN_HOSTS = {DOCKER_HUB: "auth.docker.io", "registry.gitlab.com": "gitlab.com"}  # of those that have another one
+SIGN_IN_HOSTS = {DOCKER_HUB: "auth.docker.io", "registry.gitlab.com": "gitlab.com"}  # separate authentication hosts
 SMALL = 4 * 1024 * 1024
 MAX_PAGES = 200
 PAGE = 1000
@@ -93,7 +93,7 @@ class OciRegistry:
     def attached(self, name: str, digest: str) -> list[str]:
         """Return the digests of what is attached to a manifest, such as signatures.
 
-        A registry without that list has it under a tag, as the OCI specification says.
+        A registry without the referrers API keeps that list under a tag, as the OCI specification says.
         """
         places = (f"referrers/{digest}", f"manifests/{digest.replace(':', '-')}")
         for place in places:
@@ -107,7 +107,7 @@ class OciRegistry:
         return []
 
     def blob(self, name: str, layer: Mapping[str, Any], limit: int = SMALL) -> bytes:
-        """Return the bytes of a layer or config, their digest checked."""
+        """Download a layer or config blob and verify its digest."""
         digest = str(layer.get("digest", ""))
         if not re.fullmatch(r"sha256:[0-9a-f]{64}", digest):
             raise errors.not_a_chart(name, "one of its digests cannot be read.")
@@ -118,7 +118,7 @@ class OciRegistry:
         return data
 
     def metadata(self, name: str, artifact: Artifact) -> dict[str, Any]:
-        """Return Chart.yaml of a chart, which its config is; raise RepositoryFault for another artifact."""
+        """Return a chart's Chart.yaml data from its config blob; raise RepositoryFault for other artifact types."""
         if artifact.manifest["config"].get("mediaType") != CONFIG:
             raise errors.not_a_chart(name, "its config is that of another kind of artifact.")
         return _json(self.blob(name, artifact.manifest["config"]), name)
@@ -147,7 +147,7 @@ class OciRegistry:
         limit: int = SMALL,
         method: str = "GET",
     ) -> Any:
-        """Open the answer, signed in as the registry asks for it."""
+        """Open a response, authenticating as the registry requires."""
         url, given = self.client.home + path, dict(headers or {})
         if scope not in self._tokens:
             with self.client.get(url, given, limit=limit, sign_in=False, method="HEAD") as probe:
@@ -157,7 +157,7 @@ class OciRegistry:
         return self.client.get(url, given, limit=limit, sign_in=False, method=method)
 
     def _authorization(self, refused: StreamedAnswer, scope: str) -> str:
-        """Return what to send in Authorization: a token for the scope, or user and password where that is asked for."""
+        """Return the Authorization header that the challenge asks for: a bearer token for the scope, or basic auth."""
         challenge = refused.headers.get("WWW-Authenticate", "")
         if challenge.lower().startswith("basic"):
             return self.client.basic() if self.client.password else ""

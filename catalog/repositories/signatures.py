@@ -26,7 +26,7 @@ PublicKey = ec.EllipticCurvePublicKey | rsa.RSAPublicKey | ed25519.Ed25519Public
 
 
 def check_key(text: str) -> None:
-    """Return nothing when charts can be checked with this key; raise ValueError, which says what is wrong with it."""
+    """Raise ValueError, with the reason, unless the key can verify charts."""
     if PGP in text:
         provenance.keyring_of(text)
     else:
@@ -34,12 +34,12 @@ def check_key(text: str) -> None:
 
 
 def is_pgp(text: str) -> bool:
-    """Return whether it is a key for provenance files; the other kind is one of cosign."""
+    """Return whether the key is a PGP key for provenance files, rather than a cosign key."""
     return PGP in text
 
 
 def check_provenance(name: str, file_name: str, archive: bytes, signature: bytes | None, key: str) -> None:
-    """Return nothing when the archive was signed with the key; raise WrongSignature otherwise."""
+    """Raise WrongSignature unless the archive was signed with the key."""
     if signature is None:
         raise errors.no_signature(name)
     if why := provenance.problem(file_name, archive, signature, key):
@@ -47,7 +47,7 @@ def check_provenance(name: str, file_name: str, archive: bytes, signature: bytes
 
 
 def check_cosign(registry: OciRegistry, name: str, artifact: Artifact, key: str) -> None:
-    """Return nothing when the artifact has a cosign signature made with the key; raise WrongSignature otherwise."""
+    """Raise WrongSignature unless the artifact has a cosign signature made with the key."""
     public, count = _cosign_key(key), 0
     for signed in _signatures(registry, name, artifact.digest):
         count += 1
@@ -70,7 +70,7 @@ def _cosign_key(text: str) -> PublicKey:
 
 @dataclass(frozen=True)
 class _Signed:
-    """A text, its signature, and the manifests that the text speaks of."""
+    """A signed payload, its signature, and the digests of the manifests that it covers."""
 
     text: bytes
     signature: bytes
@@ -88,7 +88,7 @@ def _signatures(registry: OciRegistry, name: str, digest: str) -> Iterator[_Sign
                 if read:
                     yield read(layer, registry.blob(name, layer))
             except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
-                continue  # it is no signature, whatever it says
+                continue  # not a valid signature, despite its media type
 
 
 def _simple(layer: Mapping[str, Any], payload: bytes) -> _Signed:

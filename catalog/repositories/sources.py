@@ -20,27 +20,27 @@ from catalog.rules import index, listed, versions
 from catalog.rules.listed import Listed
 
 MAX_INDEX = 200 * 1024 * 1024
-MAX_WHOLE = 10 * 1024 * 1024  # of an index that has to be parsed whole: it takes 20 times as much memory
+MAX_WHOLE = 10 * 1024 * 1024  # limit for an index that must be parsed at once, using 20 times its size in memory
 OCI = "oci://"
 
 
 @dataclass(frozen=True)
 class Unchanged:
-    """The repository has what it had; `validators` are those to ask with the next time."""
+    """The index is unchanged; `validators` are the cache validators for the next request."""
 
     validators: dict[str, str]
 
 
 @dataclass(frozen=True)
 class RepositoryContents:
-    """What the repository has now."""
+    """The current contents of a repository."""
 
     items: Iterable[ImportItem]
     validators: dict[str, str]
 
 
 def source_of(repository: Repository) -> str:
-    """Return the address that is asked: the mirror where there is one."""
+    """Return the URL to send requests to: the mirror, if there is one."""
     return str(repository.mirror or repository.url).rstrip("/")
 
 
@@ -54,7 +54,7 @@ def client_of(repository: Repository, home: str = "") -> RepositoryClient:
 
 @contextmanager
 def read(repository: Repository) -> Iterator[RepositoryContents | Unchanged]:
-    """Open what the repository has now; raise RepositoryFault when it does not tell."""
+    """Yield the repository's current contents; raise RepositoryFault if they cannot be read."""
     if repository.kind == RepositoryKind.OCI:
         yield RepositoryContents(_charts(repository), {})
         return
@@ -67,7 +67,7 @@ def read(repository: Repository) -> Iterator[RepositoryContents | Unchanged]:
 
 
 def _download_index(repository: Repository, file: IO[bytes]) -> dict[str, str]:
-    """Write the index to a file, and return what tells whether it changed; a 304 writes nothing."""
+    """Download the index to a file and return its cache validators; a 304 response writes nothing."""
     before, home = repository.validators, source_of(repository)
     conditions = {"If-None-Match": before.get("etag"), "If-Modified-Since": before.get("last_modified")}
     headers = {name: value for name, value in conditions.items() if value}
@@ -90,10 +90,10 @@ def _download_index(repository: Repository, file: IO[bytes]) -> dict[str, str]:
 
 
 def _entries(repository: Repository, file: IO[bytes]) -> Iterator[ImportItem]:
-    """Return the entries of an index, of one in an unusual layout when it is small."""
+    """Yield the entries of an index; an index with an unusual layout is accepted only if it is small."""
     try:
         for _ in index.entries(file.read):
-            pass  # the layout is judged before anything is written
+            pass  # validate the layout before anything is written
         file.seek(0)
         yield from index.entries(file.read)
     except index.UnexpectedLayout as unusual:
@@ -114,23 +114,23 @@ def _entries(repository: Repository, file: IO[bytes]) -> Iterator[ImportItem]:
 
 @dataclass(frozen=True)
 class UnknownChart:
-    """A name that the repository was given, and the registry does not have."""
+    """A chart name that is configured for the repository but missing from the registry."""
 
     name: str
 
     @property
     def mark(self) -> bytes:
-        """Return what is the same for the same name."""
+        """Return a hash of the name."""
         return hashlib.blake2b(self.name.encode(), digest_size=16).digest()
 
     def listed(self) -> Listed:
-        """Return why it is not offered."""
+        """Return an entry that is refused as unknown."""
         return Listed(self.name[: listed.MAX_NAME], "", refusal="unknown")
 
 
 @dataclass(frozen=True)
 class Tag:
-    """A tag that is a version. `data` is its Chart.yaml where the registry was asked for it."""
+    """A tag that is a version. `data` is its Chart.yaml, if that was fetched from the registry."""
 
     name: str
     version: str
@@ -140,16 +140,16 @@ class Tag:
 
     @property
     def mark(self) -> bytes:
-        """Return what changes when the tag points elsewhere."""
+        """Return a hash that changes when the tag points to another manifest."""
         return hashlib.blake2b(json.dumps([self.name, self.version, self.url]).encode(), digest_size=16).digest()
 
     def listed(self) -> Listed:
-        """Return what it says of its version."""
+        """Return the version described by this tag."""
         return listed.read(self.name, {**self.data, "version": self.version, "urls": [self.url], "digest": self.digest})
 
 
 def registry_of(repository: Repository, host: str = "") -> OciRegistry:
-    """Return the registry of a repository, or another one without its credentials."""
+    """Return a client for the repository's registry, or an anonymous client if `host` is a different registry."""
     own = urlsplit(source_of(repository)).netloc
     scheme = "http" if repository.plain_http else "https"
     if host and host != own:
@@ -176,7 +176,7 @@ def _names(registry: OciRegistry, path: str, charts: list[str]) -> list[str]:
 
 
 def _tags(repository: Repository, registry: OciRegistry, address: str, full_name: str) -> Iterator[ImportItem]:
-    """Return the versions of one chart. The registry is asked about the newest and those that were opened."""
+    """Yield the versions of one chart. Manifests are checked only for the newest and for already fetched versions."""
     name = full_name.rpartition("/")[2]
     tags = {tag.replace("_", "+"): tag for tag in registry.tags(full_name)}
     if not tags:
@@ -209,11 +209,11 @@ def _described(registry: OciRegistry, full_name: str, tag: Tag, artifact: Artifa
 
 
 def absolute(repository: Repository, url: str) -> str:
-    """Return the address of a chart that an index names relative to itself, or by the address that has a mirror."""
+    """Resolve a chart URL from an index: make it absolute, and rewrite it to the mirror if there is one."""
     if repository.mirror and url.startswith(repository.url.rstrip("/") + "/"):
         url = url[len(repository.url.rstrip("/")) + 1 :]
     base = urlsplit(repository.validators.get("base") or f"{source_of(repository)}/index.yaml")
     joined = urlsplit(urljoin(urlunsplit(base), url))
-    if not urlsplit(url).netloc and not joined.query:  # of a signed address, the signature holds for all of it
+    if not urlsplit(url).netloc and not joined.query:  # a signed URL's query also covers the files below it
         joined = joined._replace(query=base.query)
     return urlunsplit(joined)

@@ -1,4 +1,4 @@
-"""The SQL of an import. All of it works on sets: row by row, 30 000 versions take minutes."""
+"""The SQL of an import. All statements are set-based: row by row, 30 000 versions take minutes."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ COPY fresh FROM STDIN WITH (FORMAT csv, NULL '\N',
     FORCE_NOT_NULL (name, version, refusal, app_version, digest, url, position, summary, category))
 """
 
-# (packages that are known, those of them that the repository does not have any more)
+# (number of known packages, number of those no longer in the repository)
 VANISHED = f"""
 SELECT count(*), count(*) FILTER (WHERE NOT stays AND name NOT IN (SELECT name FROM fresh WHERE refusal = ''))
 FROM (SELECT name, bool_or(id <> ALL (%(missing)s::bigint[])) AS stays FROM {LISTED}
       WHERE repository_id = %(repository)s AND NOT gone AND refusal = '' GROUP BY name) AS known
 """
 
-# (versions whose archive is another one now, versions that are new)
+# (number of versions whose digest changed, number of new versions)
 CHANGED = f"""
 SELECT count(*) FILTER (WHERE known.digest <> '' AND fresh.digest <> '' AND known.digest <> fresh.digest),
        count(*) FILTER (WHERE known.id IS NULL)
@@ -33,7 +33,7 @@ FROM fresh LEFT JOIN {LISTED} AS known
 WHERE fresh.refusal = ''
 """
 
-# names of packages that the repository has again; they were let go when it had none of their versions
+# Names of packages that returned to the repository; they were unlisted when all their versions disappeared.
 RETURNED = f"""
 SELECT coalesce(array_agg(name), '{{}}') FROM {PACKAGE}
 WHERE provider_id = %(provider)s AND name IN (SELECT name FROM fresh WHERE refusal = '')
@@ -59,8 +59,8 @@ WHERE id = ANY (%(missing)s::bigint[])
   AND NOT EXISTS (SELECT FROM fresh WHERE fresh.name = known.name AND fresh.version = known.version)
 """
 
-# What cards show comes from the newest version. The title of a chart that was opened is its own,
-# and what its publisher corrected stays, as does who finds it: an administrator may have decided that.
+# Card fields come from the newest version. A fetched chart keeps its own title. The publisher's corrections
+# are preserved, and so is the listing, which an administrator may have set.
 PACKAGES = f"""
 INSERT INTO {PACKAGE} (id, kind, provider_id, name, title, summary, category, keywords, search_text, listing, newest,
                        newest_app_version, deprecated, updated_at)

@@ -13,7 +13,7 @@ class Suggestion:
     title: str
     url: str
     summary: str
-    charts: tuple[str, ...] = ()  # of a registry that does not list them
+    charts: tuple[str, ...] = ()  # chart names, for a registry that does not list them
 
 
 SUGGESTIONS = (

@@ -1,4 +1,4 @@
-"""Fetched versions and the present key of their repository: only those that it verifies are installed again."""
+"""Verification of fetched versions with their repository's current key; only verified versions can be installed."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def check_verified(version: Version) -> None:
 
 
 def verify(repository: Repository, version: Version) -> None:
-    """Check a fetched version with the repository's key unless it has passed that; raise WrongSignature.
+    """Verify a fetched version with the repository's key, unless it has already passed; raise WrongSignature.
 
     Raise RepositoryFault or DigestDiffers when it cannot be checked now; nothing is recorded then.
     """
@@ -71,7 +71,7 @@ def verify_fetched(repository: Repository) -> None:
         return
     rows = _fetched(repository).exclude(key_digest=repository.key_digest).select_related("package")
     for version in rows.only("version", "digest", "key_digest", "signature_refusal", "package__name"):
-        with suppress(AppError):  # a refusal is recorded; what could not be checked is tried by the next refresh
+        with suppress(AppError):  # a rejection is recorded; the next refresh retries checks that could not run
             verify(repository, version)
 
 

@@ -1,4 +1,4 @@
-"""A chart archive looked through before anything else reads it. What Helm would skip or follow is refused whole."""
+"""Safety scan of a chart archive before any other use. An entry that Helm would skip or follow rejects the archive."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ MAX_ENTRIES = 5_000
 MAX_RATIO = 200
 MAX_LEVELS = 3
 MAX_PATH = 255
-REQUIRED_VALUES = "ci/required-values.yaml"  # values without which the chart does not render, as an example of them
+REQUIRED_VALUES = "ci/required-values.yaml"  # example values that the chart needs in order to render
 EXAMPLE_VALUES = re.compile(r"ci/[^/]*values\.yaml")  # where charts keep values for their tests
 _PATH = re.compile(r"^[^\x00-\x1f\x7f\\]+$")
 _PAX = frozenset({"path", "mtime", "atime", "ctime", "uid", "gid", "uname", "gname", "size", "comment"})
@@ -25,7 +25,7 @@ _PAX = frozenset({"path", "mtime", "atime", "ctime", "uid", "gid", "uname", "gna
 
 @dataclass
 class ChartFiles:
-    """The files of a chart, by path below the chart's folder; those of packed subcharts are only looked through."""
+    """A chart's files, by path relative to its folder; packed subcharts are scanned but not extracted."""
 
     name: str
     files: dict[str, bytes] = field(default_factory=dict, repr=False)
@@ -50,7 +50,7 @@ class _Budget:
 
 
 def scan(data: bytes) -> ChartFiles:
-    """Return the chart's files; raise ArchiveRefused when anything in the archive is not as in a plain chart."""
+    """Return the chart's files; raise ArchiveRefused if the archive contains anything that a plain chart would not."""
     if len(data) > MAX_PACKED:
         raise ArchiveRefused("archive.too_large", "The archive is larger than 16 MB.")
     return _scan(data, _Budget(), 1)
@@ -104,7 +104,7 @@ def _unpack(data: bytes, limit: int) -> bytes:
 
 
 def _path(member: tarfile.TarInfo, archive: ChartFiles) -> str:
-    """Return the path below the chart's folder of an entry that may be there."""
+    """Validate a tar entry and return its path relative to the chart's folder."""
     name = member.name
     shown = repr(name[:80])
     if not (member.isreg() or member.isdir()) or member.issparse():

@@ -1,4 +1,4 @@
-"""Where anybody's Helm gets a chart."""
+"""Where a Helm client outside the portal can download a chart."""
 
 from __future__ import annotations
 
@@ -8,17 +8,17 @@ OCI = "oci://"
 
 
 class ChartSource(NamedTuple):
-    """The address of a chart's repository; that of an OCI registry begins with oci:// and ends before the chart.
+    """The location of a chart's repository; an OCI URL begins with oci:// and excludes the chart name.
 
-    `name` is what a person may call the repository.
+    `name` is a suggested local name for the repository.
     """
 
     name: str
     url: str
     chart: str
     needs_login: bool = False
-    is_portal: bool = False  # served by this portal, which knows people by their API tokens
-    kept_digest: str = ""  # of the portal's archive, when the repository has another one of the same version by now
+    is_portal: bool = False  # served by this portal, which authenticates users by API token
+    kept_digest: str = ""  # digest of the portal's archive, if the repository has since replaced this version
 
     @property
     def is_oci(self) -> bool:

@@ -1,4 +1,4 @@
-"""Programs on a person's own machine, as package.yaml names them."""
+"""Validation of the `clients` in package.yaml: programs that run on the user's machine."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Any
 
 
 def problems(definition: Mapping[str, Any]) -> Iterator[str]:
-    """Return what is wrong with the clients: a name that stands twice, an endpoint that the package does not have."""
+    """Yield the problems with the clients: duplicate names and unknown endpoints."""
     endpoints = {entry["name"] for entry in definition.get("endpoints") or []}
     seen: set[str] = set()
     for client in definition.get("clients") or []:

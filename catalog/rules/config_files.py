@@ -1,4 +1,4 @@
-"""Entries of configuration files that are written as `name = value`: .conf, .ini, .properties, .env and their kind."""
+"""Parser for `name = value` configuration files: .conf, .ini, .properties, .env and similar."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ _FILE = re.compile(r"(?i)(^|[._-])(conf|config|cnf|cfg|ini|properties|env|toml)$
 _SECTION = re.compile(r"\[+\s*([^\[\]]+?)\s*\]+\s*([#;].*)?\Z")
 _ENTRY = re.compile(r"(?:export\s+)?([A-Za-z_][\w.-]*)\s*=\s*(.*)\Z|([A-Za-z_][\w.-]*):(?!//)\s*(\S.*)\Z")
 _QUOTED = re.compile(r"""(["'])((?:\\.|(?!\1)[^\\])*)\1\s*([#;].*)?\Z""")
-_LATE = re.compile(r"\$[{(]|\A\$\w+\Z|\{\{|%\(|\A<.*>\Z|\A@")  # a program or a person puts the value there later
+_LATE = re.compile(r"\$[{(]|\A\$\w+\Z|\{\{|%\(|\A<.*>\Z|\A@")  # a placeholder that is substituted later
 MAX_CHARACTERS = 256 * 1024
 
 
@@ -18,9 +18,9 @@ def is_config_file(name: str) -> bool:
 
 
 def entries(text: str) -> dict[str, str]:
-    """Return the entries that have a value, each after its section as in `security.admin_user`; the last one counts.
+    """Return the non-empty entries, prefixed with their section as in `security.admin_user`; the last duplicate wins.
 
-    Left out is what stands for something else, such as ${PASSWORD}.
+    Placeholders such as ${PASSWORD} are omitted.
     """
     found: dict[str, str] = {}
     section = ""
@@ -34,7 +34,7 @@ def entries(text: str) -> dict[str, str]:
 
 
 def _plain(value: str) -> str:
-    """Return a value without its quotes, and without the comment behind it."""
+    """Strip the quotes and any trailing comment from a value."""
     if quoted := _QUOTED.match(value):
         return re.sub(r"\\(.)", r"\1", quoted[2])
     return re.split(r"\s[#;]", value, maxsplit=1)[0].strip()

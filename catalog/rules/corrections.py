@@ -1,6 +1,6 @@
-"""What a publisher corrects of a chart without changing it, laid over what the chart says.
+"""Apply a publisher's corrections on top of a chart's data, without changing the chart.
 
-What does not fit the chart is left out and named: a later version may have lost a value or a Service.
+Corrections that do not apply are skipped and reported: a later version may have dropped a value or a Service.
 """
 
 from __future__ import annotations
@@ -22,14 +22,14 @@ PROTOCOLS = (
     "http", "https", "tcp", "postgresql", "mysql", "mongodb", "redis", "rabbitmq", "kafka", "cassandra", "nats",
     "memcached", "zookeeper", "etcd",
 )  # fmt: skip
-_AFTER_NAMED = 1000  # what the chart asks for and no correction names comes after the fields that are named
+_AFTER_NAMED = 1000  # order offset that puts the chart's other form fields after the corrected ones
 _MISSING = object()
 Corrections = Mapping[str, Any]
 
 
 @dataclass(frozen=True)
 class Published:
-    """What a version's own entry says."""
+    """A version's data as published, without corrections."""
 
     definition: Mapping[str, Any]
     schema: Mapping[str, Any]
@@ -42,7 +42,7 @@ class Published:
 
 @dataclass
 class Corrected:
-    """The same with the corrections. `unfit` says by place in the corrections why something was left out."""
+    """A version's data with corrections applied. `unfit` maps the path of each skipped correction to the reason."""
 
     definition: dict[str, Any]
     schema: dict[str, Any]
@@ -51,7 +51,7 @@ class Corrected:
 
 
 def correct(chart: Published, corrections: Corrections) -> Corrected:
-    """Return what people see of the chart."""
+    """Apply the corrections to the chart's data and return the result."""
     found = Corrected(dict(chart.definition), dict(chart.schema), chart.icon)
     found.definition |= {key: corrections[key] for key in CARD if key in corrections}
     if drawing := corrections.get("icon"):
@@ -74,7 +74,7 @@ def correct(chart: Published, corrections: Corrections) -> Corrected:
 
 
 def _ask(schema: dict[str, Any], fields: Sequence[Mapping[str, Any]], chart: Published) -> dict[str, str]:
-    """Make the form ask for the fields in their order, then for what else the chart asks for; return what is unfit."""
+    """Put the fields on the form in order, before the chart's other fields; return the corrections that do not fit."""
     unfit: dict[str, str] = {}
     named = set()
     for order, entry in enumerate(fields, start=1):
@@ -131,7 +131,7 @@ def _show(node: dict[str, Any], entry: Mapping[str, Any], order: int, is_secret:
 
 
 def _hide(schema: Mapping[str, Any], node: dict[str, Any]) -> None:
-    """Take a field off the form; where there is a search over all values, it is found there."""
+    """Remove a field from the form; it can still be found if the form offers a search over all values."""
     form = _form(node)
     if form.get("generate") or not schema.get("x-all-values"):
         node["x-form"] = {**form, "hidden": True}
@@ -140,7 +140,7 @@ def _hide(schema: Mapping[str, Any], node: dict[str, Any]) -> None:
 
 
 def leaves(values: Mapping[str, Any], keys: tuple[str, ...] = ()) -> Iterator[tuple[str, Any]]:
-    """Return (path, value) of everything in the values that is no map of others."""
+    """Yield (path, value) for each leaf of the values; an empty map counts as a leaf."""
     for key, value in values.items():
         if isinstance(value, Mapping) and value:
             yield from leaves(value, (*keys, key))
@@ -149,7 +149,7 @@ def leaves(values: Mapping[str, Any], keys: tuple[str, ...] = ()) -> Iterator[tu
 
 
 def _fitting_defaults(defaults: Mapping[str, Any], chart: Published) -> tuple[dict[str, Any], dict[str, str]]:
-    """Return the defaults that new services can have, and why others cannot be."""
+    """Return (the defaults that are valid for new services, the reason for each rejected default)."""
     _, secrets = split_secrets(defaults, chart.secret_paths)
     whole = merge([("chart", chart.values), ("publisher", defaults)]).values
     wrong = {problem.path: problem.message for problem in problems(chart.schema, whole)}
@@ -172,7 +172,7 @@ def _fitting_defaults(defaults: Mapping[str, Any], chart: Published) -> tuple[di
 
 
 def with_defaults(definition: Mapping[str, Any], plan: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the values of a new service: a default that the publisher set is there unless plan or person say else."""
+    """Return the values of a new service, adding the publisher's defaults that neither the plan nor the user sets."""
     missing: dict[str, Any] = {}
     for path, value in leaves(definition.get("defaults") or {}):
         if all(find(layer, path, _MISSING) is _MISSING for layer in (plan, values)):
@@ -181,7 +181,7 @@ def with_defaults(definition: Mapping[str, Any], plan: Mapping[str, Any], values
 
 
 def _unfit_places(connect: Corrections, reach: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Return (part, why) of an address or a login that the chart does not have, as far as its rendering tells."""
+    """Yield (part, reason) for an address or login that does not exist in the rendered chart."""
     services = {service["name"]: service["ports"] for service in reach.get("services") or []}
     if (address := connect.get("address")) and services:
         ports = [port["port"] for port in services.get(address["service"], [])]
@@ -193,5 +193,5 @@ def _unfit_places(connect: Corrections, reach: Mapping[str, Any]) -> Iterator[tu
     secrets = {secret["name"]: secret["keys"] for secret in reach.get("secrets") or []}
     for place in (connect.get("login") or {}).values():
         keys = secrets.get(place.get("secret"))
-        if keys and place["key"] not in keys:  # a Secret that no template makes may be made at run time
+        if keys and place["key"] not in keys:  # a Secret that no template renders may be created at run time
             yield "login", f"The Secret {place['secret']} has no key {place['key']}. It has {', '.join(keys)}."

@@ -1,4 +1,4 @@
-"""What a package says of itself (package.yaml), checked against the chart it comes with, or derived from the chart."""
+"""The package definition (package.yaml), validated against its chart or derived from the chart."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ NAMING_VALUES = (
 
 
 def check_metadata(metadata: Any, folder: str) -> Mapping[str, Any]:
-    """Return Chart.yaml's data when a chart can be published by it; raise ArchiveRefused otherwise."""
+    """Return the Chart.yaml data if it is valid for publishing; raise ArchiveRefused otherwise."""
     if not isinstance(metadata, Mapping):
         raise ArchiveRefused("chart.metadata", "Chart.yaml is not a map.")
     name, version = metadata.get("name"), metadata.get("version")
@@ -71,7 +71,7 @@ def check_shape(data: Any, package_schema: Mapping[str, Any]) -> None:
 
 
 def read_plans(definition: Mapping[str, Any], archive: ChartFiles) -> list[dict[str, Any]]:
-    """Return the plans with their values; each is an overlay that lies in the archive."""
+    """Return the plans with their values; each is an overlay stored in the archive."""
     plans: list[dict[str, Any]] = []
     for entry in definition.get("plans") or []:
         path = entry.get("values")
@@ -105,7 +105,7 @@ def inconsistencies(
     schema: Mapping[str, Any],
     plans: list[dict[str, Any]],
 ) -> list[str]:
-    """Return what in the definition does not fit the chart, as sentences."""
+    """Return a message for each inconsistency between the definition and the chart."""
     found = [
         f"{where} names {places[0]}, which the chart's values do not have."
         for where, places in _named_paths(definition)
@@ -129,7 +129,7 @@ def inconsistencies(
 
 
 def _named_paths(definition: Mapping[str, Any]) -> Iterator[tuple[str, list[str]]]:
-    """Return (part, places) of every value that is named; where a part counts the items of a list, they may have it."""
+    """Yield (section, candidate paths) for each referenced value; with `per`, it may also be in that list's items."""
     for part in NAMING_VALUES:
         for entry in definition.get(part) or []:
             items = [f"{entry['per']}.*."] if "per" in entry else []
@@ -146,10 +146,10 @@ def _named_paths(definition: Mapping[str, Any]) -> Iterator[tuple[str, list[str]
 
 
 def _paths_of(part: str, entry: Mapping[str, Any]) -> list[str | None]:
-    """Return the value that the entry is about, or those that its text is filled with."""
+    """Return the value paths that the entry refers to, directly or through placeholders in its text."""
     if part == "consoles":
         return NAMED_VALUE.findall(" ".join(entry["command"]))
-    if part == "pages":  # there `path` is one of the web
+    if part == "pages":  # here `path` is a URL path
         return NAMED_VALUE.findall(entry.get("path", ""))
     if part == "endpoints":
         return [(entry.get("forward") or {}).get("nodes")]
@@ -157,7 +157,7 @@ def _paths_of(part: str, entry: Mapping[str, Any]) -> list[str | None]:
 
 
 def _command_problems(definition: Mapping[str, Any]) -> Iterator[str]:
-    """Return what is wrong with the commands: pods that only a change of size has, components that nothing names."""
+    """Yield the problems with the commands: pod groups that exist only during scaling, and unknown components."""
     named = [*(definition.get("nodes") or []), *(definition.get("scaling") or [])]
     components = {entry["component"] for entry in named}
     for part, sized in (("scaling", True), ("upgrades", False), ("procedures", False)):
@@ -175,7 +175,7 @@ def _command_problems(definition: Mapping[str, Any]) -> Iterator[str]:
 
 
 def _console_problems(definition: Mapping[str, Any]) -> Iterator[str]:
-    """Return what is wrong with the consoles: a name that stands twice, components that nothing names."""
+    """Yield the problems with the consoles: duplicate names and unknown components."""
     named = [*(definition.get("nodes") or []), *(definition.get("scaling") or [])]
     components = {entry["component"] for entry in named}
     seen: set[str] = set()

@@ -1,4 +1,4 @@
-"""A definition for charts that come without ours: read from Chart.yaml, values.yaml and what is rendered."""
+"""Derive a definition for a chart without package.yaml from Chart.yaml, values.yaml and the rendered objects."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _CATEGORY_HINTS = {
 
 
 def definition_of(metadata: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a definition with what the chart says about itself, and one plan: the chart's own values."""
+    """Return a definition built from the chart's metadata, with one plan: the chart's default values."""
     name = str(metadata["name"])
     annotations = metadata.get("annotations") if isinstance(metadata.get("annotations"), Mapping) else {}
     requires: dict[str, Any] = {}
@@ -67,7 +67,7 @@ def _list(value: Any) -> list[Any]:
 
 
 def category(metadata: Mapping[str, Any], annotations: Mapping[str, Any]) -> str:
-    """Return the category that a chart's own words fit."""
+    """Infer the category from a chart's name, keywords and annotations."""
     given_category = str(annotations.get("category") or annotations.get("artifacthub.io/category") or "").lower()
     terms = {given_category, *re.findall(r"[a-z0-9]+", f"{metadata.get('name')} {given_category}".lower())}
     terms |= {str(keyword).lower() for keyword in _list(metadata.get("keywords"))}
@@ -83,7 +83,7 @@ def _links(metadata: Mapping[str, Any]) -> list[dict[str, str]]:
 
 
 def is_link(url: str) -> bool:
-    """Return whether the address may be shown as a link: https, a host, no sign-in in it."""
+    """Return whether the URL is safe to show as a link: https, with a host and without credentials."""
     try:
         parts = urlsplit(url)
         return parts.scheme == "https" and bool(parts.hostname) and "@" not in parts.netloc and len(url) <= 500
@@ -106,7 +106,7 @@ def complete(
     rendered = list(objects)
     counts: dict[str, int] = {}
     for obj in rendered:
-        if not any("test" in event for event in hook_events(obj)):  # by hand only
+        if not any("test" in event for event in hook_events(obj)):  # test hooks run only on request
             counts[str(obj.get("kind"))] = counts.get(str(obj.get("kind")), 0) + 1
     result["creates"] = [f"{count} {kind if count == 1 else _plural(kind)}" for kind, count in sorted(counts.items())]
     kinds = workload_kinds(rendered)
@@ -124,7 +124,7 @@ def complete(
 
 
 def _plural(kind: str) -> str:
-    """Return the kind for several objects: Services, Ingresses, NetworkPolicies."""
+    """Return the plural of a kind: Services, Ingresses, NetworkPolicies."""
     if kind.endswith("cy"):
         return f"{kind[:-1]}ies"
     return f"{kind}es" if kind.endswith("ss") else f"{kind}s"

@@ -14,7 +14,7 @@ _MISSING = object()
 
 
 def guess(values: Mapping[str, Any]) -> dict[str, str]:
-    """Return the paths that the values may have for a domain; empty when they have no such shape."""
+    """Guess the value paths that configure a domain; empty if the values have no known ingress structure."""
     host = next((path for path in HOST_PATHS if isinstance(find(values, path, _MISSING), str | None)), None)
     if host is None or not isinstance(find(values, "ingress.enabled"), bool):
         return {}
@@ -31,7 +31,7 @@ def trial_values(paths: Mapping[str, str], values: Mapping[str, Any]) -> dict[st
 
 
 def confirmed(paths: Mapping[str, str], objects: Iterable[Mapping[str, Any]]) -> dict[str, str]:
-    """Return those of the paths whose trial values arrived in an Ingress; empty unless it routes that host alone."""
+    """Return the paths whose trial values appear in an Ingress; empty unless it routes only the trial host."""
     for ingress in (obj for obj in objects if obj.get("kind") == "Ingress"):
         if find(ingress, "spec.rules.0.host") != HOST or not find(ingress, "spec.rules.0.http.paths"):
             continue

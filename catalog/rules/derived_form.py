@@ -1,7 +1,7 @@
-"""A schema and a form for charts that come without ours: few fields, those that a person decides, in the chart's words.
+"""Derive a schema and a form for charts without ours: only a few important fields, with the chart's own descriptions.
 
-In order of trust: what the schema marks for a form (x-form, x-onyxia, Kubeapps' `form`), Rancher's questions.yaml, else
-rules over the names of values. Everything is a hint and refuses nothing, as Helm does not.
+Sources by priority: form annotations in the schema (x-form, x-onyxia, Kubeapps' `form`), Rancher's questions.yaml, then
+heuristics on value names. The result holds only hints and, like Helm, rejects no values.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ REPLICA_KEYS = ("replicaCount", "replicas")
 MAX_FIELDS = 40
 MAX_OF_A_KIND = 3
 MAX_LEVELS = 5
-_HIDDEN = re.compile(  # what only operators of clusters set, and switches of the chart's inner life
+_HIDDEN = re.compile(  # settings for cluster operators, and the chart's internal switches
     r"(?i)(^|\.)(global|common\w*|extra\w*|affinity|tolerations|nodeselector|\w*probe|\w*annotations|\w*labels|"
     r"podsecurity\w*|containersecurity\w*|securitycontext|serviceaccount|rbac|networkpolicy|pdb|\w*disruption\w*|"
     r"diagnosticmode|updatestrategy|lifecycle\w*|sidecars?|init\w*|existing\w*|\w*override|pullsecrets?|"
@@ -34,7 +34,7 @@ _HIDDEN = re.compile(  # what only operators of clusters set, and switches of th
 
 @dataclass(frozen=True)
 class CommonField:
-    """What a person decides: the ends of the paths it has, how it is called and asked for."""
+    """A value that users commonly set: a pattern for the end of its path, its title and its form settings."""
 
     pattern: re.Pattern[str]
     title: str  # "" for the name of the value itself
@@ -66,7 +66,7 @@ _WANTED = (
 
 
 def schema_of(values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a schema read off the values: their names and defaults. It forbids nothing, as Helm does not.
+    """Infer a schema from the names and defaults of the values. Like Helm, it rejects nothing.
 
     A default is a hint for the form, not a type: a chart whose limit is 1 takes 500m, too. See `type_warnings`.
     """
@@ -107,7 +107,7 @@ def with_form(
             node["writeOnly"] = True
     if any("x-form" in node for _, node in parts):
         return result
-    result["x-all-values"] = True  # the form offers a search over everything that it does not ask for
+    result["x-all-values"] = True  # the form offers a search over the values that have no field
     if questions and _ask(result, questions):
         return result
     if not _take_marked(parts):
@@ -116,26 +116,26 @@ def with_form(
 
 
 def node_at(schema: dict[str, Any], keys: Sequence[str]) -> dict[str, Any]:
-    """Return the part of a schema for a value, made where the schema does not know it."""
+    """Return the subschema for a value, creating it if the schema does not have it."""
     node = schema
     for key in keys:
         if "$ref" in node:
             node = dict(resolve(schema, str(node["$ref"]))) if not isinstance(node.get("properties"), dict) else node
         node = node.setdefault("properties", {}).setdefault(key, {})
-        if not isinstance(node, dict):  # true, which takes everything
+        if not isinstance(node, dict):  # the schema `true`, which accepts everything
             return {}
     return node
 
 
 def _describe(schema: dict[str, Any], descriptions: Mapping[tuple[str, ...], str]) -> None:
-    """Put the comments of values into their parts of the schema, where it has no words of its own."""
+    """Use the comments in values.yaml as descriptions wherever the schema has none."""
     for keys, node in properties(schema):
         if isinstance(node, dict) and keys in descriptions and not node.get("description"):
             node["description"] = descriptions[keys]
 
 
 def _take_marked(parts: Sequence[tuple[tuple[str, ...], Any]]) -> bool:
-    """Return whether the schema marks values for a form of Onyxia or Kubeapps; then these are asked for."""
+    """Add form fields for the values annotated for Onyxia or Kubeapps; return whether there were any."""
     has_onyxia = any("x-onyxia" in node for _, node in parts)
     order = 0
     for keys, node in parts:
@@ -152,7 +152,7 @@ def _take_marked(parts: Sequence[tuple[tuple[str, ...], Any]]) -> bool:
 
 
 def _ask(schema: dict[str, Any], questions: Sequence[Mapping[str, Any]]) -> bool:
-    """Return whether Rancher's questions gave a form; a subquestion is shown when its question has its answer."""
+    """Add form fields for Rancher's questions and return whether there were any; subquestions are conditional."""
     order = 0
     for question in questions:
         inner = question.get("subquestions") if isinstance(question, Mapping) else None
@@ -186,15 +186,15 @@ def _answer(text: Any) -> Any:
 
 
 def ask_required(schema: dict[str, Any], required: Mapping[str, str]) -> None:
-    """Ask first for the values {path: what the template says} without which the chart does not render.
+    """Put the values that the chart needs to render ({path: the template's message}) first on the form.
 
-    What the chart says of a value stays: the words of the template are shown anyway while there is none.
+    An existing description is kept: the template's message is shown anyway while the value is missing.
     """
     for order, (path, message) in enumerate(required.items(), start=1):
         node = node_at(schema, keys_of(path))
         node["description"] = node.get("description") or message[:MAX_TEXT]
         if node.get("type", "string") == "string" and likely_secret_paths({keys_of(path)[-1]: ""}):
-            node["writeOnly"] = True  # values.yaml may not have it, which is where other secrets are found
+            node["writeOnly"] = True  # other secrets are detected in values.yaml, which may lack this one
         node["title"] = _title(keys_of(path))
         node["x-form"] = {"order": order, "group": "Basics", "level": "basic"}
         if node.get("writeOnly"):
@@ -202,7 +202,7 @@ def ask_required(schema: dict[str, Any], required: Mapping[str, str]) -> None:
 
 
 def _choose(schema: dict[str, Any], values: Mapping[str, Any], subcharts: Collection[str]) -> None:
-    """Ask for what a person decides, known by the ends of its path; never for a subchart's values."""
+    """Add form fields for commonly set values, recognized by the end of their path; skip subchart values."""
     paths = [keys for keys in dict(_leaves(values, ())) if len(keys) <= MAX_LEVELS and keys[0] not in subcharts]
     order = 100
     for wanted in _WANTED:
@@ -235,7 +235,7 @@ def _leaves(values: Any, keys: tuple[str, ...]) -> Iterable[tuple[tuple[str, ...
 
 
 def _title(keys: Sequence[str]) -> str:
-    """Return words for a path: its last two keys, without those that say nothing."""
+    """Return a title for a path from its last two keys, ignoring generic keys."""
     kept = [key for key in keys if key not in ("auth", "value", "settings", "resources", "requests")] or list(keys)
     words = re.sub(r"(?<=[a-z0-9])(?=[A-Z])", " ", " ".join(kept[-2:])).replace("_", " ").split()
     return " ".join(words).lower().capitalize()[:80]

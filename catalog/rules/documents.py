@@ -1,4 +1,4 @@
-"""The YAML files of charts and stacks: read as Helm reads them, refused with the file's name."""
+"""Load the YAML files of charts and stacks as Helm does; errors include the file name."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from catalog.rules.faults import ArchiveRefused
 def load(text: str | bytes, name: str = "The document", warnings: list[str] | None = None) -> Any:
     """Return the data of one YAML document; raise ArchiveRefused with `yaml.unsafe` or `yaml.invalid`.
 
-    With `warnings`, a key that stands twice is added to them and its last value counts, as in Helm.
+    With `warnings`, a duplicate key is reported there and its last value wins, as in Helm.
     """
     return _read(helm_yaml.load, text, name, warnings)
 
 
 def load_values(text: str | bytes, name: str, warnings: list[str] | None = None) -> dict[str, Any]:
-    """Return the values of a file, as `load` does; `chart.values` when it holds no values."""
+    """Load a values file as `load` does; the error code is `chart.values` if it is not a map."""
     found: dict[str, Any] = _read(helm_yaml.load_values, text, name, warnings)
     return found
 

@@ -1,4 +1,4 @@
-"""What is wrong with an archive."""
+"""The exception raised for an invalid archive."""
 
 from __future__ import annotations
 

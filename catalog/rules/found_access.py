@@ -1,6 +1,6 @@
-"""Where a service of a chart without package.yaml answers, and with which login: found by rules in what it renders.
+"""Heuristics that find a service's address and login in the rendered objects of a chart without package.yaml.
 
-A rule that is not certain finds nothing. No secret is returned: a login names the objects that have it.
+An uncertain rule returns nothing. No secret is returned: a login only names the objects that hold it.
 """
 
 from __future__ import annotations
@@ -16,8 +16,8 @@ from anywhere.kubernetes.objects import is_hook
 from catalog.rules import config_files
 
 Object = Mapping[str, Any]
-# {value}; {secret, key} or {config_map, key}, with {entry} for one of a configuration file and {part: first} for the
-# first one of a list
+# {value}; {secret, key} or {config_map, key}, plus {entry} for an entry of a configuration file and {part: first} for
+# the first item of a list
 Place = dict[str, str]
 
 TYPES = {
@@ -42,7 +42,7 @@ _INNER_PORT = re.compile(
     r"(?i)(metrics|admin|manager|cluster|transport|peer|epmd|grpc|intra|jmx|tls-int|monitor|internal|dist|health)"
 )
 _WEB_NAME = re.compile(r"(?i)(^|[^a-z])(https?|web|ui|dashboard|console)($|[^a-z])")
-_COMMAND = re.compile(  # the line by which notes tell people to read a password
+_COMMAND = re.compile(  # the command that NOTES.txt gives for reading a password
     r"get\s+secrets?[/\s]+(?P<before>[^|`\n)]*?)-o\s*=?\s*(?:jsonpath|go-template)=?"
     r"\s*[\"'{ ]*\.data\.(?P<key>[\w.\\-]+)"
 )
@@ -60,7 +60,7 @@ NOT_LOGINS = ("kubernetes.io/", "helm.sh/", "bootstrap.kubernetes.io/")
 
 @dataclass
 class FoundAccess:
-    """The main address of a service, what it speaks, and its login; what is not certain is left out."""
+    """A service's main address, protocol and login; uncertain parts are left empty."""
 
     service: str = ""
     port: int = 0
@@ -69,10 +69,10 @@ class FoundAccess:
 
 
 def find_access(objects: Iterable[Object], of_subcharts: Iterable[Object] = (), notes: str = "") -> FoundAccess:
-    """Return how to reach a service: by what the chart itself renders, and its NOTES.txt.
+    """Infer how to connect to a service from the chart's own objects and its NOTES.txt.
 
-    The password of a subchart's database is not that of the service. Only a chart that has no Service of its own, but
-    bundles others, is reached by theirs.
+    The password of a subchart's database is not the service's password. Subchart objects are used only for an
+    umbrella chart that has no Service of its own.
     """
     own, others = list(map(_without_hooks, (objects, of_subcharts)))
     if not any(obj.get("kind") == "Service" for obj in own):
@@ -99,7 +99,7 @@ def _find_address(own: Sequence[Object], found: FoundAccess) -> None:
 
 
 def type_of(port: Mapping[str, Any], service: Object) -> str:
-    """Return what a port speaks: a well-known protocol, `http` or `https`, "" when nothing tells."""
+    """Return a port's protocol: a well-known one, `http` or `https`; "" if unknown."""
     number, name = int(port["port"]), str(port.get("name") or "")
     known = TYPES.get(number) or TYPES.get(_number(port.get("targetPort")))
     if known:
@@ -116,7 +116,7 @@ def _number(port: Any) -> int:
 
 
 def _service_rank(obj: Object) -> tuple[Any, ...]:
-    """Order the Services: the one that people use first, headless and inner ones last."""
+    """Return a sort key that puts the user-facing Service first, and headless and internal Services last."""
     name, spec = str(obj["metadata"]["name"]), obj["spec"]
     is_main = _MAIN_SERVICE.search(name) or name.count("-") <= 1
     has_known_port = any(type_of(port, obj) for port in spec["ports"])
@@ -130,7 +130,7 @@ def _port_rank(port: Mapping[str, Any]) -> tuple[bool, bool, bool]:
 
 
 def _find_login(own: Sequence[Object], notes: str, inner: Collection[str], kind: str) -> dict[str, Place]:
-    """Return the login: as the chart's notes name it, else by its Secrets and by its containers' configuration."""
+    """Find the login in the chart's notes, else in its Secrets and its containers' configuration."""
     in_notes = _login_in_notes(notes, inner)
     seen = _seen_login(own, inner)
     password = in_notes.get("password") or seen.get("password")
@@ -150,7 +150,7 @@ def _find_login(own: Sequence[Object], notes: str, inner: Collection[str], kind:
 
 
 def _login_in_notes(notes: str, inner: Collection[str]) -> dict[str, Place]:
-    """Return the Secrets that the chart's own notes name; they know of those made at run time, too."""
+    """Return the login named in the chart's notes, which also cover Secrets created at run time."""
     found: dict[str, Place] = {}
     for line in notes.replace("\\\n", " ").splitlines():
         for match in _COMMAND.finditer(line):
@@ -193,7 +193,7 @@ def _secret_rows(own: Sequence[Object]) -> Iterator[tuple[int, str, Place]]:
 
 
 def _environment_rows(own: Sequence[Object]) -> Iterator[tuple[int, str, Place]]:
-    """Yield the rows of containers that name the user in plain text and take the password from a Secret."""
+    """Yield (rank, field, location) for login details in the containers' environment; passwords only from Secrets."""
     for name, value in _environment(own):
         place: Place | None = None
         if isinstance(value, Mapping) and value.get("name") and value.get("key"):
@@ -219,7 +219,7 @@ def _environment(own: Sequence[Object]) -> Iterator[tuple[str, Any]]:
 
 
 def _filed_login(own: Sequence[Object], kind: str) -> dict[str, Place]:
-    """Return the login that a configuration file of the chart has, such as `default_user` and `default_pass`."""
+    """Return the login found in a configuration file of the chart, such as `default_user` and `default_pass`."""
     for place, text in _config_files(own):
         found = {name: name.rpartition(".")[0] for name in config_files.entries(text) if not _is_inner_entry(name)}
         password = next((name for name in found if _FILED_PASSWORD.search(name)), None)

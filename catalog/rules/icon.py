@@ -1,4 +1,4 @@
-"""A package's icon: its own SVG when that is a drawing and nothing more, else its first letter."""
+"""A package's icon: its own SVG if that has no active content, else its first letter."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _ACTIVE = re.compile(
 
 
 def safe(svg: str) -> str:
-    """Return the SVG, or "" when it is too large, no SVG, or could do or load anything."""
+    """Return the SVG, or "" if it is too large, is not an SVG, or could run scripts or load resources."""
     text = svg.strip()
     if not text or len(text.encode()) > MAX_BYTES or "<svg" not in text[:1000] or _ACTIVE.search(text):
         return ""

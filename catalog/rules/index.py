@@ -1,8 +1,8 @@
-"""A Helm repository's index.yaml, cut into its entries without parsing it, so that only those that changed are parsed.
+"""Split a Helm repository's index.yaml into entries without parsing it, so that only changed entries are parsed.
 
-Helm writes an index in block style: a package's name stands two spaces in, and each of its versions begins with a dash
-at the same place (formatters move it two to the right). An index of another form (flow style, JSON, other indents)
-raises `UnexpectedLayout`: `read_whole` reads that one, at the price of its whole size in memory.
+Helm writes an index in block style: a package name is indented by two spaces, and each version begins with a dash at
+the same indent (formatters add two more spaces). Any other layout (flow style, JSON, other indents) raises
+`UnexpectedLayout`; `read_whole` handles those, at the cost of loading the whole index into memory.
 """
 
 from __future__ import annotations
@@ -22,14 +22,14 @@ from catalog.rules.listed import Listed
 MAX_ENTRY = 256 * 1024  # the largest of 29 617 real ones has 37 KB
 CHUNK = 256 * 1024
 MAX_DEPTH = 100
-FEW = 500  # signs that may begin a list or a map: so many levels do no harm
+FEW = 500  # up to this many tokens that may open a list or a map, the nesting depth is harmless
 KEYS = ("version", "appVersion", "created", "digest", "deprecated", "urls", "type", "description", "keywords",
         "annotations")  # fmt: skip
 _NAME = re.compile(rb"  (?:\"([^\"]+)\"|'([^']+)'|([^:\s\"']+)):\s*(?:\[\]|\{\}|null|~)?\s*(?:#.*)?\n?")
 _INDENTED = re.compile(rb"(?m)^entries:[^\n]*\n(?:[ ]*(?:#[^\n]*)?\n|  [^ \-#][^\n]*\n)*    - ")
 _WANTED = {
     indent: re.compile(
-        rb"(?m)^%s(?:%s):.*\n(?:(?:%s[ \-].*)?\n)*" % (indent, "|".join(KEYS).encode(), indent)  # with what is below
+        rb"(?m)^%s(?:%s):.*\n(?:(?:%s[ \-].*)?\n)*" % (indent, "|".join(KEYS).encode(), indent)  # with nested lines
     )
     for indent in (b"    ", b"      ")
 }
@@ -40,7 +40,7 @@ class UnexpectedLayout(ValueError):
 
 
 class Unreadable(ValueError):
-    """An entry, or the whole index, is not what a repository has."""
+    """An entry, or the whole index, is malformed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +52,7 @@ class IndexEntry:
 
     @property
     def mark(self) -> bytes:
-        """Return 16 bytes that change with the text, but not with the time that some builders write again each time."""
+        """Return a 16-byte hash of the text, ignoring `created`, which some tools rewrite on every build."""
         text = self.text
         if (begin := text.find(b"\n" + self._indent() + b"created: ")) >= 0:
             end = text.find(b"\n", begin + 1)
@@ -60,7 +60,7 @@ class IndexEntry:
         return hashlib.blake2b(text, digest_size=16, key=self.name.encode()[:64]).digest()
 
     def read(self) -> dict[str, Any]:
-        """Return the values of KEYS that it has, each scalar as the text that stands there; raise Unreadable."""
+        """Parse the entry's KEYS, keeping every scalar as a string; raise Unreadable."""
         try:
             if self.text.startswith(b"{"):
                 data = json.loads(self.text)
@@ -75,7 +75,7 @@ class IndexEntry:
         return data
 
     def listed(self) -> Listed:
-        """Return what it says of its version."""
+        """Return the version described by this entry."""
         try:
             return listed.read(self.name, self.read())
         except Unreadable:
@@ -86,9 +86,9 @@ class IndexEntry:
 
 
 def _load(text: bytes) -> Any:
-    """Return YAML data in which every scalar is the text that stands there.
+    """Parse YAML, keeping every scalar as a string.
 
-    The parser in C ends the whole process when lists lie ten thousand deep in one another, so that is ruled out before.
+    The C parser crashes the process on lists nested ten thousand levels deep, so the depth is checked first.
     """
     if sum(map(text.count, (b"[", b"{", b"- ", b"? "))) > FEW:
         depth = 0
@@ -100,10 +100,10 @@ def _load(text: bytes) -> Any:
 
 
 def entries(read: Callable[[int], bytes]) -> Iterator[IndexEntry]:
-    """Return the versions one by one, from a function that reads so many bytes of an index; raise UnexpectedLayout."""
+    """Yield the version entries of an index, streamed through `read(size)`; raise UnexpectedLayout."""
     inside, seen, name = False, False, ""
     for piece in _pieces(read):
-        if piece[:1] not in b" #\n\r":  # a key of the index itself
+        if piece[:1] not in b" #\n\r":  # a top-level key
             inside = _begins_entries(piece)
             seen = seen or inside
         elif not inside or piece.lstrip(b" ")[:1] in b"#\n\r":
@@ -131,7 +131,7 @@ def _begins_entries(piece: bytes) -> bool:
 
 
 def _pieces(read: Callable[[int], bytes]) -> Iterator[bytes]:
-    """Return the text cut before each line that stands no further in than the versions."""
+    """Yield the text in pieces, split before each line that is indented no deeper than the version entries."""
     rest = read(CHUNK)
     edge = re.compile(rb"\n(?= {0,3}[^ \n]|    - )" if _INDENTED.search(rest) else rb"\n(?= {0,3}[^ \n])")
     more = rest
@@ -149,7 +149,7 @@ def _pieces(read: Callable[[int], bytes]) -> Iterator[bytes]:
 
 
 def read_whole(data: bytes) -> Iterator[IndexEntry]:
-    """Return the versions of an index in any layout; raise Unreadable when it is none."""
+    """Yield the version entries of an index in any layout; raise Unreadable if it is not an index."""
     try:
         index = json.loads(data) if data.lstrip()[:1] == b"{" else _load(data)
     except Unreadable:

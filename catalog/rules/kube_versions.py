@@ -13,7 +13,7 @@ _NAMED = re.compile(r"(?<![\d.])1\.(\d{1,3})(?:\.(\d{1,4}))?")
 
 
 def is_allowed(version: str, constraint: str) -> bool:
-    """Return whether a constraint allows the version; True for one that cannot be read, which Helm then judges."""
+    """Return whether a constraint allows the version; True if it cannot be parsed, leaving the decision to Helm."""
     plain = _HYPHEN_RANGE.sub(r">=\1 <=\2", _WILDCARDS.sub("", _PRE_RELEASE.sub("", constraint)))
     try:
         return is_in_range(version.removeprefix("v"), plain or "*")

@@ -1,4 +1,4 @@
-"""What an entry of a repository says of one version, or why that version is not offered."""
+"""Parse a repository's entry for one version, or record why that version is not offered."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ REFUSALS = {
 }
 _DIGEST = re.compile(r"(?:sha256:)?([0-9a-f]{64})")
 _TIME = re.compile(r"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.\d+)?(Z|[+-]\d\d:\d\d)")
-FIRST_YEAR = 1970  # before it, a time is one that nobody set
+FIRST_YEAR = 1970  # an earlier timestamp means that it was never set
 
 
 @dataclass(slots=True)
@@ -47,12 +47,12 @@ class Listed:
 
     @property
     def order(self) -> str:
-        """Return what versions are sorted by as text, the newest last: a stable one is newer than any pre-release."""
+        """Return a text sort key, newest last; a stable version sorts after any pre-release."""
         return order(self.version)
 
 
 def read(name: str, data: Mapping[str, Any]) -> Listed:
-    """Return what the entry says; `data` has the keys of a Chart.yaml, and urls, digest and created."""
+    """Parse an entry; `data` has the keys of a Chart.yaml, plus urls, digest and created."""
     version, urls = text(data.get("version"), MAX_VERSION), data.get("urls")
     url = urls[0] if isinstance(urls, list) and urls and isinstance(urls[0], str) else ""
     found = Listed(text(name, MAX_NAME), version, url=url if len(url) <= MAX_URL and url.isprintable() else "")
@@ -80,17 +80,17 @@ def read(name: str, data: Mapping[str, Any]) -> Listed:
 
 
 def text(value: Any, limit: int) -> str:
-    """Return a scalar as one line of text; "" for anything else, and for what YAML reads as nothing."""
+    """Return a scalar as one line of text; "" for other types and for YAML nulls."""
     if not isinstance(value, str | int | float) or value in ("null", "~"):
         return ""
     line = " ".join(str(value).split())
-    if not line.isprintable():  # half of a pair in JSON, and a zero, are no text for the database
+    if not line.isprintable():  # the database rejects lone surrogates from JSON and NUL characters
         line = line.encode(errors="ignore").decode().replace("\x00", "")
     return line[:limit]
 
 
 def _time(text: str) -> str | None:
-    """Return the time in UTC; None for what is none, such as the 30th of February."""
+    """Return the time in UTC; None if it is invalid, such as the 30th of February."""
     found = _TIME.fullmatch(text)
     try:
         time = require_time("".join(found.groups())).astimezone(UTC) if found else None
@@ -100,7 +100,7 @@ def _time(text: str) -> str | None:
 
 
 def order(version: str) -> str:
-    """Return what sorts a version among others as text, byte by byte."""
+    """Return a key that orders versions when compared byte by byte."""
     major, minor, patch, stable, before = key(version)
     if major < 0:
         return ""

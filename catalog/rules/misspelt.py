@@ -1,4 +1,4 @@
-"""Names of values that the chart does not have, but nearly: Helm ignores them without a word."""
+"""Detect probable typos in value names, which Helm silently ignores."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 from catalog.rules.schema import properties
 from catalog.rules.values import path_of
 
-_NAME = re.compile(r"[a-z][A-Za-z0-9]*")  # how charts name values; what a server is configured with looks otherwise
+_NAME = re.compile(r"[a-z][A-Za-z0-9]*")  # the usual style of chart value names; server settings look different
 _LIKENESS = 0.85
 _MAX_FOUND = 20
 

@@ -1,4 +1,4 @@
-"""What a package brings for monitoring: the panels of its dashboard and its alert rules, and what they may read."""
+"""Read and validate a package's dashboard panels and alert rules, including which series they may query."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def read_alerts(archive: ChartFiles, definition: Mapping[str, Any], schema: Mapp
 
 
 class _InvalidFile(ValueError):
-    """What is wrong with a file."""
+    """A dashboard or alerts file is invalid."""
 
 
 def _read(

@@ -1,4 +1,4 @@
-"""The name of a chart archive in the cache, and how a folder becomes one."""
+"""Pack a chart into an archive and compute its digest, which is its name in the cache."""
 
 from __future__ import annotations
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 ENTRY = re.compile(r"\{([a-z0-9][a-z0-9.-]*)\}")  # an entry of the binding Secret
-WEB, S3 = "web", "s3"  # the service answers with the page, or the portal makes one of its buckets
+WEB, S3 = "web", "s3"  # the service serves the page, or the portal renders a page of its buckets
 S3_KEY = ("access-key-id", "secret-access-key")
 RESERVED_HEADERS = (
     "host",
@@ -22,7 +22,7 @@ RESERVED_HEADERS = (
 
 
 def problems(definition: Mapping[str, Any]) -> Iterator[str]:
-    """Return what is wrong with the pages: endpoints and credentials that are not there, a name that stands twice."""
+    """Yield the problems with the pages: missing endpoints or credentials, and duplicate names."""
     endpoints = {entry["name"]: entry for entry in definition.get("endpoints") or []}
     seen: set[str] = set()
     for page in definition.get("pages") or []:

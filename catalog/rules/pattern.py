@@ -10,7 +10,7 @@ PLAIN = re.compile(r"^\^(?:\[([^\]\[^]+)\])?\[([^\]\[^]+)\](\*|\+|\{\d+,\d+\})\$
 
 
 def describe_pattern(pattern: str) -> str:
-    """Return "This takes lowercase letters and digits …."; empty when it is of another kind."""
+    """Return a sentence such as "This takes lowercase letters and digits."; empty for an unsupported pattern."""
     found = PLAIN.match(pattern)
     if found is None:
         return ""

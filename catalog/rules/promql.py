@@ -8,7 +8,7 @@ from functools import lru_cache
 from promql_parser import Call, Expr, Matcher, MatchOp, MatrixSelector, VectorSelector, parse, walk
 
 MAX_LENGTH = 2000  # characters
-MAX_DEPTH = 20  # brackets within brackets; the parser's time grows fast with depth
+MAX_DEPTH = 20  # bracket nesting; parse time grows quickly with depth
 MAX_OPERATORS = 60
 CROSS_NAMESPACE = ("info",)  # reads target_info of other namespaces automatically
 _STRING = re.compile(r'"[^"\\]*(?:\\\\[^"\\]*)*"')  # plain strings; the only escape is a double backslash
@@ -27,12 +27,12 @@ _KEYWORDS = frozenset(("and", "or", "unless", "atan2", "bool", "offset", "inf", 
 
 
 class ExpressionRefused(ValueError):
-    """The expression is not PromQL, is too large, or may read what is not the service's own."""
+    """The expression is not PromQL, is too large, or could read series of other services."""
 
 
-@lru_cache(maxsize=4096)  # pages and alert rules send the same ones again and again
+@lru_cache(maxsize=4096)  # pages and alert rules repeat the same expressions
 def check(expression: str, namespace: str, release: str = "") -> None:
-    """Return when every selector has `namespace="…"` with exactly this value; ExpressionRefused says why not.
+    """Raise ExpressionRefused unless every selector has `namespace="…"` with exactly this value.
 
     With a release, every selector must also name pods or volume claims of that release.
     """
@@ -64,7 +64,7 @@ def _selectors(tree: Expr) -> list[VectorSelector]:
 
 
 def sources(expression: str) -> list[str]:
-    """Return the selectors of a checked expression, each once and as an expression of its own, to be checked again."""
+    """Return the distinct selectors of a checked expression as standalone expressions, to be checked again."""
     texts = []
     for selector in _selectors(parse(expression)):
         matchers = ", ".join(
@@ -91,9 +91,9 @@ def metrics(expression: str) -> set[str]:
 
 
 def confine(expression: str, namespace: str) -> str:
-    """Return the expression with the namespace in every selector, for authors who named none.
+    """Add the namespace matcher to every selector, for expressions written without one.
 
-    It goes by the look of the text, so the result means nothing until `check` has passed it.
+    This is a purely textual rewrite, so the result must still pass `check`.
     """
     matcher = f'namespace="{namespace}"'
 
@@ -120,7 +120,7 @@ def _check_selector(selector: VectorSelector, namespace: str, release: str) -> N
 
 
 def _names_release(matcher: Matcher, release: str) -> bool:
-    """Return whether the matcher takes only pods or volume claims whose names have the release in its place."""
+    """Return whether the matcher selects only pods or volume claims named after the release."""
     if matcher.name not in _SUBJECTS or matcher.op not in (MatchOp.Equal, MatchOp.Re):
         return False
     before = "" if matcher.name == "pod" else "[a-z0-9-]+-"
@@ -129,7 +129,7 @@ def _names_release(matcher: Matcher, release: str) -> bool:
 
 
 def _has_alternatives(pattern: str) -> bool:
-    """Return whether `|` stands outside of all brackets, where it begins another name; odd patterns count as such."""
+    """Return whether the regex has a top-level `|`, which could match another name; True for unusual syntax."""
     if "\\" in pattern or "(?" in pattern:
         return True
     depth = 0

@@ -9,9 +9,9 @@ _NUMBER = re.compile(r"\d+")
 
 
 def is_in_range(version: str, wanted: str) -> bool:
-    """Return whether a version lies in a range: comparisons after one another all hold, "||" stands between choices.
+    """Return whether a version is in a range: consecutive comparisons must all hold, and "||" separates alternatives.
 
-    ">=3 <4", "3.x", "^4.1", "~4.1.2", "5 || >=7"; a bare version means all that begin with it. "*" is any.
+    ">=3 <4", "3.x", "^4.1", "~4.1.2", "5 || >=7"; a bare version matches as a prefix, and "*" matches any.
     """
     return any(_all(version, choice) for choice in wanted.split("||"))
 

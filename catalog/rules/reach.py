@@ -1,6 +1,6 @@
-"""How a service of a chart will be reached, as its rendering shows: what a publisher sees before anybody installs it.
+"""How to connect to a chart's service, derived from the rendered chart; shown to publishers before any install.
 
-Names in it have {release} for the release's name. No secret is in it, only the names of Secrets and of their keys.
+Names use {release} as a placeholder for the release name. Only names and keys of Secrets are included, never values.
 """
 
 from __future__ import annotations
@@ -11,10 +11,10 @@ from typing import Any
 
 from catalog.rules.found_access import NOT_LOGINS, find_access, type_of
 
-RELEASE = "zq7x"  # what charts are rendered as; no chart has it in its name
+RELEASE = "zq7x"  # the release name used for rendering; no chart name contains it
 NOTES_FILE = "templates/NOTES.txt"
 NOTES_OBJECT = "rendered-notes"
-# Helm renders a chart's notes only for an install. Laid into a copy of the chart, this shows them before.
+# Helm renders a chart's notes only on install. Added to a copy of the chart, this template renders them earlier.
 NOTES_TEMPLATE = f"""\
 apiVersion: v1
 kind: ConfigMap
@@ -22,12 +22,12 @@ metadata: {{name: {NOTES_OBJECT}}}
 data: {{notes: {{{{ include (print $.Template.BasePath "/NOTES.txt") . | toJson }}}}}}
 """
 MAX_OBJECTS = 50
-PUBLISHER, PACKAGE, RULES = "publisher", "package", "rules"  # who says how a service is reached
+PUBLISHER, PACKAGE, RULES = "publisher", "package", "rules"  # sources of the connection details
 Object = Mapping[str, Any]
 
 
 def notes_of(own: Iterable[dict[str, Any]]) -> tuple[list[dict[str, Any]], str]:
-    """Return the objects without the one that has the notes, and the notes."""
+    """Return (the objects without the ConfigMap that carries the notes, the notes)."""
     objects, notes = list[dict[str, Any]](), ""
     for obj in own:
         if (obj.get("metadata") or {}).get("name") == NOTES_OBJECT:
@@ -38,7 +38,7 @@ def notes_of(own: Iterable[dict[str, Any]]) -> tuple[list[dict[str, Any]], str]:
 
 
 def of_objects(own: Sequence[Object], of_subcharts: Sequence[Object] = (), notes: str = "") -> dict[str, Any]:
-    """Return {services, secrets, access}: what there is to choose from, and what the rules take of it."""
+    """Return {services, secrets, access}: the available Services and Secrets, and the access inferred from them."""
     services = [obj for obj in own if obj.get("kind") == "Service"] or of_subcharts
     secrets = [obj for obj in (*own, *of_subcharts) if obj.get("kind") == "Secret"]
     found = {
@@ -73,9 +73,9 @@ def _without_release(found: Any) -> Any:
 
 
 def names(name: str, release: str, chart: str) -> list[str]:
-    """Return what a name with {release} is for a release, the likelier one first.
+    """Return the possible expansions of a name with {release}, the more likely one first.
 
-    Helm's charts leave their own name out where the release's has it: the web-server of the release `web` is not
+    Helm charts omit their own name if the release name contains it: the web-server of the release `web` is not
     called web-web-server.
     """
     shorter = name.replace(f"{{release}}-{chart}", "{release}") if chart in release else name
@@ -83,9 +83,9 @@ def names(name: str, release: str, chart: str) -> list[str]:
 
 
 def shown(definition: Mapping[str, Any], reach: Mapping[str, Any] | None) -> dict[str, Any]:
-    """Return {address, login}: what the Connect page will have, each with `by`, who says it.
+    """Return {address, login} for the Connect page, each with its source in `by`.
 
-    That is the publisher, the chart's package.yaml, or the rules; None for what nobody says.
+    The source is the publisher, the chart's package.yaml, or the heuristics; a part without a source is None.
     """
     connect, found = definition.get("connect") or {}, (reach or {}).get("access") or {}
     return {"address": _address(definition, connect, found), "login": _login(definition, connect, found, reach or {})}

@@ -1,4 +1,4 @@
-"""A package's README as HTML that can do nothing but be read."""
+"""Render a package's README as sanitized HTML."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What changed in a version, as its chart says it: the annotation of Artifact Hub, else the part of CHANGELOG.md."""
+"""A version's release notes, from the chart's Artifact Hub annotation or else its section of CHANGELOG.md."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def _line(change: Any) -> str:
 
 
 def _of_changelog(text: str, version: str) -> str:
-    """Return what stands below the heading of a version, to the next heading of its level or above."""
+    """Return the text below a version's heading, up to the next heading of the same or a higher level."""
     named = re.compile(rf"(?<![\w.+-])v?{re.escape(version.removeprefix('v'))}(?![\w+-]|\.\w)")
     headings = list(_HEADING.finditer(text))
     for number, heading in enumerate(headings):

@@ -1,4 +1,4 @@
-"""What rendered objects ask a cluster for, added up."""
+"""The total resource requests of rendered objects."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from anywhere.lib.quantities import number
 
 
 def total_requests(objects: Iterable[Mapping[str, Any]]) -> dict[str, float | int]:
-    """Return {cpu (cores), memory (bytes), storage (bytes), pods} of what stays: hooks, Jobs and CronJobs do not."""
+    """Return {cpu (cores), memory (bytes), storage (bytes), pods}, excluding hooks, Jobs and CronJobs."""
     objects = list(objects)
     least = autoscaler_minimums(objects)
     total = {"cpu": 0.0, "memory": 0.0, "storage": 0.0, "pods": 0.0}
@@ -35,14 +35,14 @@ def total_requests(objects: Iterable[Mapping[str, Any]]) -> dict[str, float | in
 
 
 def autoscaler_minimums(objects: Iterable[Mapping[str, Any]]) -> dict[tuple[str, str], int]:
-    """Return {(kind, name): how many pods there are at least} of the workloads that are scaled by load."""
+    """Return {(kind, name): minReplicas} for the workloads that have a HorizontalPodAutoscaler."""
     specs = [obj.get("spec") or {} for obj in objects if obj.get("kind") == "HorizontalPodAutoscaler"]
     targets = [(spec.get("scaleTargetRef") or {}, int(spec.get("minReplicas") or 1)) for spec in specs]
     return {(str(target.get("kind")), str(target.get("name"))): least for target, least in targets}
 
 
 def minimum_replicas(obj: Mapping[str, Any], count: int, least: Mapping[tuple[str, str], int]) -> int:
-    """Return how many pods of a workload count: `count`, or what its load leaves of it; one without pods stays so."""
+    """Return the larger of `count` and the autoscaler's minimum; a workload scaled to zero stays at zero."""
     name = (obj.get("metadata") or {}).get("name")
     return count and max(count, least.get((str(obj.get("kind")), str(name)), 0))
 

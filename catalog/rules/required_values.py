@@ -40,7 +40,7 @@ def _calls(files: Mapping[str, bytes]) -> Iterator[tuple[str, str]]:
 
 
 def required_by_schema(schema: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, str]:
-    """Return {path: ""} of what the schema misses in the defaults; of a missing map, what that requires in turn.
+    """Return {path: ""} for required values without a default; for a missing map, its own required values.
 
     Items of lists are left out: a form has no field for them.
     """
@@ -63,7 +63,7 @@ def required_by_schema(schema: Mapping[str, Any], values: Mapping[str, Any]) -> 
 
 
 def placeholders(paths: Iterable[str], schema: Mapping[str, Any]) -> dict[str, Any]:
-    """Return values to render the chart with: for each path one of the type that the schema names."""
+    """Return values to render the chart with: for each path, a placeholder of the type in the schema."""
     values: dict[str, Any] = {}
     for path in paths:
         values = put(values, path, _placeholder(schema, path))

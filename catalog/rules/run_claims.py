@@ -1,4 +1,4 @@
-"""What the token of a CI run says about the run, in one form for GitHub Actions and GitLab CI."""
+"""Normalize the OIDC token claims of GitHub Actions and GitLab CI runs."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ class JobRun:
 
     repository_id: str
     repository: str
-    workflow: str  # the file in that repository; empty when it lies elsewhere
+    workflow: str  # the file in that repository; empty if it is in another repository
     environment: str
     commit: str
 

@@ -1,4 +1,4 @@
-"""What a values.schema.json says: where the secrets are, and whether it is safe to use."""
+"""Inspect a values.schema.json: which values are secret, and whether the schema is safe to use."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _SINGLE = ("if", "then", "else", "not")
 def schema_problems(schema: Any) -> list[str]:
     """Return why the schema is not used, as sentences; an empty list means it is safe.
 
-    References lead only to the schema itself (`#…`), nesting and size are bounded, patterns are short.
+    References must be local (`#…`); nesting, size and pattern length are limited.
     """
     if not isinstance(schema, Mapping):
         return ["The schema is not a map."]
@@ -99,7 +99,7 @@ def _children(node: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]]
 
 
 def _alternatives(node: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
-    """Return the parts that say more about the same place in the values."""
+    """Yield the subschemas that apply to the same value: combinators and conditionals."""
     for keyword in _APPLIED:
         for part in node.get(keyword) or []:
             if isinstance(part, Mapping):
@@ -145,7 +145,7 @@ _NOT_SECRET = re.compile(r"(?i)(existing|name$|ref$|key$|mount|automount|enabled
 
 
 def likely_secret_paths(values: Mapping[str, Any]) -> list[str]:
-    """Return the paths of texts that are named like secrets, for charts whose schema does not say."""
+    """Return the paths of string values with secret-like names, for charts whose schema marks no secrets."""
     found: list[str] = []
 
     def walk(node: Any, keys: tuple[str, ...]) -> None:

@@ -1,4 +1,4 @@
-"""The index.yaml that the portal serves, as Helm reads it: strictly, so an entry has what its format knows alone."""
+"""The index.yaml that the portal serves. Helm parses it strictly, so entries contain only known fields."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ class ServedVersion(NamedTuple):
 
 
 def file_name(name: str, version: str) -> str:
-    """Return what Helm calls the archive of a chart."""
+    """Return Helm's file name for a chart archive."""
     return f"{name}-{version}.tgz"
 
 
 def index(versions: Iterable[ServedVersion]) -> dict[str, Any]:
-    """Return the index of versions, whose archives are beside it. It is the same one while they are the same."""
+    """Return the index of the versions, with relative archive URLs. The same versions always yield the same index."""
     entries: dict[str, list[dict[str, Any]]] = {}
     newest = ""
     for one in versions:

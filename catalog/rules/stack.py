@@ -1,4 +1,4 @@
-"""Stacks: what a stack's file says, checked on its own and against the packages it is made of; the order of members."""
+"""Stacks: parse a stack file, validate it on its own and against its packages, and order its members."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _MISSING = object()
 
 @dataclass(frozen=True)
 class PackageFacts:
-    """What a stack has to know of a package: its plans, whether it publishes a Secret to bind to, its values."""
+    """What a stack needs to know about a package: its plans, whether it publishes a binding Secret, and its values."""
 
     plans: tuple[str, ...]
     publishes_binding: bool
@@ -27,11 +27,11 @@ class PackageFacts:
 
 
 class PackagesMissing(ValueError):
-    """The stack is right in itself, but a package it is made of is not published here."""
+    """The stack is valid, but one of its packages is not published on this portal."""
 
 
 def read(data: bytes, name: str, schema: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what the file says, its shape, names and order checked; raise ArchiveRefused."""
+    """Parse a stack file and validate its structure, names and member order; raise ArchiveRefused."""
     document = documents.load(data, name)
     if not isinstance(document, Mapping):
         raise _refused(f"{name} is not a map.")
@@ -60,14 +60,14 @@ def _check_unique_names(what: str, entries: Sequence[Mapping[str, Any]]) -> None
 
 
 def bound_members(member: Member) -> list[str]:
-    """Return the members that one is bound to, each once."""
+    """Return the distinct names of the members that `member` is bound to."""
     return list(dict.fromkeys(binding["member"] for binding in member.get("bindings") or []))
 
 
 def install_order(members: Sequence[Member]) -> list[Member]:
     """Return the members so that each comes after those it is bound to, else in the order of the file.
 
-    Raises ArchiveRefused for a member bound to itself, to one that is not there, or in a circle.
+    Raises ArchiveRefused for a member bound to itself or to an unknown member, and for a cycle.
     """
     known = {member["name"]: member for member in members}
     for member in members:
@@ -90,7 +90,7 @@ def install_order(members: Sequence[Member]) -> list[Member]:
 
 
 def _cycle(members: Sequence[Member]) -> list[str]:
-    """Return the names of a circle; each of the members needs another one of them."""
+    """Return the member names along a cycle; each of `members` must be bound to another one of them."""
     known = {member["name"]: member for member in members}
     path = [members[0]["name"]]
     while True:
@@ -106,9 +106,9 @@ def plan_of(member: Member, plan: str) -> str:
 
 
 def members_without(members: Sequence[Member], without: Iterable[str]) -> list[Member]:
-    """Return the members in order, without those left out; bindings to these are left out too.
+    """Return the members in install order, omitting those in `without` and the bindings to them.
 
-    Raises ValueError with a sentence for a name that is no member, or a member that is needed.
+    Raises ValueError with a user-facing message for an unknown name or a required member.
     """
     left_out = set(without)
     for name in sorted(left_out):
@@ -128,7 +128,7 @@ def members_without(members: Sequence[Member], without: Iterable[str]) -> list[M
 
 
 def check(definition: Mapping[str, Any], packages: Mapping[str, PackageFacts]) -> None:
-    """Raise PackagesMissing or ArchiveRefused with a sentence otherwise."""
+    """Validate a stack against its packages; raise PackagesMissing or ArchiveRefused."""
     missing = sorted({m["package"] for m in definition["members"]} - set(packages))
     if missing:
         raise PackagesMissing(f"{', '.join(missing)} {'is' if len(missing) == 1 else 'are'} not published.")

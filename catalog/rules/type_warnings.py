@@ -1,4 +1,4 @@
-"""Values of another type than the chart's default, where its schema names none: reported, never refused."""
+"""Warnings, never errors, for values whose type differs from the chart's default where the schema has no type."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ _TYPED = ("type", "$ref", "enum", "const", "anyOf", "oneOf", "allOf")
 
 
 def type_warnings(schema: Mapping[str, Any], values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Yield (path, what the chart's own value is) of each value of another kind.
+    """Yield (path, type name of the chart's default) for each value of a different type.
 
-    Nothing fits everywhere, since Helm removes a default by it, an empty default tells nothing, and templates write
-    numbers, texts and switches alike: only groups and lists, and words where a number or a switch stands, are reported.
+    Null is always accepted, since Helm uses it to remove a default, and an empty default implies no type. Templates
+    print all scalars alike, so only mismatched maps and lists, and words given for numbers or booleans, are reported.
     """
     for keys, node in properties(schema):
         if not keys or not isinstance(node, Mapping) or "default" not in node or any(key in node for key in _TYPED):

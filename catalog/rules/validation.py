@@ -32,14 +32,14 @@ class InvalidSchema(ValueError):
 
 @dataclass(frozen=True)
 class FieldProblem:
-    """One invalid value: where, a stable word for why, and the sentence to show beside the field."""
+    """One invalid value: its path, a stable error code, and the message to show beside the field."""
 
     path: str
     code: str
     message: str
 
     def as_dict(self) -> dict[str, str]:
-        """Return it as a map."""
+        """Return the problem as a dict."""
         return asdict(self)
 
 
@@ -75,7 +75,7 @@ def check_schema(schema: Mapping[str, Any]) -> None:
 
 
 def problems(schema: Mapping[str, Any], values: Mapping[str, Any]) -> list[FieldProblem]:
-    """Return what is wrong with the values, by path; an empty list means they fit. An empty schema takes everything.
+    """Return the validation errors, sorted by path; an empty list means valid. An empty schema accepts everything.
 
     Raises InvalidSchema when the schema itself cannot be used.
     """
@@ -99,7 +99,7 @@ def messages_by_path(found: list[FieldProblem]) -> dict[str, list[str]]:
 
 
 def _problems_of(error: Any) -> list[FieldProblem]:
-    """Return our sentences for one of the validator's errors."""
+    """Translate one validator error into field problems."""
     keyword, limit, keys = error.kind.name, error.kind.value, list(error.instance_path)
     if keyword == "required":
         return [FieldProblem(path_of([*keys, str(limit)]), "required", "This is needed.")]
@@ -115,7 +115,7 @@ def _problems_of(error: Any) -> list[FieldProblem]:
             for each in _problems_of(limit)
         ]
     if keyword == "const" and list(error.schema_path)[-2:] == ["else", "const"] and isinstance(limit, str):
-        # Our keyword for a message in words: JSON Schema has none that validators print.
+        # Our convention for a custom error message: JSON Schema has no keyword for one that validators print.
         return [FieldProblem(path_of(keys), "pattern", f"This has to be {limit}.")]
     if keyword == "not" and not isinstance(error.instance, dict | list):
         return [FieldProblem(path_of(keys), keyword, "This value cannot be used here.")]
@@ -123,7 +123,7 @@ def _problems_of(error: Any) -> list[FieldProblem]:
 
 
 def _branch_problem(keyword: str, branches: Any, keys: list[Any]) -> FieldProblem:
-    """Return one problem for a choice of forms: the nearest form's own, when all forms fail by type the types."""
+    """Return one problem for a failed oneOf or anyOf: the first non-type error, else the list of allowed types."""
     first = [branch[0] for branch in branches or [] if branch]
     wanted = [
         TYPE_NAMES.get(str(kind), str(kind))

@@ -1,4 +1,4 @@
-"""What the writers of a chart say about each value, in the comments of its values.yaml."""
+"""Extract the description of each value from the comments in a chart's values.yaml."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ _BEHIND = re.compile(r"\s#+\s*(?:--\s*)?(.+)$")
 
 
 def comments(text: str) -> dict[tuple[str, ...], str]:
-    """Return {keys: text} of the values that have a comment; the text must be YAML that was read before."""
+    """Return {keys: comment} for the values that have a comment; `text` must be YAML that was already validated."""
     lines = text.splitlines()
     named = {found[1]: found[2].strip() for line in lines if (found := _PARAM.match(line))}
     try:
         root = yaml.compose(text, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     except yaml.YAMLError:
-        return {}  # several documents, which Helm lays over one another
+        return {}  # several documents, which Helm merges
     texts = {keys: named.get(".".join(keys)) or _beside(lines, line) for keys, line in _places(root, ())}
     return {keys: " ".join(comment.split())[:MAX_TEXT] for keys, comment in texts.items() if comment}
 
@@ -34,7 +34,7 @@ def comments(text: str) -> dict[tuple[str, ...], str]:
 def with_commented_keys(values: dict[str, Any], text: str) -> dict[str, Any]:
     """Return the values with the keys that are commented out below an empty one, such as `#  value:`.
 
-    So a chart says that a map belongs there, not a text.
+    Charts use this to show that the value is a map, not a string.
     """
     lines, result = text.splitlines(), values
     try:
@@ -68,7 +68,7 @@ def _places(node: Any, keys: tuple[str, ...]) -> Iterator[tuple[tuple[str, ...],
 
 
 def _beside(lines: list[str], line: int) -> str:
-    """Return the comment right above a key at the same indent, else the one behind its value."""
+    """Return the comment directly above a key at the same indent, else its trailing comment."""
     indent = len(lines[line]) - len(lines[line].lstrip())
     found: list[str] = []
     for each in reversed(lines[max(0, line - MAX_LINES) : line]):

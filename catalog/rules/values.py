@@ -1,4 +1,4 @@
-"""Values and their layers, merged the way Helm does: maps merge, lists are replaced, null takes a key away.
+"""Layers of values, merged the way Helm does: maps merge, lists are replaced, null removes a key.
 
 A path names a place: `auth.password`, `users.0.name`; a dot inside a key is written `\\.`; `*` in the path of a secret
 means every item of a list or map.
@@ -21,7 +21,7 @@ _DOT = re.compile(r"(?<!\\)\.")
 
 
 class Layer(NamedTuple):
-    """Values with the name of who gave them; the one named "chart" holds the defaults."""
+    """Values with the name of their source; the layer named "chart" holds the defaults."""
 
     name: str
     values: Mapping[str, Any]
@@ -65,7 +65,7 @@ def _merge_into(below: Values, above: Mapping[str, Any]) -> None:
 def merge(layers: Sequence[Layer | tuple[str, Mapping[str, Any]]]) -> Merged:
     """Return the values the chart sees; each later layer wins over those before it.
 
-    With the layer "chart" first, nulls above it take its values away. Without it the result is an overlay for Helm,
+    With the layer "chart" first, nulls in later layers remove its values. Without it the result is an overlay for Helm,
     and nulls are kept.
     """
     named = [Layer(*layer) for layer in layers]
@@ -110,7 +110,7 @@ def _leaves(values: Any, keys: tuple[str, ...] = ()) -> Iterable[str]:
 
 
 def difference(defaults: Mapping[str, Any], values: Mapping[str, Any]) -> Values:
-    """Return the smallest overlay that turns defaults into values; a key to take away is null."""
+    """Return the smallest overlay that turns defaults into values; a key to remove is null."""
     result: Values = {}
     for key, value in values.items():
         own = defaults.get(key)
@@ -162,21 +162,21 @@ def find(values: Any, path: str, default: Any = None) -> Any:
 
 
 def fill_in(text: str, values: Any) -> str:
-    """Return the text with each {values.PATH} replaced by what is there, "" for nothing."""
+    """Replace each {values.PATH} in the text with the value at that path, or "" if it is missing."""
     return NAMED_VALUE.sub(lambda found: str(find(values, found[1], "")), text)
 
 
 def holds(rule: Mapping[str, Any], values: Any) -> bool:
-    """Return whether a rule of a package is in force: it has no `when`, or the values are as that says.
+    """Return whether a package's rule applies: it has no `when`, or the values satisfy its `when`.
 
-    `when` is {path, equals: what it is} or {path, above: a number below it}, or a list of which all must be so; a value
-    that is no number is above none.
+    `when` is {path, equals}, {path, above}, or a list of such conditions that must all hold. A non-numeric value
+    never satisfies `above`.
     """
     return all(_is_met(condition, values) for condition in conditions(rule.get("when")))
 
 
 def conditions(given: Mapping[str, Any] | Sequence[Mapping[str, Any]] | None) -> list[Mapping[str, Any]]:
-    """Return the conditions of a `when` or `showIf`, which says none, one or a list of them."""
+    """Normalize a `when` or `showIf` (absent, one condition or a list) to a list of conditions."""
     return [given] if isinstance(given, Mapping) else list(given or [])
 
 
@@ -194,7 +194,7 @@ def _at(values: Any, keys: Iterable[str | int]) -> Any:
 
 
 def put(values: Mapping[str, Any], path: str, value: Any) -> Values:
-    """Return the values with this one set; maps on the way are made, a list's item must exist."""
+    """Return a copy of the values with `path` set; missing maps are created, but list items must exist."""
     result = copy.deepcopy(dict(values))
     node: Any = result
     keys = keys_of(path)
@@ -213,14 +213,14 @@ def put(values: Mapping[str, Any], path: str, value: Any) -> Values:
 
 
 def is_masked(value: Any) -> bool:
-    """Return whether the value stands for "the secret that is kept"."""
+    """Return whether the value is the mask that means "keep the stored secret"."""
     return value in (MASK, MASKED)
 
 
 def split_secrets(values: Mapping[str, Any], secret_paths: Iterable[str]) -> tuple[Values, dict[str, Any]]:
-    """Return (the values without their secrets, {path: secret}). A masked or null secret is in neither: it keeps.
+    """Return (the values without secrets, {path: secret}). Masked and null secrets are in neither and stay unchanged.
 
-    Of a map at such a place, as charts have it that take a text or the name of a Secret, each entry is one.
+    If a secret path holds a map, as in charts that accept a string or a Secret reference, each entry is a secret.
     """
     public = copy.deepcopy(dict(values))
     secrets: dict[str, Any] = {}
@@ -249,7 +249,7 @@ def _parts_of_secret(values: Values, place: tuple[str | int, ...]) -> Iterable[t
 
 
 def _prune(values: Values, keys: Sequence[str | int]) -> None:
-    """Take away the maps that became empty by taking a secret."""
+    """Remove the maps that became empty when a secret was removed."""
     while keys:
         node = _at(values, keys[:-1])
         if not isinstance(node, dict) or node.get(keys[-1]) != {}:
@@ -270,7 +270,7 @@ def insert_secrets(values: Mapping[str, Any], secrets: Mapping[str, Any]) -> Val
 
 
 def move_secrets(secrets: Mapping[str, Any], before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the secrets at the places their entries have now: those of a list are known by their names.
+    """Return the secrets with their paths updated for reordered lists; list items are matched by `name`.
 
     The secret of an entry that is gone is left out. Lists without names keep the order they had.
     """

@@ -18,13 +18,13 @@ def is_version(text: str) -> bool:
 
 
 def is_stable(text: str) -> bool:
-    """Return whether the version is no pre-release."""
+    """Return whether the version is not a pre-release."""
     found = _SEMVER.match(text)
     return bool(found and found.group(4) is None)
 
 
 def key(text: str) -> tuple[Any, ...]:
-    """Return what versions are sorted by, older first; build metadata does not count."""
+    """Return the sort key of a version, oldest first; build metadata is ignored."""
     found = _SEMVER.match(text)
     if not found:
         return (-1, -1, -1, 0, ())
@@ -37,7 +37,7 @@ def key(text: str) -> tuple[Any, ...]:
 
 
 def newest(texts: Iterable[str]) -> str | None:
-    """Return the newest stable version, else the newest at all; of equals the last one. None when there is none."""
+    """Return the newest stable version, else the newest pre-release, else None; the last one wins a tie."""
     ordered = sorted(texts, key=key)
     stable = [text for text in ordered if is_stable(text)]
     found = stable or ordered

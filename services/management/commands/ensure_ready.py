@@ -20,7 +20,7 @@ from services.models import Service
 
 
 def check_keys() -> None:
-    """Raise CommandError when ANYWHERE_FIELD_KEYS does not open what the database holds."""
+    """Raise CommandError if ANYWHERE_FIELD_KEYS cannot decrypt the stored secrets."""
     for model, secret, column in ((Credential, "secret", "secret_blob"), (Service, "secrets", "secrets_blob")):
         rows = model._default_manager.exclude(**{column: None}).order_by("created_at")
         for row in filter(None, (rows.first(), rows.last())):
@@ -36,7 +36,7 @@ def check_keys() -> None:
 
 
 class Command(BaseCommand):
-    """Prints one JSON line at the end: whether an administrator was made, and for which address."""
+    """Prints a final JSON line with the administrator's email address and whether the account was created."""
 
     help = (
         "Create the first administrator (ANYWHERE_ADMIN_EMAIL, ANYWHERE_ADMIN_PASSWORD) and publish the bundled "
@@ -44,7 +44,7 @@ class Command(BaseCommand):
     )
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """Declare the switches."""
+        """Add the command-line options."""
         parser.add_argument("--migrate", action="store_true", help="bring the database up to date first")
         parser.add_argument("--only-charts", action="store_true", help="publish the packages and nothing else")
         parser.add_argument(

@@ -1,4 +1,4 @@
-"""`manage.py reseal_secrets`: seals what is stored with the newest key, so that older ones can be removed."""
+"""`manage.py reseal_secrets`: re-encrypts stored secrets with the newest key, so that older keys can be removed."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def sealed_columns() -> Iterator[tuple[type[models.Model], Sealed]]:
 
 
 def reseal_all(model: type[models.Model], sealed: Sealed) -> tuple[int, int]:
-    """Return how many values have the newest key now and how many still have an older one."""
+    """Re-encrypt a column; return (number of values re-encrypted, number that still need an older key)."""
     done = left = 0
     rows = model._default_manager.exclude(**{sealed.column: None}).only("pk", sealed.column)
     for row in rows.iterator(chunk_size=200):
@@ -36,7 +36,7 @@ def reseal_all(model: type[models.Model], sealed: Sealed) -> tuple[int, int]:
 
 
 class Command(BaseCommand):
-    """Prints what was sealed; ends with 1 while a value needs an older key."""
+    """Prints how many values were re-encrypted; exits with status 1 if any still needs an older key."""
 
     help = "Seal all stored secrets with the first key of ANYWHERE_FIELD_KEYS. Safe to repeat."
 
