@@ -1,4 +1,4 @@
-"""The only way from an id to a cluster."""
+"""Access checks: the only way to look up a cluster by id."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from anywhere.lib.ids import uuid_of
 
 
 def get_cluster(user: User | None, cluster_id: Any, *, to: access.To = "view") -> Cluster:
-    """Return the cluster if the person's role in its organization allows `to`; NotFoundFault when it is not theirs."""
+    """Return the cluster if the user's role in its organization allows `to`; NotFoundFault for non-members."""
     return access.get_row(present(), user, cluster_id, to=to)
 
 
 def get_join(organization: Organization, join_id: Any) -> Join:
-    """Return the join if it is of this organization; NotFoundFault when it is not."""
+    """Return the join if it belongs to this organization; raise NotFoundFault otherwise."""
     return access.found(Join.objects.select_related("organization").filter(organization=organization, pk=join_id))
 
 
@@ -42,7 +42,7 @@ def _clusters(organization: Parameter, wanted: Parameter, *, by: str) -> QuerySe
 
 
 def check_filter(organization: Organization, id_or_name: str) -> None:
-    """Return nothing; raise InvalidRequest when a list is asked for by a cluster that the organization never had."""
+    """Raise InvalidRequest when a list is filtered by a cluster that the organization never had."""
     rows = Cluster.objects.filter(organization=organization)
     wanted = Q(pk=id_or_name) if uuid_of(id_or_name) else Q(name=id_or_name)
     if id_or_name and not rows.filter(wanted).exists():

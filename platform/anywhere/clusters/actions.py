@@ -1,4 +1,4 @@
-"""Requests for clusters. Each one writes its rows and its audit entry in one transaction."""
+"""User actions on clusters. Each writes its rows and its audit entry in one transaction."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ MAX_NAMED = 20
 
 
 def read_kubeconfig(text: str, context: str | None, *, allow_insecure_tls: bool = False) -> Kubeconfig:
-    """Return the record of a kubeconfig under this portal's settings; raise KubeconfigRefused or AddressRefused."""
+    """Parse a kubeconfig under this portal's settings; raise KubeconfigRefused or AddressRefused."""
     if allow_insecure_tls and not settings.ALLOW_INSECURE_TLS:
         raise errors.insecure_tls_not_allowed()
     return rules.parse(
@@ -43,7 +43,7 @@ def request_register(
     namespace: str = "",
     allow_insecure_tls: bool = False,
 ) -> Operation:
-    """Return the operation that registers a cluster; nothing has been connected to yet."""
+    """Queue and return the operation that registers a cluster; the cluster is not contacted yet."""
     try:
         record = read_kubeconfig(kubeconfig, context, allow_insecure_tls=allow_insecure_tls)
     except UserFault as refused:
@@ -65,10 +65,10 @@ def register(
     account: str = "",
     agent: bool = False,
 ) -> Operation:
-    """Return the operation that registers the cluster of a record.
+    """Queue and return the operation that registers the cluster of a parsed kubeconfig.
 
-    `account` names the one that is there already. With `agent` the cluster is reached through its agent; the server's
-    address then is one of the cluster's own network, and tells nothing.
+    `account` names a service account that already exists. With `agent` the cluster is reached through its agent; the
+    server's address is then internal to the cluster's network and does not identify the cluster.
     """
     with transaction.atomic():
         if not agent:
@@ -104,7 +104,7 @@ def request_replace_credential(
 def replace_credential(
     cluster: Cluster, user: User, record: Kubeconfig, *, account: str = "", agent: bool = False
 ) -> Operation:
-    """Return the operation that takes a record's credential; `account` names the account that is there already.
+    """Queue and return the operation that replaces the credential; `account` names an existing service account.
 
     With `agent` the cluster is reached through its agent from then on, once the operation has succeeded.
     """
@@ -142,7 +142,7 @@ def request_remove(cluster: Cluster, user: User, *, forget: bool = False) -> Ope
 
 
 def rename(cluster: Cluster, user: User, *, name: str) -> Cluster:
-    """Return the cluster under its new name; NameTaken when another has it."""
+    """Rename the cluster and return it; raise ClusterNameTaken when another cluster has the name."""
     if name == cluster.name:
         return cluster
     with transaction.atomic():
@@ -153,7 +153,7 @@ def rename(cluster: Cluster, user: User, *, name: str) -> Cluster:
 
 
 def change(cluster: Cluster, user: User, *, name: str | None = None, log_link: str | None = None) -> Cluster:
-    """Return the cluster under its new name, with the new address of its log store; None leaves either as it is."""
+    """Update the cluster's name and log store URL and return the cluster; None leaves a field unchanged."""
     with transaction.atomic():
         if name is not None:
             rename(cluster, user, name=name)
@@ -165,7 +165,7 @@ def change(cluster: Cluster, user: User, *, name: str | None = None, log_link: s
 
 
 def configure_practice(cluster: Cluster, user: User, **wanted: Any) -> dict[str, Any]:
-    """Return the new settings of a practice cluster."""
+    """Update the settings of a practice cluster and return them."""
     if not cluster.is_practice:
         raise errors.not_practice_cluster(cluster.name)
     if not cluster.practice_id:
@@ -176,13 +176,13 @@ def configure_practice(cluster: Cluster, user: User, **wanted: Any) -> dict[str,
 
 
 def check_not_practice(cluster: Cluster) -> None:
-    """Return nothing; raise ClusterNotReady for a practice cluster, whose credential is its own."""
+    """Raise ClusterNotReady for a practice cluster, whose credential cannot be replaced."""
     if cluster.is_practice:
         raise errors.practice_credential_fixed()
 
 
 def check_stays(cluster: Cluster) -> None:
-    """Return nothing; raise ClusterNotReady for a cluster that was removed, or is about to be."""
+    """Raise ClusterNotReady for a cluster that was removed or is being removed."""
     if cluster.state == ClusterState.REMOVING:
         raise errors.cluster_being_removed(cluster.name)
     if cluster.state == ClusterState.REMOVED:
@@ -199,7 +199,7 @@ def _check_not_registered(organization: Organization, record: Kubeconfig, namesp
 
 
 def _new_cluster(organization: Organization, name: str, **fields: Any) -> Cluster:
-    """Return the new row; it replaces a failed registration of the same name."""
+    """Create and return the cluster's row; it replaces a failed registration of the same name."""
     failed = Cluster.objects.filter(organization=organization, name=name, state=ClusterState.FAILED)
     failed.exclude(services__state="present").update(state=ClusterState.REMOVED)
     cluster = Cluster(organization=organization, name=name, **fields)

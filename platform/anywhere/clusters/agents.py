@@ -1,4 +1,4 @@
-"""What the gate has to know of clusters to let their agents in."""
+"""Cluster lookups that the gate needs to authenticate agents."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from anywhere.gate.manifest import NAMESPACE, user_name
 
 
 def expected_agent(cluster_id: str) -> ExpectedAgent | None:
-    """Return how a cluster is trusted and who its agent is there; None for one that has no agent.
+    """Return the cluster's TLS settings and its agent's user names; None for a cluster without an agent.
 
-    A certificate is always checked, for it alone tells the cluster from somebody who answers in its place.
+    The server certificate is always verified, because nothing else distinguishes the cluster from an impostor.
     """
     given = _given_with_agent([cluster_id]).get(cluster_id)
     cluster = Cluster.objects.filter(pk=cluster_id).exclude(state=ClusterState.REMOVED).first()
@@ -30,7 +30,7 @@ def expected_agent(cluster_id: str) -> ExpectedAgent | None:
 
 
 def without_agent(cluster_ids: Collection[str]) -> set[str]:
-    """Return those of the clusters that have no agent any more, because they were removed for instance."""
+    """Return the ids of the given clusters that no longer have an agent, for example because they were removed."""
     given = _given_with_agent(cluster_ids)
     present = Cluster.objects.filter(pk__in=list(cluster_ids)).exclude(state=ClusterState.REMOVED)
     known = {str(key): through_agent for key, through_agent in present.values_list("pk", "through_agent")}
@@ -40,7 +40,7 @@ def without_agent(cluster_ids: Collection[str]) -> set[str]:
 def _given_with_agent(cluster_ids: Collection[str]) -> dict[str, dict[str, Any]]:
     """Return the credentials, by cluster, with which an operation is about to connect through an agent.
 
-    To be read before the clusters: the operation deletes the credential when it notes the agent there.
+    Call this before reading the clusters: the operation deletes the credential when it sets `through_agent`.
     """
     rows = Credential.objects.filter(cluster__in=list(cluster_ids), purpose=UPLOADED) if cluster_ids else ()
     return {str(row.cluster_id): secret for row in rows if (secret := row.secret or {}).get("through_agent")}

@@ -1,4 +1,4 @@
-"""How to reach a cluster with what is stored of it."""
+"""Build a ClusterAccess from a cluster's stored endpoint and credentials."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def _credentials(cluster: Parameter, purpose: Parameter) -> QuerySet[Credential]
 
 
 def access_of(cluster: Cluster) -> ClusterAccess:
-    """Return the access with the portal's own credential; NotReady when the cluster has none (yet, or any more)."""
+    """Return the access with the portal's own credential; raise ClusterNotReady when there is none."""
     credential = _credentials(cluster.pk, PORTAL).first()
     if credential is None:
         raise errors.credential_missing(cluster.name)
@@ -37,7 +37,7 @@ def access_of(cluster: Cluster) -> ClusterAccess:
 
 
 def uploaded_access_of(cluster: Cluster) -> ClusterAccess:
-    """Return the access with the credential a person gave, which lives only until it has been used; CredentialGone."""
+    """Return the access with the uploaded credential; raise CredentialDeleted once that has been used and deleted."""
     credential = _credentials(cluster.pk, UPLOADED).first()
     if credential is None:
         raise errors.credential_deleted()
@@ -72,7 +72,7 @@ def endpoint_of(cluster: Cluster) -> dict[str, Any]:
 
 
 def endpoint_from_record(record: Kubeconfig) -> dict[str, Any]:
-    """Return the endpoint in a kubeconfig's record."""
+    """Return the endpoint of a parsed kubeconfig."""
     return {
         "server": record.server.url,
         "ca_data": record.authority.pem if record.authority else "",
@@ -87,9 +87,9 @@ def address_policy(*, is_practice: bool = False) -> AddressPolicy:
 
 
 def save_uploaded_credential(cluster: Cluster, record: Kubeconfig, *, agent: bool = False) -> Credential:
-    """Return the kept credential of a kubeconfig, sealed, until the operation it is for has ended.
+    """Store a kubeconfig's credential, encrypted, until its operation ends; return the row.
 
-    With `agent` its server is reached through an agent, whatever the way to the cluster was until now.
+    With `agent` the server is reached through an agent, regardless of how the cluster was reached before.
     """
     Credential.objects.filter(cluster=cluster, purpose=UPLOADED).delete()
     credential = Credential(cluster=cluster, purpose=UPLOADED, kind=record.credential, expires_at=record.expires_at)

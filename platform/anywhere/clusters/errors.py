@@ -1,4 +1,4 @@
-"""Errors of clusters: the code and title of each, and below it the functions that word its details."""
+"""Cluster errors: each class has a code and title, and the functions below it build its detail messages."""
 
 from __future__ import annotations
 
@@ -8,20 +8,20 @@ from anywhere.lib.errors import ConflictFault, NotFoundFault, UserFault
 
 
 def cluster_not_found(name: str, known: Sequence[str] | None = None) -> NotFoundFault:
-    """Return the error of a cluster that the organization does not have, with those that it has."""
+    """Return the error for an unknown cluster, listing the organization's clusters."""
     others = "" if known is None else f" There are: {', '.join(known) or 'none'}."
     return NotFoundFault.of_field("cluster", f"There is no cluster {name!r} here.{others}")
 
 
 class KubeconfigRefused(UserFault):
-    """The kubeconfig is not one the portal accepts; the code says which rule it breaks."""
+    """The portal does not accept the kubeconfig; the code says which rule it breaks."""
 
     code = "kubeconfig.invalid"
     title = "This kubeconfig is refused"
 
 
 def insecure_tls_not_allowed() -> KubeconfigRefused:
-    """Return the error of a request to skip the check of a certificate on a portal that never does."""
+    """Return the error for a request to skip TLS verification on a portal that forbids it."""
     return KubeconfigRefused(
         "This portal never skips the check of a cluster's certificate.",
         code="kubeconfig.insecure_tls_not_allowed",
@@ -30,7 +30,7 @@ def insecure_tls_not_allowed() -> KubeconfigRefused:
 
 
 class KubeconfigTooLarge(KubeconfigRefused):
-    """The document is larger than a kubeconfig can be."""
+    """The document exceeds the size limit for a kubeconfig."""
 
     code = "kubeconfig.too_large"
     http_status = 413
@@ -38,7 +38,7 @@ class KubeconfigTooLarge(KubeconfigRefused):
 
 
 class UnsafeYaml(KubeconfigRefused):
-    """The YAML uses features that serve attacks and not kubeconfigs."""
+    """The YAML uses features that a kubeconfig does not need and that can be used in attacks."""
 
     code = "yaml.unsafe"
     title = "This YAML is refused"
@@ -52,12 +52,12 @@ class ClusterNameTaken(ConflictFault):
 
 
 def cluster_name_taken(name: str) -> ClusterNameTaken:
-    """Return the error of a name that another cluster of the organization has."""
+    """Return the error for a name that another cluster of the organization has."""
     return ClusterNameTaken.of_field("name", f"Another cluster is called {name}. Choose another name.")
 
 
 def cluster_being_connected(name: str) -> ClusterNameTaken:
-    """Return the error of a name whose cluster is being registered, such as one that waits for its agent."""
+    """Return the error for the name of a cluster that is still being registered, such as one awaiting its agent."""
     return ClusterNameTaken.of_field(
         "name", f"{name} is being connected. Wait until that has ended, or cancel its operation and ask again."
     )
@@ -71,7 +71,7 @@ class AlreadyRegistered(ConflictFault):
 
 
 def already_registered(server: str, name: str, cluster_id: str) -> AlreadyRegistered:
-    """Return the error with the cluster that has this server."""
+    """Return the error for a server that is already registered, naming the existing cluster."""
     return AlreadyRegistered(f"{server} is connected as {name}. Replace its credential instead.", cluster=cluster_id)
 
 
@@ -98,39 +98,39 @@ def cluster_has_services(services: Sequence[Mapping[str, str]]) -> ClusterHasSer
 
 
 class ClusterNotReady(ConflictFault):
-    """The cluster is not in a state for this."""
+    """The cluster's state does not allow this request."""
 
     code = "cluster.not_ready"
     title = "The cluster is not ready for this"
 
 
 def cluster_being_removed(name: str) -> ClusterNotReady:
-    """Return the error of a cluster that is being removed."""
+    """Return the error for a cluster that is being removed."""
     return ClusterNotReady(f"{name} is being removed.")
 
 
 def cluster_was_removed(name: str) -> ClusterNotReady:
-    """Return the error of a credential that comes for a cluster which was removed meanwhile."""
+    """Return the error for a credential submitted after its cluster was removed."""
     return ClusterNotReady(f"{name} was removed from Anywhere. To add it again, connect it as a new cluster.")
 
 
 def cluster_not_registered(name: str) -> ClusterNotReady:
-    """Return the error of a cluster that has no credential of the portal yet."""
+    """Return the error for a cluster that has no portal credential yet."""
     return ClusterNotReady(f"{name} is not connected yet. Wait until it is, then retry.")
 
 
 def practice_credential_fixed() -> ClusterNotReady:
-    """Return the error of a practice cluster that is to get another credential."""
+    """Return the error for an attempt to replace a practice cluster's credential."""
     return ClusterNotReady("The credential of a practice cluster cannot be replaced.", code="cluster.is_practice")
 
 
 def credential_missing(name: str) -> ClusterNotReady:
-    """Return the error of a cluster without a stored credential."""
+    """Return the error for a cluster without a stored credential."""
     return ClusterNotReady(f"{name} has no credential. Add one on the cluster's page.", code="cluster.no_credential")
 
 
 def credential_unreadable(name: str) -> ClusterNotReady:
-    """Return the error of a credential that no present key opens."""
+    """Return the error for a credential that no configured key can decrypt."""
     detail = (
         f"The key that encrypted the credential of {name} is missing. Replace the credential on the cluster's page."
     )
@@ -146,7 +146,7 @@ class NotPracticeCluster(UserFault):
 
 
 def not_practice_cluster(name: str) -> NotPracticeCluster:
-    """Return the error of practice settings for a real cluster."""
+    """Return the error for using practice settings on a real cluster."""
     return NotPracticeCluster(f"{name} is a real cluster. Only practice clusters have these settings.")
 
 
@@ -160,12 +160,12 @@ class PracticeUnavailable(UserFault):
 
 
 def practice_not_installed() -> PracticeUnavailable:
-    """Return the error of a portal without the simulator."""
+    """Return the error for a portal without the simulator."""
     return PracticeUnavailable("This portal has no practice clusters.", http_status=409)
 
 
 def practice_not_responding() -> PracticeUnavailable:
-    """Return the error of a simulator that does not answer."""
+    """Return the error for a simulator that does not respond."""
     return PracticeUnavailable("The practice cluster does not respond. Retry in a moment.")
 
 
@@ -177,7 +177,7 @@ class CredentialDeleted(UserFault):
 
 
 def credential_deleted() -> CredentialDeleted:
-    """Return the error of an operation that finds the uploaded credential gone."""
+    """Return the error for an operation whose uploaded credential was already deleted."""
     detail = "It is kept only until the cluster is connected. Upload the kubeconfig again on the cluster's page."
     return CredentialDeleted(detail)
 
@@ -219,12 +219,12 @@ class ClusterOutOfReach(ConflictFault):
 
 
 def cluster_out_of_reach(server: str, reason: str) -> ClusterOutOfReach:
-    """Return the error with the address and why it does not answer the portal."""
+    """Return the error with the server's address and why the portal cannot reach it."""
     return ClusterOutOfReach(f"the portal cannot reach {'the cluster' if server in reason else server}: {reason}")
 
 
 def agent_not_possible(away: str, reason: str) -> ClusterOutOfReach:
-    """Return the error of a cluster that needs an agent and cannot have one; `away` says why it needs one."""
+    """Return the error for a cluster that needs an agent but cannot have one; `away` says why it needs one."""
     return ClusterOutOfReach(f"{away.rstrip('.')}, and {reason}." if away else f"{reason}.")
 
 
@@ -236,17 +236,17 @@ class OtherCluster(ConflictFault):
 
 
 def joined_other_cluster(name: str) -> OtherCluster:
-    """Return the error of a renewal that was run for another cluster than the registered one."""
+    """Return the error for a renewal command that was run against a different cluster."""
     return OtherCluster(
         f"this is another cluster than {name}. Choose the context of {name}, then run the command again."
     )
 
 
 def joined_by_two() -> OtherCluster:
-    """Return the error of a command that runs for two clusters at once; it connects the one that came last."""
+    """Return the error for a command run against two clusters at once; the cluster that reported last wins."""
     return OtherCluster("another cluster has already used this command. Get a separate command for each cluster.")
 
 
 def known_cluster(name: str, cluster_id: str) -> AlreadyRegistered:
-    """Return the error of a cluster whose registration works, seen by its identity."""
+    """Return the error for a cluster that, by its identity, already has a working registration."""
     return AlreadyRegistered(f"this cluster is connected already, as {name}.", cluster=cluster_id)

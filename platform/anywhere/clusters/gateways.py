@@ -27,7 +27,7 @@ Connector = Callable[..., AbstractContextManager[Gateways]]
 
 @contextmanager
 def connect(access: ClusterAccess, *, cancelled: Callable[[], bool] = never_cancelled) -> Iterator[Gateways]:
-    """Return the gateways of a cluster; `cancelled` is asked while calls run and ends them with Stopped."""
+    """Yield the gateways of a cluster; `cancelled` is polled during calls and aborts them with Stopped."""
     from anywhere.helm.client import HelmClient
     from anywhere.kubernetes.client import KubernetesClient
 
@@ -41,6 +41,6 @@ def connect(access: ClusterAccess, *, cancelled: Callable[[], bool] = never_canc
 def open_cluster(
     access: ClusterAccess, *, cancelled: Callable[[], bool] = never_cancelled
 ) -> AbstractContextManager[Gateways]:
-    """Return the gateways through the connector that the settings name (tests name a fake)."""
+    """Return the gateways from the connector in `settings.CONNECTOR` (a fake in tests)."""
     connector: Connector = import_string(settings.CONNECTOR)
     return connector(access, cancelled=cancelled)

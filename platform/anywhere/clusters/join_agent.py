@@ -1,4 +1,4 @@
-"""The agent of a cluster that connects by a command: when one is needed, and where it finds the API server."""
+"""The agent of a joining cluster: its prerequisites, its manifest, and the in-cluster API server endpoint."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from anywhere.lib.addresses import AddressPolicy, AddressRefused, host_in_url
 
 
 def check(report: Mapping[str, Any], away: str = "") -> None:
-    """Raise ClusterOutOfReach when no agent can help; `away` says why the portal does not reach the server itself."""
+    """Raise ClusterOutOfReach when an agent cannot be used; `away` says why the server is not directly reachable."""
     if not (report["identity"] and report["root"] and report["service"]):
         raise errors.agent_not_possible(
             away, "your account may not see what an agent needs. Ask an administrator to run the command"
@@ -37,7 +37,7 @@ def endpoint(report: Mapping[str, Any]) -> dict[str, str]:
 
 
 def authority(root: Mapping[str, Any]) -> str:
-    """Return the CA in a cluster's ConfigMap `kube-root-ca.crt` as it stands in a kubeconfig."""
+    """Return the CA from a cluster's ConfigMap `kube-root-ca.crt`, base64-encoded as in a kubeconfig."""
     return base64.b64encode(str(root.get("ca.crt") or "").encode()).decode()
 
 

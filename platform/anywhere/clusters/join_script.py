@@ -9,7 +9,7 @@ from shlex import quote
 from django.conf import settings
 
 SCRIPT = Path(__file__).with_name("join.sh")
-# Programs by which kubectl signs in may ask questions; standard input is the script itself.
+# kubectl's credential plugins may prompt for input, but stdin is the script itself.
 RUN = "if (: </dev/tty) 2>/dev/null; then main </dev/tty; else main </dev/null; fi\n"
 
 
@@ -25,7 +25,7 @@ def script(portal: str, code: str) -> str:
 
 
 def refusal(detail: str) -> str:
-    """Return the script that says why there is none: `curl -f` would hide the text of an error status."""
+    """Return a script that prints the error: `curl -f` would hide the body of an error response."""
     return f"#!/bin/sh\nprintf '%s\\n' {quote(f'Not connected: {detail}')} >&2\nexit 1\n"
 
 
@@ -35,5 +35,5 @@ def _text() -> str:
 
 
 def _options() -> list[str]:
-    """Return how curl trusts a portal whose certificate is of an authority that other machines do not know."""
+    """Return the curl options that pin the portal's public key, for a CA that other machines do not trust."""
     return ["-k", "--pinnedpubkey", settings.PUBLIC_KEY_PIN] if settings.PUBLIC_KEY_PIN else []

@@ -1,9 +1,9 @@
-"""Clusters that connect by a command: a one-time code, what the script must create, and the registration.
+"""Connecting a cluster with a command: the one-time code, the objects to create, and the registration.
 
-1. `ask` makes a join and its code, of which only the digest is kept.
-2. The script comes with the facts of its cluster (`arrive`) and learns which account to create there.
-3. It comes again with a token of that account (`accept`): the code is used up, and the registration starts. The same
-   token once more gets the same answer, for the first one may have been lost on its way.
+1. `ask` creates a join and its code; only the code's digest is stored.
+2. The script reports facts about its cluster (`arrive`) and is told which account to create there.
+3. The script sends a token of that account (`accept`): the code is consumed and the registration starts. Resending the
+   same token returns the same response, because the first response may have been lost.
 """
 
 from __future__ import annotations
@@ -51,11 +51,11 @@ def ask(
     agent: bool = False,
     agent_options: Mapping[str, str] | None = None,
 ) -> tuple[Join, str]:
-    """Return the new join and its code; with `cluster` it renews the credential of that one.
+    """Create a join and return it with its code; with `cluster`, the join renews that cluster's credential.
 
-    The name of a cluster whose credential has ended does the same; ClusterNameTaken when that cluster works. With
-    `agent` the cluster is reached through one even if the portal could connect to it itself; `agent_options` are its
-    {proxy, no_proxy, ca}.
+    Passing the name of a cluster whose credential no longer works does the same; if it still works, raise
+    ClusterNameTaken. With `agent` the cluster is reached through an agent even if the portal could connect directly;
+    `agent_options` are the agent's {proxy, no_proxy, ca}.
     """
     code = secrets.token_urlsafe(CODE_BYTES)
     with transaction.atomic():
@@ -82,7 +82,7 @@ def ask(
 
 
 def cancel(join: Join, user: User) -> Join:
-    """Return the join, whose code is worthless now; one that was used stays as it is."""
+    """Cancel the join, invalidating its code, and return it; a join that was already used is unchanged."""
     with transaction.atomic():
         if Join.objects.filter(pk=join.pk, state=JoinState.WAITING).update(state=JoinState.CANCELLED):
             write_audit(join.organization, user, "cluster.join_cancel", _subject(join))
@@ -91,7 +91,7 @@ def cancel(join: Join, user: User) -> Join:
 
 
 def expire(now: Any = None) -> int:
-    """Return how many joins ended because nobody ran their command; old ones are deleted."""
+    """Expire joins whose command was not run in time and return their number; delete old joins."""
     moment, ended = now or timezone.now(), 0
     for join in Join.objects.filter(state=JoinState.WAITING, expires_at__lte=moment)[:100]:
         with transaction.atomic():
@@ -103,7 +103,7 @@ def expire(now: Any = None) -> int:
 
 
 def find(code: Any, token: str = "") -> Join:
-    """Return the join that waits with this code, or has got this very token; JoinCodeRefused for any other."""
+    """Return the join for a code if it is pending or has accepted this token; raise JoinCodeRefused otherwise."""
     rows = Join.objects.select_related("organization", "requested_by", "cluster")
     join = rows.filter(code_digest=_digest(str(code)), expires_at__gt=timezone.now()).first()
     if join is None or not (join.state == JoinState.WAITING or _has_got(join, token)):
@@ -113,14 +113,14 @@ def find(code: Any, token: str = "") -> Join:
 
 
 def arrive(join: Join, report: Mapping[str, Any]) -> str:
-    """Return what the script creates in its cluster; the refusal of an unfit cluster is kept for the page."""
+    """Return the objects for the script to create; if the cluster is refused, store the reason for the page."""
     return _keeping_refusal(join, lambda: _arrive(join, report))
 
 
 def accept(join: Join, token: str, visit: str = "") -> Join:
-    """Return the join with the operation that registers its cluster; the code is used up.
+    """Consume the code, start the operation that registers the cluster, and return the join.
 
-    `visit` is what `arrive` answered. OtherCluster when another cluster has come since, with the same command.
+    `visit` is the value that `arrive` returned. Raise OtherCluster when another cluster has run the command since.
     """
     return join if _has_got(join, token) else _keeping_refusal(join, lambda: _accept(join, token, visit))
 
@@ -154,7 +154,7 @@ def _arrive(join: Join, report: Mapping[str, Any]) -> str:
         "cluster": endpoint,
         "agent": with_agent,
     }
-    # The command may have been run twice, and the other one have ended meanwhile.
+    # The command may have been run twice, and the other run may have finished in the meantime.
     if not Join.objects.filter(pk=join.pk, state=JoinState.WAITING).update(seen=seen, cluster=known, refusal=None):
         raise errors.join_code_refused()
     join.seen, join.cluster, join.refusal = seen, known, None
@@ -190,7 +190,7 @@ def _accept(join: Join, token: str, visit: str) -> Join:
 
 
 def _visit(join: Join) -> str:
-    """Return a short mark of the cluster that came last."""
+    """Return a short digest of the most recent report from a cluster."""
     return _digest(json.dumps(join.seen, sort_keys=True))[:16]
 
 
@@ -199,7 +199,7 @@ def _has_got(join: Join, token: str) -> bool:
 
 
 def _keeping_refusal(join: Join, act: Callable[[], Answer]) -> Answer:
-    """Return what `act` returns; the first of equal refusals in a row is kept for the page and audited."""
+    """Call `act`; store and audit a refusal, unless it repeats the previous one, so that the page can show it."""
     try:
         return act()
     except AppError as refused:
@@ -214,7 +214,7 @@ def _keeping_refusal(join: Join, act: Callable[[], Answer]) -> Answer:
 
 
 def _endpoint(cluster: Mapping[str, Any], root: Mapping[str, Any] | None) -> dict[str, str]:
-    """Return the cluster of a kubeconfig as the portal uses it: with the cluster's own CA where kubectl checks none."""
+    """Return the kubeconfig cluster entry to use; with the cluster's own CA if kubectl skips TLS verification."""
     kept = {key: str(cluster[key]) for key in ("server", "tls-server-name") if cluster.get(key)}
     authority = str(cluster.get("certificate-authority-data") or "")
     if not authority and cluster.get("insecure-skip-tls-verify") and root:
@@ -223,7 +223,7 @@ def _endpoint(cluster: Mapping[str, Any], root: Mapping[str, Any] | None) -> dic
 
 
 def _record(endpoint: Mapping[str, str], token: str) -> Kubeconfig:
-    """Return the record of the kubeconfig that has this cluster and this token."""
+    """Build and parse a kubeconfig with this endpoint and token."""
     document = {
         "kind": "Config",
         "clusters": [{"name": "a", "cluster": dict(endpoint)}],
@@ -234,14 +234,14 @@ def _record(endpoint: Mapping[str, str], token: str) -> Kubeconfig:
 
 
 def agent_manifest(join: Join) -> str:
-    """Return the agent that the cluster of an accepted join needs, as YAML; "" when the portal reaches it itself."""
+    """Return the agent's manifest for an accepted join, as YAML; "" when the portal connects directly."""
     if not join.seen["agent"] or join.cluster is None:
         return ""
     return join_agent.manifest(join.cluster, join.agent_options or {})
 
 
 def _check_reach(endpoint: Mapping[str, str]) -> None:
-    """Raise ClusterOutOfReach when the server does not answer the portal; nobody signs in for this."""
+    """Raise ClusterOutOfReach when the portal cannot reach the server; the check is unauthenticated."""
     try:
         record = _record(endpoint, "unknown")
         with open_cluster(access_with(Cluster(), endpoint_from_record(record))) as gateways:
@@ -253,9 +253,9 @@ def _check_reach(endpoint: Mapping[str, str]) -> None:
 
 
 def _named(organization: Organization, name: str, namespace: str) -> Cluster | None:
-    """Return the cluster of this name if it needs a credential; ClusterNameTaken when it works.
+    """Return the cluster of this name if it needs a credential; raise ClusterNameTaken when it works.
 
-    One that could not be registered counts when it may have an agent already, which would know no other registration.
+    A failed registration is reused if it may already have an agent, because an agent is tied to one registration.
     """
     rows = present().filter(organization=organization, name=name)
     named = rows.exclude(state=ClusterState.FAILED).first()
@@ -271,8 +271,8 @@ def _named(organization: Organization, name: str, namespace: str) -> Cluster | N
 def _known(join: Join, identity: str, server: str, namespace: str) -> Cluster | None:
     """Return the registration that gets the credential, or None for a new cluster.
 
-    Raise AlreadyRegistered when the organization has this cluster with a credential that works, and OtherCluster when
-    a certain one was to be renewed and this is not it.
+    Raise AlreadyRegistered when the organization has this cluster with a working credential, and OtherCluster when the
+    join was meant to renew a different cluster.
     """
     if join.renews and join.cluster is not None:
         actions.check_stays(join.cluster)
@@ -288,7 +288,7 @@ def _known(join: Join, identity: str, server: str, namespace: str) -> Cluster | 
 
 
 def _works(cluster: Cluster) -> bool:
-    """Return whether the cluster needs no credential: it has one that was not refused last, or is about to get one."""
+    """Return whether the cluster needs no new credential: its own is unexpired and accepted, or one is on the way."""
     if cluster.state != ClusterState.REGISTERED:
         return True
     in_time = Q(expires_at=None) | Q(expires_at__gt=timezone.now())
@@ -297,7 +297,7 @@ def _works(cluster: Cluster) -> bool:
 
 
 def _account_name(organization: Organization, name: str, namespace: str, cluster: Cluster | None) -> str:
-    """Return the account that the command creates: the cluster's own, else the same one for the same name."""
+    """Return the name of the account to create: the cluster's existing one, else one derived from the cluster name."""
     planned = rules.account_name(organization.pk, f"joined as {name}", namespace)
     if Credential.objects.filter(service_account=planned).exclude(cluster=cluster).exists():
         planned = rules.account_name(secrets.token_hex(8))

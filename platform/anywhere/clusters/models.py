@@ -1,4 +1,4 @@
-"""Registered clusters: how to reach them, with which credential, and what was seen there last."""
+"""Registered clusters: their endpoints, credentials and last observed state."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from anywhere.operations.models import Operation
 
 
 class ClusterState(models.TextChoices):
-    """Where the registration is."""
+    """The state of a cluster's registration."""
 
     REGISTERING = "registering"
     REGISTERED = "registered"
@@ -24,8 +24,8 @@ class ClusterState(models.TextChoices):
 class Cluster(Row):
     """A Kubernetes cluster of an organization.
 
-    Three facts apart: `state` (the registration), reachability (`reachable`, `reachable_since`, `checked_at`) and
-    `inventory` (the last known facts, dated by `inventory_at`).
+    Three things are tracked separately: `state` (the registration), reachability (`reachable`, `reachable_since`,
+    `checked_at`) and `inventory` (last read at `inventory_at`).
     """
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="clusters")
@@ -48,10 +48,10 @@ class Cluster(Row):
     inventory = models.JSONField(null=True, blank=True)
     inventory_at = models.DateTimeField(null=True, blank=True)
     inventory_due_at = models.DateTimeField(null=True, blank=True)
-    identity = models.CharField(max_length=64, blank=True)  # the UID of its kube-system namespace, where it may be seen
+    identity = models.CharField(max_length=64, blank=True)  # the UID of its kube-system namespace, if readable
     practice_id = models.CharField(max_length=64, blank=True)
     log_link = models.CharField(max_length=2000, blank=True, default="", db_default="")  # see rules/log_link.py
-    prometheus = models.JSONField(null=True, blank=True)  # one that was there, named: {namespace, service, port}
+    prometheus = models.JSONField(null=True, blank=True)  # an existing Prometheus: {namespace, service, port}
 
     class Meta:
         indexes = [models.Index(fields=["state", "inventory_due_at"])]
@@ -66,10 +66,10 @@ class Cluster(Row):
 
 
 class Credential(Row):
-    """How the portal signs in at a cluster. `uploaded` ones live only until the registration is over.
+    """A credential for a cluster. `uploaded` credentials are kept only until the registration ends.
 
-    `secret` holds {"token": …} or {"client_certificate": …, "client_key": …}, sealed and bound to this row; an
-    uploaded one also holds the endpoint it came with ("server", "ca_data", …).
+    `secret` holds {"token": …} or {"client_certificate": …, "client_key": …}, encrypted and bound to this row; an
+    uploaded credential also holds the endpoint it came with ("server", "ca_data", …).
     """
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="credentials")
@@ -77,14 +77,14 @@ class Credential(Row):
     kind = models.CharField(max_length=20)  # service-account | token | client-certificate
     namespace = models.CharField(max_length=63, blank=True)
     service_account = models.CharField(max_length=253, blank=True)
-    # Of the object that owns the account's others: its cluster role, or for one namespace the service account.
+    # UID of the owner of the account's objects: its ClusterRole, or the ServiceAccount in namespace mode.
     # "" when an earlier version made the account.
     account_uid = models.CharField(max_length=64, blank=True, default="", db_default="")
     secret_blob = SealedField()
     expires_at = models.DateTimeField(null=True, blank=True)
     renewed_at = models.DateTimeField(null=True, blank=True)
-    renew_at = models.DateTimeField(null=True, blank=True)  # when a new token is asked for; None: never
-    rights = models.CharField(max_length=16, blank=True, default="", db_default="")  # digest of those it was made with
+    renew_at = models.DateTimeField(null=True, blank=True)  # when to request a new token; None: never
+    rights = models.CharField(max_length=16, blank=True, default="", db_default="")  # digest of the RBAC rules used
 
     secret = Sealed("secret_blob")
 
@@ -96,7 +96,7 @@ class Credential(Row):
 
 
 class JoinState(models.TextChoices):
-    """What became of a join."""
+    """The state of a join."""
 
     WAITING = "waiting"
     JOINED = "joined"
@@ -105,11 +105,11 @@ class JoinState(models.TextChoices):
 
 
 class Join(Row):
-    """A cluster that is expected: somebody will run the command with its one-time code where kubectl works.
+    """A request to connect a cluster by running a command with a one-time code where kubectl works.
 
     `seen` is what the script reported: {context, identity, namespace, account, cluster, agent}, and finally the digest
-    of its token; no secret is among it.
-    `refusal` is why its last attempt was refused, {code, title, detail}; the code may then be used again.
+    of its token; it holds no secrets.
+    `refusal` is why the last attempt was refused, {code, title, detail}; the one-time code stays valid after a refusal.
     """
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="joins")
@@ -121,9 +121,9 @@ class Join(Row):
     code_digest = models.CharField(max_length=64, unique=True)
     expires_at = models.DateTimeField()
     cluster = models.ForeignKey(Cluster, null=True, on_delete=models.CASCADE, related_name="joins")
-    renews = models.BooleanField(default=False)  # asked for `cluster`, which gets another credential
+    renews = models.BooleanField(default=False)  # replaces the credential of the existing `cluster`
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
-    with_agent = models.BooleanField(default=False, db_default=False)  # also where the portal reaches the server
+    with_agent = models.BooleanField(default=False, db_default=False)  # even if the server is directly reachable
     agent_blob = SealedField()  # {proxy, no_proxy, ca} of the agent; the proxy may have a password
     seen = models.JSONField(default=dict)
     refusal = models.JSONField(null=True)

@@ -1,4 +1,4 @@
-"""What alerts hear of clusters: whether they answer, which nodes are away, and which credentials are about to end."""
+"""Alert source for clusters: reachability, nodes that are not ready, and credentials about to expire."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from anywhere.alerts.observations import Known, Observation, Subject, source
 from anywhere.clusters.connection import PORTAL
 from anywhere.clusters.models import Cluster, ClusterState, Credential
 
-FRESH = timedelta(seconds=25)  # an inventory counts once: two of them must agree before anybody is notified of a node
+FRESH = timedelta(seconds=25)  # an inventory counts once: two must agree before a node alert is sent
 ENDS_SOON, ENDS_NOW = timedelta(days=7), timedelta(days=1)
 NODE_PREFIX = "node:"
 PREFIXES = ("cluster:", NODE_PREFIX, "credential:")
@@ -30,7 +30,7 @@ def node_key(cluster: object, node: str) -> str:
 
 @source
 def clusters(known: Known, now: datetime) -> Iterator[Observation]:
-    """Return how every registered cluster, its nodes and its credential are."""
+    """Yield observations of every registered cluster, its nodes and its credential."""
     rows = Cluster.objects.filter(state=ClusterState.REGISTERED).defer("inventory", "ca_data")
     own = [(organization, key) for organization, key in known if key.startswith(PREFIXES)]
     nodes = defaultdict(list)

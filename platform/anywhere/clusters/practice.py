@@ -1,4 +1,4 @@
-"""Practice clusters: the simulator that runs inside the portal, where its package `practice` is installed."""
+"""Practice clusters: the simulator that runs inside the portal, if the `practice` package is installed."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def create() -> tuple[str, Kubeconfig]:
 
 
 def delete(practice_id: str) -> None:
-    """Delete a practice cluster with all it holds; nothing happens when it, or the whole simulator, is not there."""
+    """Delete a practice cluster and its contents; do nothing if the cluster or the simulator does not exist."""
     if not installation.has_practice():
         return
     with _simulator() as client:
@@ -46,14 +46,14 @@ def read(practice_id: str) -> dict[str, Any]:
 
 
 def is_set_to_fail(cluster: Cluster) -> bool:
-    """Return whether somebody has a practice cluster simulate a failure now."""
+    """Return whether this is a practice cluster that is currently set to simulate a failure."""
     with suppress(errors.PracticeUnavailable):
         return cluster.is_practice and read(cluster.practice_id)["fail"] is not None
     return False
 
 
 def configure(practice_id: str, wanted: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the settings of a practice cluster after the wanted ones were changed."""
+    """Update the given settings of a practice cluster and return all its settings."""
     with _simulator() as client:
         return _shown(client.configure(settings.HOME, practice_id, **wanted))
 

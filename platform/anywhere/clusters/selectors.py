@@ -1,4 +1,4 @@
-"""Reads of clusters."""
+"""Read queries for clusters."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def present() -> QuerySet[Cluster]:
 
 
 def clusters(organization: Organization, query: str = "") -> QuerySet[Cluster]:
-    """Return the organization's clusters with the number of services on each; `query` looks in name and address."""
+    """Return the organization's clusters with the number of services on each; `query` searches name and server."""
     rows = with_counts(present().filter(organization=organization))
     if query:
         rows = rows.filter(Q(name__icontains=query) | Q(server__icontains=query))
@@ -34,9 +34,9 @@ def clusters(organization: Organization, query: str = "") -> QuerySet[Cluster]:
 
 
 def registrations(cluster: Cluster, *, removed: bool = False) -> QuerySet[Cluster]:
-    """Return all registrations of the same physical cluster, this one among them, whichever organization they are of.
+    """Return all registrations of the same physical cluster in any organization, including this one.
 
-    A cluster is known by the uid of its kube-system namespace, and by its address where an account may not see that.
+    A cluster is identified by the uid of its kube-system namespace, or by its address if the account may not read that.
     """
     same = _same_cluster(cluster.pk, cluster.identity, cluster.server, **_known_by(cluster))
     return (Cluster.objects.all() if removed else present()).filter(same)
@@ -62,14 +62,14 @@ def _known_by(cluster: Cluster) -> dict[str, bool]:
 
 
 def _same_cluster(*place: object, by_identity: bool, by_address: bool, practice: bool) -> Q:
-    """Return the condition of the registrations of a place, which is the id, identity and server of one of them."""
+    """Return the filter for a physical cluster's registrations; `place` is the (id, identity, server) of any one."""
     pk, identity, server = place
     at_address = Q(server=server, is_practice=practice) if by_address else Q(pk=pk)
     return Q(pk=pk) | (Q(identity=identity) | (at_address & Q(identity="")) if by_identity else at_address)
 
 
 def shared(cluster: Cluster) -> dict[str, Any]:
-    """Return {registrations, by_others}: what else the organization calls this cluster, and whether others use it."""
+    """Return {registrations, by_others}: the organization's other registrations, and whether others use the cluster."""
     twins = registrations(cluster).exclude(pk=cluster.pk).exclude(state=ClusterState.FAILED)
     return {
         "registrations": list(twins.filter(organization=cluster.organization_id).order_by("name")),
@@ -78,7 +78,7 @@ def shared(cluster: Cluster) -> dict[str, Any]:
 
 
 def account_sharer(cluster: Cluster, credential: Credential) -> Cluster | None:
-    """Return another registration that uses the same account, as those made by earlier portals may."""
+    """Return another registration that uses the same account, which earlier versions of the portal allowed."""
     same = Q(credentials__service_account=credential.service_account, credentials__namespace=credential.namespace)
     return registrations(cluster).exclude(pk=cluster.pk).filter(same, credentials__purpose="portal").first()
 
@@ -107,7 +107,7 @@ def last_operations(organization: Organization, cluster: UUID | None = None) -> 
 
 
 def options(cluster: Cluster) -> dict[str, Any]:
-    """Return what the pickers of the install form offer, from the last inventory."""
+    """Return the choices offered by the install form, from the last inventory."""
     seen = cluster.inventory or {}
     return {
         "namespaces": [one for one in seen.get("namespaces") or [] if not one.get("terminating")],

@@ -1,4 +1,4 @@
-"""What beat asks for: tokens renewed before they end, inventories kept fresh."""
+"""Periodic Celery tasks for clusters, such as token renewal and inventory refresh."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from anywhere.clusters.operations import agent, periodic
 
 @shared_task(name="clusters.renew_due_credentials", ignore_result=True, expires=60)
 def renew_due_credentials() -> None:
-    """Ask for new tokens where their renewal is due."""
+    """Renew the tokens that are due."""
     periodic.renew_due_credentials()
 
 
 @shared_task(name="clusters.refresh_due_inventories", ignore_result=True, expires=60)
 def refresh_due_inventories() -> None:
-    """Ask for fresh inventories where they are old."""
+    """Refresh the inventories that are due."""
     periodic.refresh_due_inventories()
 
 
@@ -28,5 +28,5 @@ def upgrade_agents() -> None:
 
 @shared_task(name="clusters.expire_joins", ignore_result=True, expires=60)
 def expire_joins() -> None:
-    """End the joins whose command nobody ran in time."""
+    """Expire the joins whose command was not run in time."""
     joins.expire()

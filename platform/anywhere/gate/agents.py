@@ -1,4 +1,4 @@
-"""The agents that are connected to this gate: letting them in, and handing out streams to their clusters."""
+"""The agents connected to this gate: authenticating them, and opening streams to their clusters."""
 
 from __future__ import annotations
 
@@ -27,20 +27,20 @@ logger = logging.getLogger(__name__)
 REVIEW = "/apis/authentication.k8s.io/v1/selfsubjectreviews"
 TOKEN_UNKNOWN = "The cluster does not know the agent's token."
 TOKEN_OF_OTHERS = "The token belongs to another account than this cluster's agent."
-HELLO_SECONDS = 10.0  # for an agent to say who it is
-VERIFY_SECONDS = 15.0  # for its cluster to confirm that
-PROVED_SECONDS = 3600.0  # that a confirmed token lets an agent stay, as long as the token itself lasts
-MOST_WAITING = 1000  # agents that have not been let in yet; enough for all to come back at once
-MOST_WAITING_EACH = 4  # of them for one cluster
-MOST_EACH = 4  # agents of one cluster that were let in; a rollout has two
-MOST_CHECKS = 64  # at a time
-MOST_STREAMS = 1000  # of one agent
-LONGEST_REASON = 120  # a WebSocket's last message holds at most 123 bytes
+HELLO_SECONDS = 10.0  # timeout for an agent's first message
+VERIFY_SECONDS = 15.0  # timeout for the cluster to verify the agent's token
+PROVED_SECONDS = 3600.0  # how long a verified token keeps an agent connected; equals the token's lifetime
+MOST_WAITING = 1000  # unauthenticated agents; enough for all agents to reconnect at once
+MOST_WAITING_EACH = 4  # unauthenticated agents per cluster
+MOST_EACH = 4  # authenticated agents per cluster; a rolling update has two
+MOST_CHECKS = 64  # concurrent token verifications
+MOST_STREAMS = 1000  # per agent
+LONGEST_REASON = 120  # the reason in a WebSocket close frame is limited to 123 bytes
 
 
 @dataclass(frozen=True)
 class ExpectedAgent:
-    """What is known of a cluster whose agent may dial in: how it is trusted, and the names its agent may have there."""
+    """A cluster whose agent may connect: its TLS settings, and the user names that its agent may have."""
 
     access: ClusterAccess
     users: frozenset[str]
@@ -48,14 +48,14 @@ class ExpectedAgent:
 
 @dataclass(frozen=True)
 class Hello:
-    """What an agent says first."""
+    """An agent's first message."""
 
     token: str
     digest: str
 
     @classmethod
     def read(cls, payload: bytes) -> Hello:
-        """Return the message; StreamBroken when it is another one."""
+        """Parse a hello message; raise StreamBroken for any other payload."""
         try:
             hello = json.loads(payload)
             return cls(str(hello["token"]), str(hello["digest"])[:64])
@@ -67,7 +67,7 @@ class Hello:
 class Visit:
     """One connection of an agent; `on_admitted` frees its slot among the pending connections.
 
-    `hellos` has its first message, and then the latest one that it sent to authenticate again.
+    `hellos` holds its first message, and later the message it sent to reauthenticate.
     """
 
     cluster: str
@@ -78,10 +78,10 @@ class Visit:
 
 
 class Agents:
-    """The tunnels that this gate holds, by cluster, the newest last: it gets new streams, older ones finish theirs.
+    """This gate's tunnels by cluster, newest last: the newest gets new streams, older ones finish theirs.
 
-    `look_up` gives what is known of a cluster, `on_change` is called with its agent's digest when one was let in, and
-    with "" when the last one left.
+    `look_up` returns a cluster's ExpectedAgent. `on_change` is called with the agent's digest when an agent is
+    admitted, and with "" when a cluster's last agent disconnects.
     """
 
     def __init__(
@@ -91,16 +91,16 @@ class Agents:
         proxy: str,
     ) -> None:
         self.tunnels: dict[str, list[Tunnel]] = {}
-        self._unverified: dict[str, Tunnel] = {}  # by a name that only their check knows
+        self._unverified: dict[str, Tunnel] = {}  # keyed by a random name that only the verification knows
         self._look_up = look_up
         self._on_change = on_change
-        self._proxy = proxy  # of this very process
+        self._proxy = proxy  # the address of this process's own proxy
         self._waiting: Counter[str] = Counter()
         self._checks = asyncio.Semaphore(MOST_CHECKS)
         self._sockets: dict[Tunnel, web.WebSocketResponse] = {}
 
     async def serve(self, request: web.Request) -> web.StreamResponse:
-        """Hold the connection of one agent."""
+        """Serve one agent's connection."""
         cluster = request.match_info["cluster"]
         with ExitStack() as waiting:
             if not self._has_room(cluster):
@@ -143,7 +143,7 @@ class Agents:
         try:
             await self._add_tunnel(visit, tunnel, await self._proved(visit, tunnel, HELLO_SECONDS))
             await self._while_proved(visit, tunnel)
-        except Exception as error:  # whatever it is, nobody stays who was not let in
+        except Exception as error:  # on any error, an unauthenticated agent must be disconnected
             is_known = isinstance(error, AppError | StreamBroken | TimeoutError)
             reason = _reason(error) if is_known else "The portal cannot authenticate the agent."
             extra = {"cluster": visit.cluster, "reason": reason}
@@ -151,7 +151,7 @@ class Agents:
             await visit.socket.close(code=1008, message=reason.encode()[:LONGEST_REASON])
 
     async def _proved(self, visit: Visit, tunnel: Tunnel, seconds: float) -> Hello:
-        """Return what the agent says next, confirmed by its cluster."""
+        """Wait for the agent's next hello message, verify it with the cluster, and return it."""
         async with asyncio.timeout(seconds):
             hello = Hello.read(await visit.hellos.get())
         async with self._checks, asyncio.timeout(VERIFY_SECONDS):
@@ -168,13 +168,13 @@ class Agents:
         await self._close(self.tunnels[visit.cluster][:-MOST_EACH], "Newer agents of this cluster have connected.")
 
     async def _while_proved(self, visit: Visit, tunnel: Tunnel) -> None:
-        """Return when the tunnel is closed; raise StreamBroken once the token is refused, or unconfirmed for an hour.
+        """Wait until the tunnel closes; raise StreamBroken once the token is refused, or unverified for an hour.
 
-        Agents of earlier portals say who they are only once. They dial in again at once, until they are upgraded.
+        Agents of earlier versions authenticate only once. They reconnect immediately, until they are upgraded.
         """
         ends = time.monotonic() + PROVED_SECONDS
         while (left := ends - time.monotonic()) > 0:
-            if tunnel.reason:  # asked too, as some calls take a cancellation for their own
+            if tunnel.reason:  # checked too, because some calls swallow the task's cancellation
                 return
             with suppress(TimeoutError, GatewayError):  # the API server may be unavailable for a while
                 await self._proved(visit, tunnel, left)
@@ -191,10 +191,10 @@ class Agents:
                 await self._on_change(cluster, "")
 
     async def _verify(self, expected: ExpectedAgent, tunnel: Tunnel, token: str) -> None:
-        """Return when the cluster itself says that the token is the agent's; raise StreamBroken or a GatewayError.
+        """Have the cluster confirm that the token is the agent's; raise StreamBroken or a GatewayError otherwise.
 
-        The question goes through the tunnel, so the answer comes from whoever is behind it. Only the real API server
-        has a certificate of the authority that was stored when the cluster was connected.
+        The request goes through the tunnel, so the response comes from whoever is at the other end. Only the real API
+        server has a certificate from the CA that was stored when the cluster was connected.
         """
         name = f"unverified-{secrets.token_hex(8)}"
         access = replace(expected.access, token=token, via=proxy_url(name, self._proxy))
@@ -239,7 +239,7 @@ async def _receive(visit: Visit, tunnel: Tunnel) -> None:
             tunnel.receive(message.data)
         if not has_sent_hello or message.data[0] == HELLO:
             has_sent_hello = True
-            with suppress(asyncio.QueueFull):  # one is being checked, and the next one waits
+            with suppress(asyncio.QueueFull):  # one hello is being verified and another is already queued
                 visit.hellos.put_nowait(message.data[HEAD.size :])
 
 

@@ -1,4 +1,4 @@
-"""Which gate holds the agent of a cluster, written in Redis where there are several, and when it was seen last."""
+"""Record in Redis, shared by all gates, which gate holds each cluster's agent and when the agent was last seen."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from redis.asyncio import Redis
 
 from anywhere.lib import redis_client
 
-ALIVE_SECONDS = 30  # without a sign of life a gate is gone, and its agents with it
-KEPT_SECONDS = 7 * 24 * 3600  # for saying since when its agents are away
+ALIVE_SECONDS = 30  # without a heartbeat for this long, a gate and its agents count as gone
+KEPT_SECONDS = 7 * 24 * 3600  # kept to report since when a gate's agents have been disconnected
 EVERY_SECONDS = 10.0
-GATES = "tunnels:gates"  # address of a gate's proxy → when it lived last, in seconds since 1970
+GATES = "tunnels:gates"  # address of a gate's proxy → its last heartbeat, as Unix time
 HOLDERS = "tunnels:holders"  # cluster → address of the gate that holds its agent, or held it last
 LEFT = "tunnels:left"  # cluster → when its agent left
 DIGESTS = "tunnels:digests"  # cluster → digest of the code of its agent
@@ -34,15 +34,15 @@ def _is_alive(lived: bytes | str | None) -> bool:
 
 
 class Holders:
-    """The clusters whose agents are connected to some gate; `address` is the one of this gate's proxy."""
+    """The registry of which gate holds each cluster's agent; `address` is the address of this gate's proxy."""
 
     def __init__(self, redis_url: str, address: str) -> None:
         self.address = address
         self._redis = Redis.from_url(redis_url, decode_responses=True, socket_timeout=5, socket_connect_timeout=5)
-        self._digests: dict[str, str] = {}  # of the agents that are here, whether or not Redis knows it
+        self._digests: dict[str, str] = {}  # of the agents connected to this gate, even if Redis lacks them
 
     async def start(self) -> None:
-        """Write that this gate begins without agents: those of an earlier one at its address are gone."""
+        """Register this gate without agents: those of a previous gate at the same address are gone."""
         gates, holders = await self._redis.hgetall(GATES), await self._redis.hgetall(HOLDERS)
         gone = [cluster for cluster, address in holders.items() if address == self.address]
         async with self._redis.pipeline(transaction=False) as pipeline:
@@ -55,7 +55,7 @@ class Holders:
             await pipeline.execute()
 
     async def take(self, cluster: str, digest: str) -> None:
-        """Write that a new agent of the cluster is connected here."""
+        """Record that a new agent of the cluster is connected to this gate."""
         self._digests[cluster] = digest
         await self._write(cluster, digest)
 
@@ -68,7 +68,7 @@ class Holders:
             await pipeline.execute()
 
     async def renew(self) -> None:
-        """Write that this gate lives, and correct what Redis says of its agents: it may have been away, or emptied."""
+        """Send this gate's heartbeat and reconcile its agents in Redis, which may have been down or flushed."""
         await self._redis.hset(GATES, self.address, _now())
         gates, holders = await self._redis.hgetall(GATES), await self._redis.hgetall(HOLDERS)
         for cluster, digest in list(self._digests.items()):
@@ -80,7 +80,7 @@ class Holders:
                 await self.leave(str(held))
 
     async def leave(self, cluster: str) -> None:
-        """Write that the agent of the cluster has left, unless it went to another gate."""
+        """Record that the cluster's agent has disconnected, unless it moved to another gate."""
         self._digests.pop(cluster, None)
         if await self._redis.hget(HOLDERS, cluster) == self.address:
             async with self._redis.pipeline(transaction=False) as pipeline:
@@ -90,11 +90,11 @@ class Holders:
                 await pipeline.execute()
 
     async def known(self) -> set[str]:
-        """Return every cluster of which something is written, also those whose agents are away."""
+        """Return every cluster recorded in Redis, including those whose agents are disconnected."""
         return {str(cluster) for name in (HOLDERS, LEFT) for cluster in await self._redis.hkeys(name)}
 
     async def forget(self, cluster: str) -> None:
-        """Delete what is written of a cluster that was removed."""
+        """Delete the Redis entries of a removed cluster."""
         for name in (HOLDERS, DIGESTS, LEFT):
             await self._redis.hdel(name, cluster)
 
@@ -109,7 +109,7 @@ class Holders:
         """Return when an agent of the cluster was connected last; None when that is not known."""
         left = await self._redis.hget(LEFT, cluster)
         if not left and (address := await self._redis.hget(HOLDERS, cluster)):
-            left = await self._redis.hget(GATES, address)  # it was killed
+            left = await self._redis.hget(GATES, address)  # the gate was killed
         return datetime.fromtimestamp(int(left), UTC) if left else None
 
     async def close(self) -> None:

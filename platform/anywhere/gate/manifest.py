@@ -1,4 +1,4 @@
-"""The objects that the agent consists of in a cluster."""
+"""The Kubernetes objects of the agent."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ Object = dict[str, Any]
 
 
 def name_of(cluster_id: object) -> str:
-    """Return the name of the agent's objects, its service account among them: each registration has an own agent."""
+    """Return the name of the agent's objects, including its service account; each registration has its own agent."""
     return f"anywhere-agent-{hashlib.sha256(str(cluster_id).encode()).hexdigest()[:8]}"
 
 
@@ -42,10 +42,10 @@ def objects(
     no_proxy: str = "",
     ca: str = "",
 ) -> list[Object]:
-    """Return everything that has to be applied (server-side, with conflicts forced) for an agent to dial in.
+    """Return the objects to apply (server-side, forcing conflicts) to install an agent.
 
-    `gate_url` is the address of the gate as seen from the cluster, `proxy` an HTTP proxy on the way to it, with its
-    password, `ca` the PEM of a CA of your own that signed the gate's certificate. A namespace of yours is not changed.
+    `gate_url` is the gate's URL as seen from the cluster, `proxy` the URL of an HTTP proxy including its password, `ca`
+    the PEM of a custom CA that signed the gate's certificate. A namespace chosen by the user is not modified.
     """
     options = {"GATE": f"{gate_url.rstrip('/')}/agent/{cluster_id}"}
     options |= {"HTTPS_PROXY": proxy, "NO_PROXY": no_proxy, "GATE_CA": ca}
@@ -62,7 +62,7 @@ def objects(
 
 
 def program(cluster_id: object, namespace: str = NAMESPACE, *, image: str = "") -> tuple[Object, Object]:
-    """Return the objects that change with a new version of the portal: the agent's code, and what runs it."""
+    """Return the objects that change with a new version of the portal: the agent's ConfigMap and Deployment."""
     name = name_of(cluster_id)
     code = _object("ConfigMap", name, namespace)
     code["data"] = {file: path.read_text(encoding="utf-8") for file, path in FILES.items()}

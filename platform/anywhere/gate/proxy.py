@@ -1,6 +1,6 @@
-"""An HTTP proxy for the portal's own processes: CONNECT leads to the API server of the cluster that the user names.
+"""An HTTP proxy for the portal's processes: CONNECT tunnels to the API server of the cluster in the proxy user name.
 
-Whatever address is asked for, it is that API server: an agent opens nothing else.
+The requested address is ignored: an agent connects only to its API server.
 """
 
 from __future__ import annotations
@@ -24,11 +24,11 @@ logger = logging.getLogger(__name__)
 HEAD_SECONDS = 5.0
 CONNECT_SECONDS = 5.0
 LARGEST_HEAD = 16 * 1024
-PASSED_ON = "X-Anywhere-Passed-On"  # by another gate, which did not hold the agent
+PASSED_ON = "X-Anywhere-Passed-On"  # set by another gate that did not hold the agent
 
 
 class Refusal(Exception):
-    """The answer to a CONNECT that does not lead anywhere; its reason is shown to people."""
+    """The error response to a failed CONNECT; its reason is shown to users."""
 
     def __init__(self, status: int, reason: str) -> None:
         super().__init__(reason)
@@ -61,7 +61,7 @@ class Proxy:
                 writer.write(f"HTTP/1.1 {refusal.status} {refusal}\r\nContent-Length: 0\r\n\r\n".encode())
                 await writer.drain()
         except (OSError, EOFError, TimeoutError, asyncio.LimitOverrunError):
-            pass  # the client left, or is none of ours
+            pass  # the client disconnected, or is not one of ours
         finally:
             writer.close()
 
@@ -102,7 +102,7 @@ class Proxy:
 
 
 def read_connect(head: bytes) -> ConnectRequest:
-    """Return what a request asks for; Refusal when it is no CONNECT or has the wrong password."""
+    """Parse a request head; raise Refusal when it is not a CONNECT or has the wrong password."""
     first, *lines = head.decode("latin-1").split("\r\n")
     if not first.startswith("CONNECT "):
         raise Refusal(405, "Method Not Allowed")

@@ -1,4 +1,4 @@
-"""The address under which the portal's processes find the way to one cluster: an HTTP proxy with name and password."""
+"""The URL of the authenticated HTTP proxy through which the portal's processes reach a cluster's agent."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from django.conf import settings
 
 
 def secret_of(name: str) -> str:
-    """Return the password for the way to one cluster. It follows from the portal's key and is kept nowhere."""
+    """Return the proxy password for one cluster. It is derived from the portal's secret key and never stored."""
     return hmac.new(settings.SECRET_KEY.encode(), f"tunnel {name}".encode(), hashlib.sha256).hexdigest()
 
 
 def proxy_url(name: str, proxy: str = "") -> str:
-    """Return the proxy's URL for one cluster; `proxy` is its address when it is not the one of the settings."""
+    """Return the proxy URL for one cluster; `proxy` overrides the address in the settings."""
     parts = urlsplit(proxy or settings.TUNNEL_PROXY)
     return f"http://{name}:{secret_of(name)}@{parts.netloc}"

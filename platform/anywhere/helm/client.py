@@ -1,4 +1,4 @@
-"""The Helm gateway: pyhelm3's commands, run by our own runner, with Helm's storage read without a process."""
+"""The Helm gateway: runs pyhelm3's commands with our own runner, and reads Helm's storage without a subprocess."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ _DESCRIPTION = re.compile(r"[\w .,:;=/()@+-]{1,200}\Z")
 
 
 def check_owner(owner: str) -> str:
-    """Return the owner when it may be the value of a label; InvalidName otherwise."""
+    """Return the owner if it is a valid label value; raise InvalidName otherwise."""
     if not _OWNER.match(owner):
         raise InvalidName("The owner of a release is named with up to 63 letters, digits and dashes.")
     return owner
@@ -55,8 +55,8 @@ class HelmClient:
         self._private_dir: Path | None = None
         self._waiting: dict[tuple[str, ...], Popen[bytes]] = {}
         self._held: dict[tuple[str, ...], HeldHelm] = {}
-        self._staged: dict[Path, Path] = {}  # by the chart whose place they keep for a waiting Helm
-        self._records: dict[tuple[str, str, int], Object] = {}  # whose manifests never change
+        self._staged: dict[Path, Path] = {}  # chart → the placeholder file given to a prestarted Helm
+        self._records: dict[tuple[str, str, int], Object] = {}  # cached: a revision's manifest never changes
 
     def __enter__(self) -> Self:
         return self
@@ -87,7 +87,7 @@ class HelmClient:
             "HOME": str(directory),
             "TMPDIR": str(directory),
             "LANG": QUICK_LOCALE,
-            # A Helm lives for a moment: to collect its garbage as often as a server does is a third of its work.
+            # Helm is short-lived: at the default rate, garbage collection is a third of its work.
             "GOGC": "800",
             "GOMAXPROCS": "1",  # it mostly waits for the cluster, and idle threads spin
             "GOMEMLIMIT": "768MiB",
@@ -109,10 +109,10 @@ class HelmClient:
 
     @functools.cached_property
     def _is_by_environment(self) -> bool:
-        """Return whether Helm learns of the way to the cluster's agent from its environment, not from the kubeconfig.
+        """Return whether Helm gets the agent's proxy from its environment instead of the kubeconfig.
 
-        Its clients of Kubernetes share a connection only without `proxy-url`: one connection in place of a dozen. For a
-        loopback address Go ignores the proxies of the environment.
+        Helm's Kubernetes clients share a connection only without `proxy-url`: one connection instead of a dozen. For a
+        loopback address, Go ignores the proxy environment variables.
         """
         host = urlsplit(self.kubernetes.transport.url).hostname or ""
         address = literal(host)
@@ -120,10 +120,10 @@ class HelmClient:
         return bool(self.access.via) and not is_near
 
     def _cache(self) -> Path:
-        """Return the directory of this cluster's discovery documents, which all runs there share.
+        """Return the cache directory for this cluster's discovery documents, shared by all Helm runs.
 
-        Helm keeps them twice: as answers with an ETag, and as a file for each API group, which every install and
-        upgrade writes again and does not read. A file in the place of their folder spares it that.
+        Helm caches them twice: as responses with an ETag, and as one file per API group, which every install and
+        upgrade rewrites but never reads. A plain file in place of that directory prevents those writes.
         """
         path = Path(settings.RUN_DIR) / "discovery" / f"{self.access.server_digest}-answers"
         if not (path / "discovery").exists():
@@ -132,7 +132,7 @@ class HelmClient:
         return path
 
     def _kubeconfig(self) -> Object:
-        """Return a kubeconfig that points at the address that was checked, so a name that changes changes nothing."""
+        """Return a kubeconfig that points at the validated IP address, so that a later DNS change has no effect."""
         transport, access = self.kubernetes.transport, self.access
         cluster: Object = {"server": transport.url, "tls-server-name": transport.server_name}
         if access.via and not self._is_by_environment:
@@ -168,7 +168,7 @@ class HelmClient:
         is_upgrade: bool = False,
         server: bool = False,
     ) -> list[Object]:
-        """Return the rendered objects; Helm asks the cluster only where the chart looks something up."""
+        """Return the rendered objects; Helm contacts the cluster only if the chart uses `lookup`."""
         if server and not uses_lookup(request):
             server, kube_version = False, self.kubernetes.version().git_version
             api_versions = self.kubernetes.api_versions()
@@ -183,11 +183,11 @@ class HelmClient:
         )
 
     def explain(self, request: ReleaseRequest, kube_version: str | None = None) -> h.Explanation:
-        """Return what a chart tells about its use; no cluster is asked."""
+        """Return a chart's usage information without contacting a cluster."""
         return explain(request, self._command(online=False, secrets=request.secrets), kube_version)
 
     def begin_install(self, request: ReleaseRequest) -> list[Object] | None:
-        """Return the rendered objects of an install that waits for its `install_or_upgrade`; None where it cannot."""
+        """Start an install, pause it until `install_or_upgrade`, and return its objects; None if that is impossible."""
         self._discard_held()
         chart = check_chart(request.chart)
         if has_definitions(chart) or self._command(online=True).client_version().major < 4:
@@ -202,8 +202,8 @@ class HelmClient:
     def warm_up(self, request: ReleaseRequest) -> None:
         """Start a helm process that waits for the values of this request, and return at once.
 
-        The chart it names is an empty file until then: a Helm whose worker died could read the end of its input before
-        it is ended too, and must not take that for a release without values.
+        Its chart path is an empty file until the values are sent: if the worker dies, Helm could read EOF on stdin
+        before it is killed too, and must not install a release without values.
         """
         chart = self.private_dir / f"{len(self._staged)}.tgz"
         chart.touch(mode=0o600)
@@ -236,14 +236,14 @@ class HelmClient:
         check_names(request.release, request.namespace)
         if request.description and not _DESCRIPTION.match(request.description):
             raise InvalidName("The release's description holds characters that are not allowed.")
-        # Helm itself ends the wait for each hook; several may follow one another, until the operation's deadline.
+        # Helm times out each hook itself; several hooks may run in sequence, up to the operation's deadline.
         seconds = request.timeout_seconds + SPARE_SECONDS if request.no_hooks else UNTIL_STOPPED
         command = self._command(online=True, seconds=seconds, secrets=request.secrets)
         is_server_side = command.client_version().major >= 4
         command.cancelled = lambda: self.cancelled() or should_abort()
         command.waiting, command.only_starts = self._waiting, only_starts
         command.held, command.only_renders = self._held, only_renders
-        # The server itself refuses unknown fields; Helm would read its whole OpenAPI document to find out that it does.
+        # The API server rejects unknown fields itself; Helm would fetch the whole OpenAPI document just to learn that.
         command.added = ("--disable-openapi-validation",) if is_server_side else ()
         if request.unset_replicas and is_server_side:
             command.added += unset_replicas.install(self.private_dir / "plugins", request.unset_replicas)
@@ -353,12 +353,12 @@ class HelmClient:
         return found
 
     def manifest(self, name: str, namespace: str, revision: int | None = None) -> list[Object]:
-        """Return the objects of a revision; one that was read or made by this gateway is not read again."""
+        """Return the objects of a revision; revisions that this gateway has read or created are cached."""
         known = self._records.get((namespace, name, revision or 0))
         return storage.manifest_of(known or self._record(name, namespace, revision))
 
     def explanation(self, name: str, namespace: str, revision: int | None = None) -> h.Explanation:
-        """Return what a revision tells about its use."""
+        """Return a revision's usage information."""
         known = self._records.get((namespace, name, revision or 0))
         return storage.explanation_of(known or self._record(name, namespace, revision))
 
@@ -377,7 +377,7 @@ class HelmClient:
         self.kubernetes.delete(Ref.named("Secret", storage.secret_name(name, revision), namespace))
 
     def mark_failed(self, name: str, namespace: str, revision: int, why: str) -> Release:
-        """Return the revision, failed if it was pending."""
+        """Mark the revision as failed if it is pending, and return it."""
         check_names(name, namespace)
         secret = self._secret(name, namespace, revision)
         record = storage.decode(secret)
@@ -391,7 +391,7 @@ class HelmClient:
         return storage.release_of(record, str(meta["labels"].get(h.OWNER_LABEL) or ""))
 
     def keep_claims(self, name: str, namespace: str) -> None:
-        """Rewrite the newest record: Helm reads there, not in the cluster, what an uninstall leaves."""
+        """Mark the claims as kept in the newest record: on uninstall Helm checks the record, not the live objects."""
         known = self._labels(name, namespace)
         if not known:
             return

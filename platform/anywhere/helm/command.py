@@ -22,8 +22,8 @@ logger = logging.getLogger(__name__)
 
 HISTORY = 10
 READ_SECONDS = 30.0
-# Helm's start parses the translations of kubectl's help, which it never shows. In English that is a fifth of its time,
-# in French next to nothing: there are only a few titles. Helm itself has no translations.
+# At startup Helm parses the translations of kubectl's help, which it never shows. In English that is a fifth of its
+# run time, in French almost nothing: only a few titles are translated. Helm itself has no translations.
 QUICK_LOCALE = "fr_FR.UTF-8"
 
 _versions: dict[tuple[str, float], semver.Version] = {}
@@ -31,7 +31,7 @@ _versions_lock = threading.Lock()
 
 
 def run_coroutine(work: Coroutine[Any, Any, Any]) -> Any:
-    """Return the result of a coroutine that never waits for a loop, as pyhelm3's are over our blocking `run`."""
+    """Run a coroutine that never suspends and return its result; pyhelm3's do not, given our blocking `run`."""
     try:
         work.send(None)
     except StopIteration as done:
@@ -41,7 +41,7 @@ def run_coroutine(work: Coroutine[Any, Any, Any]) -> Any:
 
 
 class HelmCommand(Command):
-    """pyhelm3's Command without its shell: our runner, a minimal environment, no schema fetched, words redacted."""
+    """pyhelm3's Command without its shell: our runner, a minimal environment, no schema fetched, output redacted."""
 
     def __init__(self, executable: str, *, env: dict[str, str], cwd: Path, cancelled: Callable[[], bool]) -> None:
         super().__init__(executable=executable, history_max_revisions=HISTORY)
@@ -54,14 +54,14 @@ class HelmCommand(Command):
         self.added: tuple[str, ...] = ()
         self.waiting: dict[tuple[str, ...], Popen[bytes]] = {}  # started, and not given their input yet
         self.only_starts = False
-        self.held: dict[tuple[str, ...], HeldHelm] = {}  # they have rendered their input, and wait
+        self.held: dict[tuple[str, ...], HeldHelm] = {}  # have rendered their input and are paused
         self.only_renders = False
 
     async def run(self, command: list[Any], input: bytes | None = None) -> bytes:
-        """Return what the command wrote to stdout; our own errors for everything else.
+        """Run the command and return its stdout; raise a GatewayError on failure.
 
-        With `only_starts` it is left waiting for its input, with `only_renders` before its first change, until the same
-        command is run.
+        With `only_starts` Helm is left waiting for its input, and with `only_renders` it is paused before its first
+        change, until the same command is run again.
         """
         argv = [self._executable, *(str(part) for part in command), *self.added]
         if command[0] in ("template", "upgrade"):
@@ -98,14 +98,14 @@ class HelmCommand(Command):
         raise error_rules.error_from_result(ended, self.secrets)
 
     def _started(self, argv: tuple[str, ...], input: bytes | None) -> Popen[bytes] | process.Pipes | None:
-        """Return the process that was started for this command; one that is held has to have had the same input."""
+        """Return the process prestarted for this command; a paused one is used only if it was given the same input."""
         found = self.held.get(argv)
         if found is None or found.values != input:
             return self.waiting.pop(argv, None)
         return self.held.pop(argv).apply()
 
     def client_version(self) -> semver.Version:
-        """Return the version of the helm binary, asked once for each binary."""
+        """Return the version of the helm binary, cached per binary."""
         key = (self._executable, Path(self._executable).stat().st_mtime)
         with _versions_lock:
             if key not in _versions:

@@ -1,4 +1,4 @@
-"""What Helm's last words mean."""
+"""Map Helm's error output to gateway errors."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ from anywhere.lib import redact
 
 MAX_DETAIL = 1500
 
-_KLOG = re.compile(r"[IWE]\d{4} ")  # such as E1127 09:30:00.1 … of an API that has nothing to do with the release
+_KLOG = re.compile(r"[IWE]\d{4} ")  # klog lines such as E1127 09:30:00.1 …, about APIs unrelated to the release
 _NOISE = ("WARNING:", "level=", "time=", "walk.go", "Use --debug", "warning: ", "coalesce.go")
 
 
 @dataclass(frozen=True)
 class ErrorRule:
-    """What words of Helm's stand for. `retryable`: the same call may work later, with nothing changed by a person."""
+    """Maps a pattern in Helm's output to an error. `retryable`: the same call may succeed later without user action."""
 
     pattern: re.Pattern[str]
     error: type[GatewayError]
@@ -51,11 +51,11 @@ def _rule(
     return ErrorRule(re.compile(pattern, re.I), error, code, retryable, outcome_unknown)
 
 
-# The first that matches counts.
+# The first matching rule wins.
 RULES = (
     _rule(r"release: not found|revision \d+ (for .* )?(was )?not found", NotFound, code="release.not_found"),
     _rule(r"another operation \(install/upgrade/rollback\) is in progress", ReleaseBusy),
-    _rule(r"\"sh\.helm\.release\.v1\.[^\"]+\" already exists", ReleaseBusy),  # somebody's Helm was faster
+    _rule(r"\"sh\.helm\.release\.v1\.[^\"]+\" already exists", ReleaseBusy),  # another Helm process won the race
     _rule(r"values don't meet the specifications of the schema", InvalidChart, code="chart.values_refused"),
     _rule(r"execution error at \(", RefusedByChart),
     _rule(r"violates PodSecurity", Invalid, code="cluster.pod_security"),
@@ -116,12 +116,12 @@ RULES = (
     _rule(r"not found", NotFound),
     _rule(r"server-side apply failed for object|failed to (create|patch) resource", Invalid),
 )
-_WHERE = re.compile(r"^execution error at \(([^()]+:\d+):\d+\):\s*")  # before what a chart says by `fail`
+_WHERE = re.compile(r"^execution error at \(([^()]+:\d+):\d+\):\s*")  # prefix of a chart's `fail` message
 _LEAD = re.compile(r"^(Error: )?((INSTALLATION|UPGRADE|ROLLBACK) FAILED: )?", re.M)
 
 
 def error_from_result(ended: ProcessResult, secrets: Iterable[str] = ()) -> GatewayError:
-    """Return the error of a helm call that did not end well, its detail without secrets."""
+    """Return the error for a failed helm call, with secrets redacted from its detail."""
     stderr = ended.stderr.decode("utf-8", "replace")
     if ended.code < 0:
         if ended.is_over_limit:

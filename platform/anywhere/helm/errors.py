@@ -16,7 +16,7 @@ class InvalidChart(GatewayError):
 
 
 class RefusedByChart(InvalidChart):
-    """The chart itself says what is wrong with the values, by `fail` or `required`."""
+    """The chart rejects the values with its own message, through `fail` or `required`."""
 
 
 class ChartTooHeavy(InvalidChart):
@@ -28,7 +28,7 @@ class ChartTooHeavy(InvalidChart):
 
 
 class InvalidName(GatewayError):
-    """A release, a namespace or a chart path is not one the portal gives to Helm."""
+    """The release name, namespace or chart path is not valid for Helm."""
 
     code = "release.invalid_name"
     http_status = 422
@@ -45,7 +45,7 @@ class ReleaseBusy(GatewayError):
 
 
 class HelmFailed(GatewayError):
-    """Helm ended with an error that is none of the others; the detail is its last message."""
+    """Helm failed with an error that has no more specific code; the detail is its last message."""
 
     code = "helm.failed"
     title = "Helm did not finish"

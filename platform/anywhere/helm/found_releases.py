@@ -1,4 +1,4 @@
-"""Releases of a cluster that somebody's Helm installed, read from what Helm keeps there."""
+"""Existing Helm releases in a cluster, whoever installed them, read from Helm's storage."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from anywhere.kubernetes.errors import BadResponse
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.lib import helm_yaml
 
-MAX_RECORDS = 5_000  # that are listed; a cluster has ten of a release
+MAX_RECORDS = 5_000  # limit for listing; a cluster keeps ten records per release
 
 
 @dataclass(frozen=True)
@@ -32,7 +32,7 @@ class FoundRelease:
 
 @dataclass(frozen=True)
 class StoredChart:
-    """The chart that a release was made from, without the charts below it: Helm keeps only their names."""
+    """The chart that a release was installed from, without its subcharts: Helm stores only their names."""
 
     name: str
     version: str
@@ -42,7 +42,7 @@ class StoredChart:
 
     @property
     def templates(self) -> dict[str, bytes]:
-        """Return the files that make objects."""
+        """Return the chart's template files."""
         return {path: data for path, data in self.files.items() if path.startswith("templates/")}
 
 
@@ -113,6 +113,6 @@ def values_of(record: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def set_owner(kubernetes: KubernetesGateway, release: FoundRelease, owner: str) -> None:
-    """Record the owner of a release, on Helm's record alone: no object of the release is touched."""
+    """Set the owner label on Helm's record of a release; the release's objects are not changed."""
     ref = Ref.named("Secret", storage.secret_name(release.name, release.revision), release.namespace)
     kubernetes.patch(ref, {"metadata": {"labels": {OWNER_LABEL: owner}}})

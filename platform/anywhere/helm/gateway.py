@@ -1,4 +1,4 @@
-"""What the rest of the portal may ask of Helm, for one cluster."""
+"""The interface to Helm for one cluster."""
 
 from __future__ import annotations
 
@@ -19,20 +19,20 @@ OWNER_LABEL = "anywhere/service"  # on Helm's record of a revision: the id of th
 
 
 def never() -> bool:
-    """Return False: nothing ends the wait early."""
+    """Return False; the default for `should_abort`."""
     return False
 
 
 @dataclass(frozen=True)
 class ReleaseRequest:
-    """One release as it should be. `secrets` are taken out of everything Helm says.
+    """The desired state of one release. `secrets` are redacted from all Helm output.
 
-    `description` is kept by Helm with the revision: operation id and epoch, so that a later worker knows who made it.
-    `force_conflicts` reverts fields another manager changed (Helm 4's server-side apply only). `take_ownership`
-    adopts objects that are there and belong to no release, `no_hooks` leaves the chart's hooks out. `timeout_seconds`
-    is the longest wait for one hook. `unset_replicas` names the workloads, as (kind, name), whose number of pods
-    has another owner: it is left out of what is applied.
-    `owner` is kept by Helm as a label of its record, over upgrades too.
+    Helm stores `description` with the revision: the operation id and epoch, so that a later worker knows who made it.
+    `force_conflicts` reverts fields that another manager changed (Helm 4's server-side apply only). `take_ownership`
+    adopts existing objects that belong to no release. `no_hooks` skips the chart's hooks. `timeout_seconds` is the
+    timeout for each hook. `unset_replicas` names the workloads, as (kind, name), whose replica count is managed
+    externally: `replicas` is omitted when they are applied.
+    Helm stores `owner` as a label on its record, across upgrades.
     """
 
     release: str
@@ -71,7 +71,7 @@ class Release:
 
 @dataclass(frozen=True)
 class Explanation:
-    """What a release tells about its use: objects of the chart itself and of its subcharts, and its NOTES.txt.
+    """A release's usage information: the objects of the chart itself and of its subcharts, and its NOTES.txt.
 
     Notes may hold passwords: they are read by rules, and never stored or shown.
     """
@@ -82,7 +82,7 @@ class Explanation:
 
 
 class HelmGateway(Protocol):
-    """Helm for one cluster. Every verb may raise the errors of `gateways.errors`."""
+    """Helm for one cluster. Every verb may raise the errors of `helm.errors` and `kubernetes.errors`."""
 
     def template(
         self,
@@ -102,25 +102,26 @@ class HelmGateway(Protocol):
         ...
 
     def explain(self, request: ReleaseRequest, kube_version: str | None = None) -> Explanation:
-        """Return what a chart tells about its use before it is installed, without its notes; InvalidChart, too."""
+        """Return a chart's usage information before it is installed, without its notes; InvalidChart when it fails."""
         ...
 
     def begin_install(self, request: ReleaseRequest) -> list[Object] | None:
-        """Return what `template` gives with `server`, from a Helm that then waits until the same install is requested.
+        """Return the same objects as `template` with `server`, and pause Helm until the same install is requested.
 
-        Nothing is changed before that. None when the chart has to be rendered separately: then `template` says why.
+        Nothing is changed before that. Return None when the chart has to be rendered separately; `template` then
+        reports any error.
         """
         ...
 
     def warm_up(self, request: ReleaseRequest) -> None:
-        """Return at once; the same request is carried out sooner when it is made, with whatever values."""
+        """Prestart Helm without blocking, so that the same request, with any values, later runs faster."""
         ...
 
     def install_or_upgrade(self, request: ReleaseRequest, should_abort: Callable[[], bool] = never) -> Release:
-        """Return the new revision. Objects are sent, hooks are waited for, workloads are not.
+        """Return the new revision. Helm applies the objects and waits for hooks, but not for workloads.
 
-        `should_abort` is asked again and again meanwhile, and ends the wait with Stopped. ReleaseBusy when a pending
-        revision is in the way; after outcome_unknown errors check `history`.
+        `should_abort` is polled during the call and aborts it with Stopped. Raise ReleaseBusy when a revision is
+        pending. After an error with `outcome_unknown`, check `history`.
         """
         ...
 
@@ -149,7 +150,7 @@ class HelmGateway(Protocol):
         ...
 
     def explanation(self, name: str, namespace: str, revision: int | None = None) -> Explanation:
-        """Return what a revision (by default the newest) tells about its use; NotFound when there is none."""
+        """Return the usage information of a revision (by default the newest); NotFound when there is none."""
         ...
 
     def hooks(self, name: str, namespace: str) -> list[Object]:
@@ -169,8 +170,8 @@ class HelmGateway(Protocol):
         ...
 
     def mark_failed(self, name: str, namespace: str, revision: int, why: str) -> Release:
-        """Return the revision, its pending status turned to `failed` in Helm's storage, so the next upgrade may run.
+        """Mark a pending revision as `failed` in Helm's storage, so that the next upgrade can run, and return it.
 
-        Conflict when somebody changed it meanwhile; a revision that is not pending is given back as it is.
+        Raise Conflict on a concurrent change; a revision that is not pending is returned unchanged.
         """
         ...

@@ -1,8 +1,8 @@
-"""A Helm that has rendered a release and changes nothing until it is signalled to continue.
+"""A Helm process that has rendered a release and is paused, changing nothing until it is signalled to continue.
 
-To start Helm costs more processor time than all that it does for a small release, so one process checks and applies an
-install. A post-renderer, which Helm runs between rendering and its first change, holds it: it hands over the
-manifests and waits for a word. When the worker ends, the pipe closes without one, and Helm gives up.
+Starting Helm costs more CPU time than all its work on a small release, so one process both checks and applies an
+install. A post-renderer, which Helm runs between rendering and its first change, pauses it: the post-renderer hands
+over the manifests and waits for the word "apply". If the worker exits, the pipe closes without it and Helm aborts.
 """
 
 from __future__ import annotations
@@ -23,8 +23,8 @@ RENDER_SECONDS = 30.0
 POLL_SECONDS = 0.25
 FILE_ANNOTATION = "postrenderer.helm.sh/postrender-filename"  # Helm adds it for the post-renderer and removes it again
 
-# Its arguments: the file for the manifests, the pipe that says that they are there, and the one that the word comes by.
-# Helm takes its output only when it has ended without an error.
+# Arguments: the file for the manifests, the pipe that signals they are written, and the pipe that delivers "apply".
+# Helm uses the script's output only if the script exits successfully.
 _HOLD = """\
 tee "$1" && echo rendered > "/dev/fd/$2" && read -r word < "/dev/fd/$3" && [ "$word" = apply ]
 """
@@ -32,7 +32,7 @@ tee "$1" && echo rendered > "/dev/fd/$2" && read -r word < "/dev/fd/$3" && [ "$w
 
 @dataclass(frozen=True)
 class HeldHelm:
-    """One Helm that waits; it ends with `discard`, or on its own after `apply`."""
+    """A paused Helm process; it is killed by `discard`, or runs to completion after `apply`."""
 
     pipes: process.Pipes
     word: int
@@ -50,7 +50,7 @@ class HeldHelm:
         return self.pipes
 
     def discard(self) -> None:
-        """End it; nothing was changed."""
+        """Kill the process; nothing was changed in the cluster."""
         os.close(self.word)
         process.discard(self.pipes.process)
         self.pipes.selector.close()
@@ -65,7 +65,7 @@ def start(
     limits: process.ProcessLimits,
     cancelled: Callable[[], bool],
 ) -> HeldHelm | None:
-    """Return the Helm of an `upgrade` command once it has rendered; None when it did not come that far."""
+    """Start an `upgrade` command and return it paused after rendering; None when it did not get that far."""
     manifests = cwd / f"{NAME}.yaml"
     rendered, says = os.pipe()
     hears, word = os.pipe()
@@ -99,7 +99,7 @@ def _end(pipes: process.Pipes, word: int) -> None:
 
 
 def _wait(pipes: process.Pipes, cancelled: Callable[[], bool]) -> None:
-    """Return when Helm has rendered or ended, or has used more than a chart may take."""
+    """Wait until Helm has rendered, exited, or exceeded the rendering limits."""
     end = time.monotonic() + RENDER_SECONDS
     while pipes.signal is not None and time.monotonic() < end and not cancelled():
         pipes.step(POLL_SECONDS)
@@ -108,7 +108,7 @@ def _wait(pipes: process.Pipes, cancelled: Callable[[], bool]) -> None:
 
 
 def _install(plugins: Path, arguments: Sequence[str]) -> tuple[str, ...]:
-    """Return the arguments with which Helm is held."""
+    """Install the post-renderer that pauses Helm and return the arguments that enable it."""
     script = plugins / "hold.sh"
     plugins.mkdir(parents=True, exist_ok=True, mode=0o700)
     script.write_text(_HOLD, encoding="utf-8")
@@ -116,7 +116,7 @@ def _install(plugins: Path, arguments: Sequence[str]) -> tuple[str, ...]:
 
 
 def _objects(manifests: Path) -> list[Object]:
-    """Return the objects as `helm template` does: in the order of an install, without what Helm added."""
+    """Return the objects as `helm template` does: in install order, without the annotation that Helm added."""
     found = storage.documents(manifests.read_bytes())
     for obj in found:
         meta = obj.get("metadata") or {}

@@ -1,4 +1,4 @@
-"""Programs that Helm runs between rendering a release and applying it: plugins in a folder of its own."""
+"""Post-renderers: programs that Helm runs between rendering and applying a release, installed as plugins."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from pathlib import Path
 
 
 def install(plugins: Path, name: str, command: str, arguments: Sequence[str]) -> tuple[str, ...]:
-    """Return the arguments with which Helm runs a program as its post-renderer."""
+    """Install a program as a post-renderer plugin and return the Helm arguments that enable it."""
     folder = plugins / name
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
     plugin = {

@@ -1,4 +1,4 @@
-"""Private directories for Helm's files, removed always; those of dead processes too."""
+"""Private directories for Helm's files. They are always removed, including those left by dead processes."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _lock = threading.Lock()
 
 
 def _started(pid: int) -> str | None:
-    """Return the start time of a process in the kernel's own count, None when there is none of that id."""
+    """Return the start time of a process in clock ticks since boot, or None when there is no such process."""
     try:
         stat = Path(f"/proc/{pid}/stat").read_text(encoding="utf-8", errors="replace")
     except OSError:
@@ -24,7 +24,7 @@ def _started(pid: int) -> str | None:
 
 
 def make(root: Path) -> Path:
-    """Return a new directory of mode 0700 under the root; the first call of a process removes what dead ones left."""
+    """Create and return a directory of mode 0700 under the root; a process's first call also runs `sweep`."""
     root.mkdir(parents=True, exist_ok=True, mode=0o700)
     os.chmod(root, 0o700)
     pid = os.getpid()
@@ -36,7 +36,7 @@ def make(root: Path) -> Path:
 
 
 def sweep(root: Path) -> int:
-    """Return how many directories of dead processes were removed."""
+    """Remove the directories of dead processes and return their number."""
     removed = 0
     for path in root.iterdir() if root.is_dir() else ():
         found = _NAME.match(path.name)
@@ -47,12 +47,12 @@ def sweep(root: Path) -> int:
 
 
 def remove(path: Path) -> None:
-    """Return when a directory is gone, or was gone already."""
+    """Remove a directory if it exists."""
     shutil.rmtree(path, ignore_errors=True)
 
 
 def write_private(path: Path, data: bytes) -> None:
-    """Return when a new file of mode 0600 holds the data."""
+    """Write the data to a new file of mode 0600."""
     handle = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL | getattr(os, "O_NOFOLLOW", 0), 0o600)
     with os.fdopen(handle, "wb") as file:
         file.write(data)

@@ -1,8 +1,8 @@
-"""Running one program: arguments as they are, own limits, one deadline, stoppable, gone with us if we are killed.
+"""Run a subprocess with verbatim arguments, resource limits, a deadline and cancellation; it dies with its parent.
 
-A worker is a large process, and to fork it copies its page tables while all its threads wait: 14 ms of processor time
-for a program that takes one. So the limits are set by small programs between the worker and the one it runs; only
-where `setpriv` is missing does a fork of the worker set them itself.
+A worker is a large process, and forking it copies its page tables while all its threads wait: 14 ms of CPU time for a
+program that takes 1 ms. So small wrapper programs set the limits; only when `setpriv` is missing does a fork of the
+worker set them itself.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ _PR_SET_PDEATHSIG = 1
 _prctl = ctypes.CDLL(None, use_errno=True).prctl
 
 
-# Its arguments: our id, the limits as `ulimit` takes them, and the program with its own, which no shell reads.
+# Arguments: our pid, the limits in `ulimit` units, then the program and its arguments, which no shell interprets.
 _LIMITED_SHELL = """\
 [ "$PPID" = "$1" ] || exit 127
 ulimit -c 0 && ulimit -t "$2" && ulimit -v "$3" && ulimit -f "$4" && { ulimit -n "$5" 2>/dev/null || :; } || exit 127
@@ -43,7 +43,7 @@ exec "$@"
 
 @dataclass(frozen=True)
 class ProcessLimits:
-    """What a program may use. Go programs reserve much address space: 2 GiB is the least Helm works well with."""
+    """Resource limits of a subprocess. Go programs reserve much address space: Helm needs 2 GiB to work well."""
 
     cpu_seconds: int = 60
     address_space: int = 3 * 1024**3
@@ -61,12 +61,12 @@ class ProcessResult:
     code: int  # negative: the signal that ended it
     stdout: bytes
     stderr: bytes
-    is_over_limit: bool = False  # it had used up its processor time
+    is_over_limit: bool = False  # it used up its CPU time
 
 
 @functools.cache
 def _setpriv() -> str | None:
-    """Return the program that ties a process to the life of its parent, None where there is none that can."""
+    """Return the path of `setpriv`, which kills a process when its parent dies; None if missing or unable to."""
     found = shutil.which("setpriv", path="/usr/bin:/bin:/usr/sbin:/sbin")
     if found is None:
         return None
@@ -83,7 +83,7 @@ def start(
     limits: ProcessLimits,
     pass_fds: Sequence[int] = (),
 ) -> subprocess.Popen[bytes]:
-    """Return a program that was started; it is given to `run` or to `discard`."""
+    """Start a program and return its process, which must be passed to `run` or `discard`."""
     process = _guarded(
         argv,
         limits,
@@ -96,14 +96,14 @@ def start(
         pass_fds=tuple(pass_fds),
         start_new_session=True,
     )
-    # The threads of a Go program wake hundreds of times; as a batch job they do not interrupt the portal's each time.
+    # The threads of a Go program wake hundreds of times; under SCHED_BATCH they do not preempt the portal's threads.
     with suppress(OSError):
         os.sched_setscheduler(process.pid, os.SCHED_BATCH, os.sched_param(0))
     return process
 
 
 def discard(process: subprocess.Popen[bytes]) -> None:
-    """End a program that never got its input, before that ends: it might take it for an empty one."""
+    """Kill a program that never got its input, before closing stdin: it might mistake EOF for empty input."""
     _kill_group(process.pid, signal.SIGKILL)
     process.wait()
     for pipe in (process.stdin, process.stdout, process.stderr):
@@ -124,7 +124,7 @@ def _guarded(argv: Sequence[str], limits: ProcessLimits, **options: Any) -> subp
 
 
 def _prepare(parent: int, limits: ProcessLimits) -> Callable[[], None]:
-    """Return what the child does before it becomes the program."""
+    """Return the function that the child runs before exec."""
 
     def prepare() -> None:
         _prctl(_PR_SET_PDEATHSIG, signal.SIGKILL)
@@ -152,12 +152,11 @@ def run(
     cancelled: Callable[[], bool] = lambda: False,
     started: subprocess.Popen[bytes] | Pipes | None = None,
 ) -> ProcessResult:
-    """Return how the program ended, when it exited on its own.
+    """Run the program until it exits and return the result.
 
-    `started` is the same one, begun before with `start`; as Pipes it has had its input.
-
-    Stopped: `cancelled` returned true. TimedOut: it had not ended after `seconds`. TooLarge: its output was too large.
-    In each of these its whole process group has got a TERM, a KILL some seconds later, and is gone on return.
+    `started` is the same program, prestarted with `start`; if it is a Pipes, it has already received its input.
+    Raise Stopped when `cancelled` returns true, TimedOut after `seconds`, and TooLarge when the output is too large.
+    In each case the whole process group gets SIGTERM, then SIGKILL some seconds later, and is gone on return.
     """
     if isinstance(started, Pipes):
         talk = started
@@ -188,7 +187,7 @@ def run(
 
 
 def processor_seconds(pid: int) -> float:
-    """Return the processor time of a program that was not waited for yet; 0 where the system does not report it."""
+    """Return the CPU time of a process that has not been reaped yet; 0 if the system does not report it."""
     try:
         fields = Path(f"/proc/{pid}/stat").read_text(encoding="utf-8", errors="replace").rsplit(")", 1)[1].split()
     except (OSError, IndexError):
@@ -204,7 +203,7 @@ def _kill_group(group: int, number: int) -> None:
 
 
 def _terminate(process: subprocess.Popen[bytes], talk: Pipes) -> None:
-    """End the group: TERM, and KILL for what is left after the grace time."""
+    """Terminate the process group: SIGTERM, then SIGKILL after the grace period."""
     _kill_group(process.pid, signal.SIGTERM)
     ends = time.monotonic() + GRACE_SECONDS
     while process.poll() is None and time.monotonic() < ends:
@@ -219,9 +218,9 @@ def _terminate(process: subprocess.Popen[bytes], talk: Pipes) -> None:
 
 
 class Pipes:
-    """Feeds stdin and gathers stdout and stderr, each within its budget.
+    """Writes stdin and collects stdout and stderr, each up to its size limit.
 
-    `signal` is a further pipe, which is None once there is something to read from it or its other end was closed.
+    `signal` is an extra pipe; it is set to None once it becomes readable or its other end is closed.
     """
 
     def __init__(self, process: subprocess.Popen[bytes], stdin: bytes | None, signal: BinaryIO | None = None) -> None:
@@ -247,7 +246,7 @@ class Pipes:
         return bool(self.selector.get_map())
 
     def step(self, seconds: float) -> None:
-        """Move what can be moved, waiting at most some seconds for it."""
+        """Read from and write to the pipes that are ready, waiting at most `seconds`."""
         for key, _ in self.selector.select(seconds):
             if key.fileobj is self.signal:
                 self.selector.unregister(self.signal)
@@ -291,7 +290,7 @@ class Pipes:
             del self.stderr[:-MAX_STDERR]
 
     def close(self) -> None:
-        """Return when no pipe is open any more."""
+        """Close all pipes."""
         for key in list((self.selector.get_map() or {}).values()):
             self._drop(key.fileobj)
         self.selector.close()

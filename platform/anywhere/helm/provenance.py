@@ -32,9 +32,9 @@ def keyring_of(text: str) -> bytes:
 
 
 def problem(file_name: str, archive: bytes, provenance: bytes, keys: str) -> str:
-    """Return why the signature of an archive is not one of these keys over these bytes, "" when it is.
+    """Return why the archive's signature does not verify against these keys, or "" when it does.
 
-    `file_name` is the one that was signed: Helm looks for it in the provenance.
+    `file_name` must be the name that was signed: Helm looks for it in the provenance file.
     """
     if not _FILE.match(file_name):
         return f"The file name {file_name[:80]!r} cannot be checked."

@@ -12,13 +12,14 @@ from pathlib import Path
 from typing import Any
 
 LIMIT = 1024 * 1024
-_WORST = 1.5  # what base64 makes of data that cannot be compressed, and some space for the rest of the record
+_WORST = 1.5  # base64 overhead on incompressible data, plus a margin for the rest of the record
 
 
 def packed_size(chart: Path, values: Mapping[str, Any], objects: Sequence[Mapping[str, Any]]) -> int:
     """Return about how many bytes the record takes: the chart's own files, the values and the rendered objects.
 
-    Subcharts are not in it. What is certainly small enough is not compressed: then the number is an upper limit.
+    Subcharts are not included. A record that is certainly small enough is not compressed; the result is then an upper
+    bound.
     """
     texts = [json.dumps(values, ensure_ascii=False).encode(), json.dumps(objects, ensure_ascii=False).encode()]
     whole = _size_of_files(chart, chart.stat().st_mtime_ns) + sum(map(len, texts))
@@ -29,7 +30,7 @@ def packed_size(chart: Path, values: Mapping[str, Any], objects: Sequence[Mappin
 
 
 def too_large(chart: Path, values: Mapping[str, Any], objects: Sequence[Mapping[str, Any]]) -> str:
-    """Return why Helm could not keep the release, as a sentence; "" when it can."""
+    """Return a message if the release is too large for Helm to store, else ""."""
     size = packed_size(chart, values, objects)
     if size <= LIMIT:
         return ""

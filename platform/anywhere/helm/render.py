@@ -1,4 +1,4 @@
-"""Rendering a chart with `helm template`, and what Helm may be given: names, charts of the cache, values."""
+"""Render a chart with `helm template`, and validate Helm's inputs: names, cached charts, values."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from anywhere.helm.install_order import install_order
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Stopped, TlsFailed, Unauthorized, Unreachable
 from anywhere.kubernetes.gateway import Object
 
-CLUSTER_ERRORS = (Forbidden, TlsFailed, Unauthorized, Unreachable)  # errors of a rendering that no chart has caused
+CLUSTER_ERRORS = (Forbidden, TlsFailed, Unauthorized, Unreachable)  # rendering errors that the chart did not cause
 _RELEASE = re.compile(r"[a-z0-9]([-a-z0-9]{0,51}[a-z0-9])?\Z")
 _NAMESPACE = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\Z")
 _VERSION = re.compile(r"v?[0-9]+\.[0-9][0-9A-Za-z.+_-]{0,80}\Z")  # such as v1.33.5-gke.1080.2.3
@@ -29,7 +29,7 @@ _API = re.compile(r"[A-Za-z0-9.-]+(/[A-Za-z0-9.-]+){0,2}\Z")
 
 
 def check_names(name: str, namespace: str) -> None:
-    """Return when both are names Helm may be given; InvalidName otherwise."""
+    """Raise InvalidName unless the release name and the namespace are valid."""
     if not _RELEASE.match(name):
         raise InvalidName("A release is named with 1 to 53 lowercase letters, digits and dashes.")
     if not _NAMESPACE.match(namespace):
@@ -46,13 +46,13 @@ def check_chart(path: Path) -> Path:
 
 
 def uses_lookup(request: ReleaseRequest) -> bool:
-    """Return whether rendering a chart may depend on what is on the cluster: it, or a value, has the word `lookup`."""
+    """Return whether rendering may depend on cluster state: the chart or a value contains the word `lookup`."""
     return "lookup" in json.dumps(dict(request.values)) or _has_lookup(check_chart(request.chart))
 
 
 @lru_cache(1024)
 def _has_lookup(chart: Path) -> bool:
-    """Return whether a file of the chart has the word; charts packed inside are not opened, they may have it."""
+    """Return whether a chart file contains `lookup`; packaged subcharts are not opened and are assumed to."""
     with tarfile.open(chart) as archive:
         files = [entry for entry in archive if entry.isfile()]
         packed = any(entry.name.endswith(".tgz") for entry in files)
@@ -61,7 +61,7 @@ def _has_lookup(chart: Path) -> bool:
 
 @lru_cache(1024)
 def has_definitions(chart: Path) -> bool:
-    """Return whether a chart may bring definitions in `crds/`, which Helm applies before it renders."""
+    """Return whether a chart may have CRDs in `crds/`, which Helm applies before it renders."""
     with tarfile.open(chart) as archive:
         return any("/crds/" in name or name.endswith(".tgz") for name in archive.getnames())
 
@@ -97,7 +97,7 @@ def render(
 
 
 def explain(request: ReleaseRequest, command: HelmCommand, kube_version: str | None) -> Explanation:
-    """Return what `helm template` tells about the use of a chart; it prints no notes."""
+    """Return a chart's usage information from `helm template`, which prints no notes."""
     argv = _arguments(request, command, kube_version)
     with _faults_of_charts():
         rendered = _run(command, [*argv, "--skip-crds"], json.dumps(dict(request.values)).encode())
@@ -127,10 +127,10 @@ def _faults_of_charts(server: bool = False) -> Iterator[None]:
 
 
 def _render_with_server(command: HelmCommand, argv: Sequence[str], values: bytes) -> list[Object]:
-    """Return what is rendered with the cluster's answers, in the order in which Helm installs it.
+    """Render with access to the cluster and return the objects in install order.
 
-    Without a folder for its output Helm would also read each object from the cluster, one after the other. Whether they
-    can be applied is asked by dry run instead, several at once.
+    Without an output directory Helm would also read each object from the cluster, one at a time. Instead, concurrent
+    dry runs check whether the objects can be applied.
     """
     with tempfile.TemporaryDirectory(dir=command.cwd) as folder:
         _run(command, [*argv, "--dry-run=server", "--output-dir", folder], values)
@@ -140,7 +140,7 @@ def _render_with_server(command: HelmCommand, argv: Sequence[str], values: bytes
 
 
 def _run(command: HelmCommand, argv: list[str], values: bytes) -> bytes:
-    """Return what Helm wrote; one that was killed within its limits is run again: the chart did not cause that."""
+    """Return Helm's output; retry once if Helm was killed while within its limits, which the chart did not cause."""
     try:
         return bytes(run_coroutine(command.run(argv, values)))
     except GatewayError as error:

@@ -1,4 +1,4 @@
-"""Helm's own storage: one Secret a revision, base64 of gzip of JSON. Read without helm, repaired when stuck."""
+"""Helm's storage: one Secret per revision, base64 of gzipped JSON. Read without helm, and repaired when stuck."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ LIMITS = helm_yaml.YamlLimits(size=MAX_RECORD, values=500_000, depth=200)
 METADATA_LIST = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json"
 RESOURCE_POLICY = "helm.sh/resource-policy"
 CLAIM = "PersistentVolumeClaim"
-_SEPARATOR = re.compile(r"(?m)^(?=---)")  # Helm splits a manifest at every line that begins so
+_SEPARATOR = re.compile(r"(?m)^(?=---)")  # Helm splits a manifest at every line that starts with ---
 _MARKER = re.compile(r"\A---[ \t]*")
 _TEMPLATE = re.compile(r"(?m)^# Source: (\S+)")
 
@@ -32,7 +32,7 @@ def secret_name(release: str, revision: int) -> str:
 
 
 def owner_of(known: Mapping[int, Mapping[str, str]]) -> str:
-    """Return the newest owner in the labels of a release's records: a rollback by hand brings back older ones."""
+    """Return the newest owner label among a release's records: a manual rollback restores older labels."""
     return next((known[n][OWNER_LABEL] for n in sorted(known, reverse=True) if known[n].get(OWNER_LABEL)), "")
 
 
@@ -55,13 +55,13 @@ def decode(secret: Mapping[str, Any]) -> Object:
 
 
 def encode(record: Mapping[str, Any]) -> str:
-    """Return the text that belongs into a storage Secret's data.release."""
+    """Encode a record for `data.release` of a storage Secret."""
     packed = gzip.compress(json.dumps(record, separators=(",", ":")).encode(), mtime=0)
     return base64.b64encode(base64.b64encode(packed)).decode()
 
 
 def release_of(record: Mapping[str, Any], owner: str = "") -> Release:
-    """Return the release a record describes; its owner stands in the labels of the Secret, not in the record."""
+    """Return the release that a record describes; its owner is in the Secret's labels, not in the record."""
     info = record.get("info") or {}
     meta = (record.get("chart") or {}).get("metadata") or {}
     return Release(
@@ -78,9 +78,9 @@ def release_of(record: Mapping[str, Any], owner: str = "") -> Release:
 
 
 def documents(text: str | bytes) -> list[Object]:
-    """Return the objects of a YAML stream, read as Kubernetes reads it, lists of objects opened.
+    """Return the objects of a YAML stream, parsed as Kubernetes does, with List objects flattened.
 
-    BadResponse for anything else in it.
+    Raise BadResponse for any other content.
     """
     found: list[Object] = []
     try:
@@ -101,7 +101,7 @@ def documents(text: str | bytes) -> list[Object]:
 
 
 def text_of(manifest: str | bytes) -> str:
-    """Return a manifest as text; BadResponse when it is none."""
+    """Return a manifest as text; raise BadResponse when it is not UTF-8."""
     try:
         return manifest if isinstance(manifest, str) else manifest.decode()
     except UnicodeDecodeError as exc:
@@ -109,12 +109,12 @@ def text_of(manifest: str | bytes) -> str:
 
 
 def manifest_of(record: Mapping[str, Any]) -> list[Object]:
-    """Return the objects of a record without its hooks, each with its namespace where it lacked one."""
+    """Return the objects of a record without its hooks."""
     return documents(str(record.get("manifest") or ""))
 
 
 def explanation_of(record: Mapping[str, Any]) -> Explanation:
-    """Return what a record tells about the use of its release; Helm names the template above each document."""
+    """Return a record's usage information; Helm names the source template in a comment above each document."""
     own: list[Object] = []
     inner: list[Object] = []
     for part in _SEPARATOR.split(str(record.get("manifest") or "")):
@@ -140,7 +140,7 @@ def with_kept_claims(manifest: str) -> str:
 
 
 def _kept(part: str) -> str:
-    """Return a document, its claims marked and, where it is a list, each in a document of its own: so Helm reads it."""
+    """Return a document with its claims marked as kept; a List is split into documents so that Helm sees the marks."""
     objects = documents(_MARKER.sub("", part))
     if all(is_kept(obj) for obj in objects if obj.get("kind") == CLAIM):
         return part

@@ -16,7 +16,7 @@ NAME = "unset-replicas"
 
 
 def install(plugins: Path, workloads: Iterable[tuple[str, str]]) -> tuple[str, ...]:
-    """Return the arguments with which Helm runs this program, now a plugin in its folder of plugins."""
+    """Install this program as a Helm plugin and return the arguments that enable it."""
     from anywhere.helm import post_renderer
 
     named = [f"--post-renderer-args={kind}/{name}" for kind, name in sorted(workloads)]
@@ -25,7 +25,7 @@ def install(plugins: Path, workloads: Iterable[tuple[str, str]]) -> tuple[str, .
 
 
 def without_replicas(manifests: str, workloads: set[str]) -> str:
-    """Return the manifests, each byte as it was but for the `replicas` of these workloads."""
+    """Return the manifests byte for byte, except that `replicas` is removed from these workloads."""
     cuts = []
     for document in yaml.compose_all(manifests, Loader=yaml.SafeLoader):
         kind, name = _value(document, "kind"), _value(_value(document, "metadata"), "name")
@@ -43,7 +43,7 @@ def _value(node: yaml.Node | None, key: str) -> yaml.Node | None:
 
 
 def _place(node: yaml.Node | None, key: str) -> list[tuple[int, int]]:
-    """Return where an entry of a mapping begins, and where the next one does or the mapping's last value ends."""
+    """Return the (start, end) offsets of the text to cut to remove an entry from a mapping."""
     if not isinstance(node, yaml.MappingNode):
         return []
     index = next((i for i, (name, _) in enumerate(node.value) if name.value == key), None)

@@ -22,16 +22,16 @@ class ClusterAccess:
     tls_server_name: str | None = None
     insecure_skip_tls_verify: bool = False
     policy: AddressPolicy = field(default_factory=AddressPolicy)
-    via: str = field(default="", repr=False)  # the URL of an HTTP proxy with name and password; "" for a direct way
+    via: str = field(default="", repr=False)  # the URL of an HTTP proxy with user and password; "" to connect directly
 
     @property
     def server_digest(self) -> str:
-        """Return a digest of the server and how it is trusted, the same for every credential."""
+        """Return a digest of the server and its TLS settings, independent of the credential."""
         return _digest(self.server, self.ca_data, self.tls_server_name, str(self.insecure_skip_tls_verify), self.via)
 
     @property
     def trust_digest(self) -> str:
-        """Return a digest of what is trusted and of our own certificate, the same for every server and token."""
+        """Return a digest of the trust settings and the client certificate, independent of server and token."""
         trusted = (self.ca_data, str(self.insecure_skip_tls_verify))
         return _digest(*trusted, self.client_certificate, self.client_key)
 

@@ -36,7 +36,7 @@ MAX_WAIT_SECONDS = 10.0
 MAX_ATTEMPTS = 5
 FORM_ATTEMPTS = 3
 MAX_LINE = 1000
-MAX_SERVICE_BYTES = 4 * 1024 * 1024  # of an answer of a service in the cluster
+MAX_SERVICE_BYTES = 4 * 1024 * 1024  # limit for a response from a service in the cluster
 HEALTH_PATHS = ("/readyz", "/livez", "/healthz")
 APPLY_PATCH = "application/apply-patch+yaml"
 
@@ -191,7 +191,7 @@ class KubernetesClient:
     def delete(
         self, ref: Ref, *, propagation: str = "Background", uid: str | None = None, grace_seconds: int | None = None
     ) -> bool:
-        """Return whether there was something to delete."""
+        """Delete the object; return whether it existed."""
         options: Object = {"apiVersion": "v1", "kind": "DeleteOptions", "propagationPolicy": propagation}
         if uid:
             options["preconditions"] = {"uid": uid}
@@ -228,7 +228,7 @@ class KubernetesClient:
         seconds: float = 60.0,
         on_line: Callable[[str], None] | None = None,
     ) -> ExecResult:
-        """Return how the command ended."""
+        """Run a command in a container and return its result."""
         path = self._path(Ref.named("Pod", pod, namespace), "exec")
         return commands.run(
             self.transport, path, command, self._headers(), container=container, seconds=seconds, on_line=on_line
@@ -245,7 +245,7 @@ class KubernetesClient:
         max_bytes: int = MAX_SERVICE_BYTES,
         as_form: bool = False,
     ) -> Any:
-        """Return the JSON that an HTTP service in the cluster answers."""
+        """Return the JSON response of an HTTP service in the cluster."""
         proxy = named("Service").resource.path(quote(namespace, safe=""), quote(service, safe=":"), "proxy")
         target = proxy + quote(path, safe="/")
         headers = {"Accept": "application/json", "Accept-Encoding": "identity", **self._headers()}
@@ -257,9 +257,9 @@ class KubernetesClient:
         return decode_numbers(answer.body)
 
     def _post_form(self, target: str, headers: Mapping[str, str], form: dict[str, str], call: Call) -> Answer:
-        """Return the answer to a query that is sent as a form; one that is cut off is requested again.
+        """POST a query as a form and return the response; retry when the response is truncated.
 
-        The API server's proxy now and then cuts off the answer to a request with a body (golang/go#40747).
+        The API server's proxy occasionally truncates the response to a request with a body (golang/go#40747).
         """
         for _ in range(FORM_ATTEMPTS - 1):
             try:
@@ -279,7 +279,7 @@ class KubernetesClient:
         )
 
     def can_i(self, verb: str, group: str, resource: str, namespace: str | None = None, name: str = "") -> bool:
-        """Return whether this credential may do it."""
+        """Return whether this credential has the permission."""
         plural, _, subresource = resource.partition("/")
         attributes = {"verb": verb, "group": group, "resource": plural, "subresource": subresource, "name": name}
         if namespace:

@@ -1,4 +1,4 @@
-"""TLS connections to checked addresses. Their reads and writes keep the limits of the call that is being made."""
+"""TLS connections to validated IP addresses. Reads and writes obey the limits of the current call."""
 
 from __future__ import annotations
 
@@ -71,10 +71,10 @@ class Call:
 
 
 class CallSocket(ssl.SSLSocket):
-    """A TLS socket that keeps the limits of the current call."""
+    """A TLS socket that enforces the limits of the current call."""
 
     def settimeout(self, value: float | None) -> None:
-        """Stay non-blocking: urllib3 sets a timeout for single reads here, the call has one for all of them."""
+        """Stay non-blocking: urllib3 sets a timeout per read here, but the call has one deadline for all reads."""
         super().settimeout(0.0)
 
     def _wait_for(self, operation: Callable[[], T]) -> T:
@@ -96,7 +96,7 @@ class CallSocket(ssl.SSLSocket):
         self._wait_for(super().do_handshake)
 
     def recv(self, buflen: int = 1024, flags: int = 0) -> bytes:
-        """Return received bytes, none at the end of the stream."""
+        """Return the received bytes; empty at the end of the stream."""
         receive = super().recv
         data = self._wait_for(lambda: receive(buflen, flags))
         _current.get().count(len(data))
@@ -118,9 +118,10 @@ class CallSocket(ssl.SSLSocket):
 
 
 def connect(endpoint: CheckedEndpoint, context: ssl.SSLContext, server_name: str) -> tuple[CallSocket, str]:
-    """Return a TLS connection to the first checked address that answers, and that address.
+    """Return a TLS connection to the first validated address that responds, and that address.
 
-    Raise Unreachable when none answers, TlsFailed when the certificate is not trusted, Unauthorized when ours is not.
+    Raise Unreachable when no address responds, TlsFailed when the server's certificate is not trusted, and Unauthorized
+    when the server rejects the client certificate.
     """
     call = _current.get()
     failure: Exception | None = None
@@ -176,7 +177,7 @@ def _connect_via(endpoint: CheckedEndpoint) -> socket.socket:
 
 
 def gate_away() -> Unreachable:
-    """Return the error of the way to agents being closed at the portal's own end."""
+    """Return the error for a gate process that does not respond."""
     return Unreachable("The portal's gate process, which connects to the cluster's agent, does not answer.")
 
 

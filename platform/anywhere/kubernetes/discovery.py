@@ -1,4 +1,4 @@
-"""Which kinds a cluster knows and how they are written in URLs; asked once, kept for some minutes."""
+"""API discovery: the kinds that a cluster serves and their URL paths, cached for some minutes."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ class Discovery:
         with _lock:
             now = time.monotonic()
             for key in [key for key, (since, _) in _kept.items() if now - since >= KEEP_SECONDS]:
-                del _kept[key]  # of a former token, for instance
+                del _kept[key]  # for example, entries of a previous token
             _kept[self.key] = (now, table)
         return table
 

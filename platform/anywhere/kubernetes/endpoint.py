@@ -1,6 +1,6 @@
-"""The one address a cluster is reached at: resolved once, checked, then used by our client and by Helm alike.
+"""The address of a cluster: resolved once, validated, then used by both our client and Helm.
 
-A cluster that is reached through its agent has an address in another network: it is neither resolved nor judged here.
+A cluster that is reached through its agent has an address in another network, which is not resolved or validated here.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ Resolver = Callable[[str, int], Sequence[str]]
 
 @dataclass(frozen=True)
 class CheckedEndpoint:
-    """Where to connect: addresses that were checked, and the name to hold the certificate against."""
+    """Validated IP addresses to connect to, and the host name to verify the certificate against."""
 
     addresses: tuple[str, ...]
     port: int
@@ -42,7 +42,7 @@ def resolve(host: str, port: int) -> list[str]:
 
 
 def endpoint_of(access: ClusterAccess) -> CheckedEndpoint:
-    """Return where to connect for an access; raise ClusterAddressRefused or Unreachable as `choose` does."""
+    """Return the endpoint for an access; raise ClusterAddressRefused or Unreachable as `choose` does."""
     if not access.via:
         return choose(access.server, access.policy)
     try:
@@ -53,11 +53,11 @@ def endpoint_of(access: ClusterAccess) -> CheckedEndpoint:
 
 
 def choose(server: str, policy: AddressPolicy, resolver: Resolver = resolve) -> CheckedEndpoint:
-    """Return the checked endpoint of a server's URL.
+    """Resolve and validate a server's URL and return its endpoint.
 
-    The name is resolved once and every address it has must be allowed, so a name with a good and a bad address is
-    refused and one that changes afterwards changes nothing. ClusterAddressRefused says which address and why,
-    Unreachable that the name has none.
+    The name is resolved once and all its addresses must be allowed, so a name with both an allowed and a forbidden
+    address is refused, and a later DNS change has no effect. Raise ClusterAddressRefused with the address and the
+    reason, or Unreachable when the name does not resolve.
     """
     try:
         parsed = addresses.parse_server(server)

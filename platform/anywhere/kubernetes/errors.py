@@ -1,4 +1,4 @@
-"""The errors of everything outside the portal; `retryable` is the whole retry policy."""
+"""Errors of calls to systems outside the portal; `retryable` is the whole retry policy."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ class AgentAway(Unreachable):
 
 
 class TimedOut(GatewayError):
-    """The call did not end within its time."""
+    """The call did not finish within its timeout."""
 
     code = "cluster.timed_out"
     http_status = 504
@@ -52,7 +52,7 @@ class TimedOut(GatewayError):
 
 
 class CommandTimedOut(TimedOut):
-    """A command in a container did not end within its time; it may still be running there. `output` is its last."""
+    """A command in a container timed out and may still be running. `output` is the end of its output."""
 
     code = "command.timed_out"
     title = "The command took too long"
@@ -114,7 +114,7 @@ class Conflict(GatewayError):
     code = "cluster.conflict"
     http_status = 409
     title = "Something else changed this object"
-    retryable = True  # but what exists already, or belongs to somebody else, stays so: see `helm_errors.RULES`
+    retryable = True  # except when the object already exists or has another owner: see `helm.error_rules.RULES`
 
 
 class Invalid(GatewayError):
@@ -135,7 +135,7 @@ class QuotaExceeded(Invalid):
 
 
 class BadResponse(GatewayError):
-    """The answer is not what a Kubernetes API server says."""
+    """The response is not a valid response of a Kubernetes API server."""
 
     code = "cluster.bad_response"
     title = "The response is not from a Kubernetes API server"

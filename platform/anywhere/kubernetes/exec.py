@@ -1,4 +1,4 @@
-"""Running a command in a container over a WebSocket: the end of its output and its exit code."""
+"""Run a command in a container over a WebSocket, and collect the tail of its output and its exit code."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ class _ExecCall(Call):
 
 
 class _Output:
-    """The end of the output; every complete line is reported as it comes."""
+    """The tail of the output; each complete line is reported as it arrives."""
 
     def __init__(self, on_line: OnLine | None) -> None:
         self.on_line, self.is_cut = on_line, False
@@ -78,7 +78,7 @@ class _Output:
                 self.on_line(redact.text(line.decode("utf-8", "replace").rstrip(), limit=MAX_LINE))
 
     def text(self) -> str:
-        """Return the end of the output. A line without its beginning is left out, for it may be part of a secret."""
+        """Return the tail of the output. A truncated first line is dropped, because it may hold part of a secret."""
         data = self._both
         if len(data) > MAX_OUTPUT:
             data, self.is_cut = data[-MAX_OUTPUT:], True

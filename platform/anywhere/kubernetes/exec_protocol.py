@@ -1,6 +1,6 @@
-"""How a cluster speaks with whoever runs a command in a container: its channels, and the exit code.
+"""The Kubernetes exec protocol: its channels and the exit code.
 
-It needs no client, so that a process that only watches has none in its memory.
+This module imports no client, so that a process that only watches does not have to load one.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ NOT_STARTED = ("executable file not found", "OCI runtime exec failed", "no such 
 
 
 def exit_code_of(data: bytes) -> int:
-    """Return the exit code in the server's last message; raise what kept the command from running."""
+    """Return the exit code in the server's last message; raise an error if the command did not run."""
     try:
         status = json.loads(data)
     except (ValueError, RecursionError) as exc:

@@ -1,4 +1,4 @@
-"""What the rest of the portal may ask of a Kubernetes cluster. Objects are raw JSON, never typed models."""
+"""The interface to a Kubernetes cluster. Objects are raw JSON, never typed models."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ MERGE_PATCH = "application/merge-patch+json"
 
 @dataclass(frozen=True)
 class Ref:
-    """Which object: as in its apiVersion, kind, metadata.name and metadata.namespace ("" for cluster-wide ones)."""
+    """An object reference: apiVersion, kind, metadata.name and metadata.namespace ("" if cluster-scoped)."""
 
     api_version: str
     kind: str
@@ -40,7 +40,7 @@ class Ref:
 
 @dataclass(frozen=True)
 class KubernetesVersion:
-    """What the API server says of itself."""
+    """The version that the API server reports."""
 
     git_version: str  # v1.36.3
     platform: str
@@ -57,7 +57,7 @@ class KubernetesVersion:
 
 @dataclass(frozen=True)
 class AccountToken:
-    """A service account's token and the end of its life as the cluster set it."""
+    """A service account token and its expiry, as set by the cluster."""
 
     token: str
     expires_at: str  # RFC 3339
@@ -65,9 +65,9 @@ class AccountToken:
 
 @dataclass(frozen=True)
 class ExecResult:
-    """How a command in a container ended. `output` is the last of both its streams, as they came.
+    """The result of a command in a container. `output` is the tail of stdout and stderr, in order of arrival.
 
-    They come in their order only roughly, so the last of stderr is kept separately too.
+    The two streams are only roughly ordered, so the tail of stderr is also kept separately.
     """
 
     exit_code: int
@@ -77,7 +77,7 @@ class ExecResult:
 
 
 class KubernetesGateway(Protocol):
-    """One cluster's API, as one credential sees it. Every verb may raise the errors of `gateways.errors`.
+    """One cluster's API, as one credential sees it. Every verb may raise the errors of `kubernetes.errors`.
 
     Resources are written "v1/pods", "apps/v1/deployments", "postgresql.cnpg.io/v1/clusters".
     """
@@ -161,11 +161,11 @@ class KubernetesGateway(Protocol):
         seconds: float = 60.0,
         on_line: Callable[[str], None] | None = None,
     ) -> ExecResult:
-        """Return how a command in a running container ended; `on_line` is called with each line of output as it comes.
+        """Run a command in a container and return its result; `on_line` is called with each line of output.
 
-        CommandTimedOut when it does not end in time, Stopped when the operation is cancelled: both stop waiting, and
-        the command may continue. `command.not_started` when the container does not have it, NotFound without the pod,
-        Unreachable with outcome_unknown when the connection broke.
+        Raise CommandTimedOut on timeout and Stopped when the operation is cancelled; in both cases the command may keep
+        running. Raise `command.not_started` when the container lacks the command, NotFound when the pod is missing, and
+        Unreachable with `outcome_unknown` when the connection broke.
         """
         ...
 
@@ -180,14 +180,13 @@ class KubernetesGateway(Protocol):
         max_bytes: int = 4 * 1024 * 1024,
         as_form: bool = False,
     ) -> Any:
-        """Return the JSON that an HTTP service in the cluster answers to a GET, sent through the API server.
+        """Send a GET to an HTTP service in the cluster through the API server, and return the JSON response.
 
-        `as_form` sends the query as a form by POST: a long one neither meets a limit for addresses nor fills the audit
-        log of the cluster. A POST needs the permission `create`, a GET needs `get`.
-
-        `service` is written "http:name:port", exactly as in the RBAC rule for services/proxy. Forbidden without that
-        permission, NotFound without the service, Unreachable when no pod answers behind it, Invalid for a request that
-        the service itself refuses, TooLarge and TimedOut beyond the limits.
+        `as_form` POSTs the query as a form, so that a long query neither exceeds a URL length limit nor fills the
+        cluster's audit log. A POST needs the permission `create`, a GET needs `get`.
+        `service` is written "http:name:port", exactly as in the RBAC rule for services/proxy. Raise Forbidden without
+        that permission, NotFound without the service, Unreachable when no pod responds behind it, Invalid when the
+        service itself refuses the request, and TooLarge or TimedOut beyond the limits.
         """
         ...
 
@@ -196,11 +195,11 @@ class KubernetesGateway(Protocol):
         ...
 
     def can_i(self, verb: str, group: str, resource: str, namespace: str | None = None, name: str = "") -> bool:
-        """Return whether this credential may do it (SelfSubjectAccessReview). `resource` may be "pods/log"."""
+        """Return whether this credential has a permission (SelfSubjectAccessReview). `resource` may be "pods/log"."""
         ...
 
     def token_request(self, namespace: str, service_account: str, seconds: int) -> AccountToken:
-        """Return a new token of a service account; the cluster may shorten its life."""
+        """Return a new token of a service account; the cluster may shorten its lifetime."""
         ...
 
     def api_versions(self) -> Lines:

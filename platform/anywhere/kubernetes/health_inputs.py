@@ -1,6 +1,6 @@
-"""Cuts objects to what the health rules read, so that a whole cluster fits into memory.
+"""Trim objects to the fields that the health rules read, so that a whole cluster fits into memory.
 
-A row of `kinds` names the fields with `keep`. The functions for single kinds are for what depends on an object's state.
+A row of `kinds` names the fields with `keep`. The per-kind functions handle fields that depend on an object's state.
 """
 
 from __future__ import annotations
@@ -54,7 +54,7 @@ def metadata(obj: Mapping[str, Any]) -> Kept:
 
 
 def pick(table: Any, *keys: str) -> Kept:
-    """Return these keys of a mapping, as far as it has them."""
+    """Return a dict of the given keys that are present in the mapping."""
     table = table if isinstance(table, Mapping) else {}
     return {key: _intern(table[key]) for key in keys if key in table}
 
@@ -118,7 +118,7 @@ def _tree(paths: str) -> Kept:
 
 
 def claim(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of a PersistentVolumeClaim."""
+    """Trim a PersistentVolumeClaim."""
     spec, status = obj.get("spec") or {}, obj.get("status") or {}
     requested = {"requests": pick((spec.get("resources") or {}).get("requests"), "storage")}
     kept = _trimmed(
@@ -133,7 +133,7 @@ def claim(obj: Mapping[str, Any]) -> Kept:
 
 
 def service(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of a Service; ports and addresses matter only for a load balancer."""
+    """Trim a Service; ports and addresses matter only for a load balancer."""
     spec = obj.get("spec") or {}
     kept = pick(spec, "type")
     if spec.get("type") == "LoadBalancer":
@@ -182,14 +182,14 @@ def _container_status(one: Mapping[str, Any], with_states: bool) -> Kept:
 
 @lru_cache(maxsize=1000)
 def _resources(cpu: str, memory: str) -> Kept:
-    """Return the resources of a pod; most pods share them with others, so they are kept once."""
+    """Return the resources of a pod; most pods have the same values as others, so the dict is cached and shared."""
     return {"requests": {"cpu": cpu, "memory": memory}}
 
 
 def pod(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of a Pod; of one that is ready, its containers do not matter.
+    """Trim a Pod; the containers of a ready pod do not matter.
 
-    What it requests in all stands at the level of the pod, where the API allows it, too.
+    Its total requests are stored in the pod-level `resources` field, which the API also allows.
     """
     spec, status = obj.get("spec") or {}, obj.get("status") or {}
     conditions = _conditions_of(status, "Ready", "PodScheduled")
@@ -219,7 +219,7 @@ def pod(obj: Mapping[str, Any]) -> Kept:
 
 
 def event(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of an Event."""
+    """Trim an Event."""
     target = obj.get("involvedObject") or {}
     kept = pick(obj, "type", "reason", "count", "firstTimestamp", "lastTimestamp", "eventTime")
     series = obj.get("series")
@@ -231,11 +231,11 @@ def event(obj: Mapping[str, Any]) -> Kept:
     return kept
 
 
-_OLD_CONDITIONS = "autoscaling.alpha.kubernetes.io/conditions"  # where autoscaling/v1 has them
+_OLD_CONDITIONS = "autoscaling.alpha.kubernetes.io/conditions"  # autoscaling/v1 keeps its conditions in this annotation
 
 
 def by_conventions(obj: Mapping[str, Any]) -> Kept:
-    """Return what is read of an object of any other kind: what controllers report by convention."""
+    """Trim an object of any other kind to the status fields that controllers report by convention."""
     status = obj.get("status")
     status = status if isinstance(status, Mapping) else {}
     kept_status = pick(status, "observedGeneration")

@@ -1,4 +1,4 @@
-"""A command in a container that somebody talks to: bytes both ways, the size of the terminal, and how it ended."""
+"""An interactive command in a container: input and output, terminal size, and exit code."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ class InteractiveCommand:
 
     def __init__(self, socket: aiohttp.ClientWebSocketResponse) -> None:
         self._socket = socket
-        self.exit_code: int | None = None  # once `output` is over
+        self.exit_code: int | None = None  # set once `output` is exhausted
 
     @property
     def can_end_input(self) -> bool:
-        """Return whether the cluster knows how to end the input alone: Kubernetes does since 1.30."""
+        """Return whether the cluster supports closing only stdin, as Kubernetes does since 1.30."""
         return self._socket.protocol == PROTOCOLS[0]
 
     async def write(self, data: bytes) -> None:
@@ -33,11 +33,11 @@ class InteractiveCommand:
             await self._send(bytes([STDIN]) + data[start : start + LARGEST_WRITE])
 
     async def resize(self, columns: int, rows: int) -> None:
-        """Tell the size of the terminal."""
+        """Send the size of the terminal."""
         await self._send(bytes([RESIZE]) + json.dumps({"Width": columns, "Height": rows}).encode())
 
     async def end_input(self) -> None:
-        """End the command's input."""
+        """Close the command's stdin."""
         await self._send(bytes([CLOSE, STDIN]))
 
     async def _send(self, message: bytes) -> None:

@@ -30,7 +30,7 @@ HealthRule = Callable[[Raw, datetime | None], Health]
 
 @dataclass(frozen=True)
 class Resource:
-    """How a kind is written in URLs."""
+    """The API resource of a kind, as used in URL paths."""
 
     api_version: str
     plural: str
@@ -43,12 +43,12 @@ class Resource:
 
     @property
     def qualified(self) -> str:
-        """Return the plural with its group, as quotas and refusals name it: "pods" or "deployments.apps"."""
+        """Return the plural with its group, as in quotas and error messages: "pods" or "deployments.apps"."""
         group = group_of(self.api_version)
         return f"{self.plural}.{group}" if group else self.plural
 
     def path(self, namespace: str | None = None, name: str = "", subresource: str = "") -> str:
-        """Return the URL path of all, of one namespace's, of one object, or of one object's subresource."""
+        """Return the URL path of the collection, optionally in one namespace, of one object, or of its subresource."""
         parts = [self.root]
         if self.namespaced and namespace:
             parts += ["namespaces", namespace]
@@ -58,11 +58,11 @@ class Resource:
 
 @dataclass(frozen=True)
 class Pods:
-    """What pods a workload asks for. `template` leads to the object whose `spec` is that of the pods.
+    """How a workload describes its pods. `template` is the path to the object whose `spec` is the pod spec.
 
-    `count` is the field of the workload's spec that says how many there are, `default` how many without it. Pods that
-    are not `lasting` end on their own. `rolled_out`: when the template changes, the controller replaces the pods.
-    `name_suffix` is a regular expression for what follows the workload's name in those of its pods.
+    `count` is the spec field with the number of pods, `default` the number when that field is unset. Pods that are not
+    `lasting` run to completion. `rolled_out`: when the template changes, the controller replaces the pods.
+    `name_suffix` is a regular expression for what follows the workload's name in its pods' names.
     """
 
     template: tuple[str, ...] = ("spec", "template")
@@ -75,16 +75,16 @@ class Pods:
 
 @dataclass(frozen=True)
 class Kind:
-    """All that is known of a kind.
+    """The portal's description of a kind.
 
-    `plural`: where it is not the kind in lowercase with an s. `older_versions` of the API are understood too.
-    `owner`: the kind whose controller makes these objects, where it is always the same one.
-    `health`: its rule; without one, an object is healthy when it exists. `trim`: what is kept of an object in memory.
-    `watched`: on every cluster, so accounts may read it; other kinds with a health rule are watched only
-    where a release has one, with the permissions that its install asked for.
+    `plural`: set when it is not the lowercase kind plus "s". `older_versions`: other API versions that are supported.
+    `owner`: the kind whose controller creates these objects, if it is always the same.
+    `health`: its rule; without one, an object is healthy when it exists. `trim`: reduces an object for the cache.
+    `watched`: watched on every cluster, so accounts may read it; other kinds with a health rule are watched only where
+    a release has such an object, with the permissions that its install requested.
     `awaited`: an operation waits until such an object works; for others it is enough that Helm applied them.
     `auxiliary`: it only supports other objects, so a service is healthy while it is starting.
-    `pods`: which ones it asks for, None when it runs none.
+    `pods`: how it describes its pods; None when it runs none.
     """
 
     name: str
@@ -102,7 +102,7 @@ class Kind:
 
     @property
     def resource(self) -> Resource:
-        """Return how it is written in URLs, in its newest version."""
+        """Return the kind's API resource, in its newest version."""
         return Resource(self.api_version, self.plural or f"{self.name.lower()}s", self.namespaced)
 
 
@@ -111,7 +111,7 @@ _COUNTS = "observedGeneration replicas updatedReplicas readyReplicas availableRe
 _REPLICA_SET = keep(spec="replicas", status=f"{_COUNTS} conditions", conditions=("ReplicaFailure",))
 
 KINDS = (
-    # Workloads. Of several with one name, the first kind is the one that a package speaks of.
+    # Workloads. When several have the same name, a package's reference means the first kind listed here.
     Kind(
         "StatefulSet", "apps/v1", health=workloads.stateful_set,
         trim=keep(
@@ -230,7 +230,7 @@ KINDS = (
 
 
 def group_of(api_version: str) -> str:
-    """Return "apps" of "apps/v1", and nothing of "v1"."""
+    """Return "apps" for "apps/v1", and "" for "v1"."""
     return api_version.rpartition("/")[0]
 
 
@@ -243,18 +243,18 @@ RESOURCES = {
     for row in KINDS
     for version in (row.api_version, *row.older_versions)
 }
-POD_KINDS = tuple(_PODS)  # whose objects are pods, or make some
+POD_KINDS = tuple(_PODS)  # kinds that are pods or create pods
 WORKLOADS = tuple(
     name for name, wanted in _PODS.items() if wanted.lasting and wanted.template
 )  # which keep pods running
 SCALABLE = tuple(name for name, wanted in _PODS.items() if wanted.count == "replicas")
 LASTING = tuple(name for name, wanted in _PODS.items() if wanted.lasting)  # workloads and pods
 ROLLED_OUT = tuple(name for name, wanted in _PODS.items() if wanted.rolled_out)
-REPLICATED = tuple(name for name in ROLLED_OUT if name in SCALABLE)  # in which charts run their servers
+REPLICATED = tuple(name for name in ROLLED_OUT if name in SCALABLE)  # kinds that charts use to run their servers
 
 
 def find(api_version: str, name: str) -> Kind | None:
-    """Return the row of a kind by any version of its group; None for kinds that Kubernetes does not have itself."""
+    """Return the row of a kind by any version of its group; None for kinds that are not in the registry."""
     return _BY_GROUP.get((group_of(api_version), name))
 
 
@@ -280,7 +280,7 @@ def collection(name: str) -> str:
 
 
 def path(kind: str, namespace: str | None = None, name: str = "", subresource: str = "") -> str:
-    """Return the URL path of a kind's objects: of all, of one namespace's, of one object, or of its subresource."""
+    """Return the URL path of a kind's collection, optionally in one namespace, of one object, or of its subresource."""
     return named(kind).resource.path(namespace, name, subresource)
 
 
@@ -312,7 +312,7 @@ def assess(obj: Raw, now: datetime | None = None) -> Health:
 
 
 def trim(obj: Raw) -> dict[str, Any]:
-    """Return what is kept of an object in memory."""
+    """Trim an object to the fields that are cached in memory."""
     row = find(text_at(obj, "apiVersion"), kind_of(obj))
     return (row.trim if row else health_inputs.by_conventions)(obj)
 

@@ -1,4 +1,4 @@
-"""Reading fields of raw Kubernetes objects, which may lack anything or have it in another shape."""
+"""Read fields of raw Kubernetes objects, in which any field may be missing or of an unexpected type."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _HOOK = "helm.sh/hook"
 
 
 def value_at(obj: Any, *path: str) -> Any:
-    """Return what lies at a path of a raw object, None when anything on the way is missing or of another shape."""
+    """Return the value at a path of a raw object; None when any step is missing or of an unexpected type."""
     for key in path:
         if not isinstance(obj, Mapping):
             return None
@@ -64,7 +64,7 @@ def has_unobserved_changes(obj: Raw) -> bool:
 
 
 def elapsed(now: datetime | None, since: datetime | None) -> float:
-    """Return the seconds between two moments; endless when either is not known, so that nothing waits for ever."""
+    """Return the seconds between two times; infinity when either is unknown, so that nothing waits forever."""
     return float("inf") if now is None or since is None else (now - since).total_seconds()
 
 

@@ -18,14 +18,14 @@ BROKEN = "The connection to the pod broke."
 
 
 class PodPort:
-    """An open connection. There is no half-close: who closes it ends both directions."""
+    """An open connection. There is no half-close: closing either side ends both directions."""
 
     def __init__(self, socket: aiohttp.ClientWebSocketResponse) -> None:
         self._socket = socket
-        self._greeted: set[int] = set()  # channels whose first message, which repeats the port, has come
+        self._greeted: set[int] = set()  # channels whose first message, which repeats the port, has arrived
 
     async def read(self) -> bytes:
-        """Return the next bytes, none once the pod has closed the connection.
+        """Return the next bytes; empty once the pod has closed the connection.
 
         Raise Unreachable when nothing listens on the port or the connection broke.
         """
@@ -46,9 +46,9 @@ class PodPort:
                 return bytes(data)
 
     async def write(self, data: bytes) -> None:
-        """Send bytes; waits while the pod does not take them.
+        """Send bytes; block while the pod is not reading.
 
-        Once the connection has ended they are lost, as with any socket: `read` tells how it ended.
+        Bytes written after the connection has ended are lost, as with any socket; `read` reports how it ended.
         """
         with suppress(aiohttp.ClientError, ConnectionError):
             for start in range(0, len(data), LARGEST_WRITE):
@@ -57,9 +57,9 @@ class PodPort:
 
 @asynccontextmanager
 async def opened(socket: aiohttp.ClientWebSocketResponse) -> AsyncIterator[PodPort]:
-    """Return the connection of an open WebSocket, which is closed afterwards.
+    """Yield a PodPort for an open WebSocket, and close the WebSocket afterwards.
 
-    Pings go out without waiting for an answer: a client that reads slowly gets it late.
+    Pings are sent without waiting for the pong, which a slow reader would receive late.
     """
 
     async def ping() -> None:

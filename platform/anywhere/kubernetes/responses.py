@@ -1,4 +1,4 @@
-"""Answers of an API server: their JSON, or the error they stand for with the server's own message."""
+"""API server responses: decode their JSON, or map them to errors with the server's own message."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ _UNKNOWN_FIELD = "failed to create typed patch object"  # the answer to an apply
 
 @dataclass(frozen=True)
 class Answer:
-    """One HTTP answer, read to its end. The names of its headers are lowercase."""
+    """A fully read HTTP response. Header names are lowercase."""
 
     status: int
     headers: Mapping[str, str]
@@ -52,7 +52,7 @@ def decode(body: bytes) -> Any:
 
 
 def decode_numbers(body: bytes) -> Any:
-    """Return the same, faster, of a body with thousands of numbers of which none has over 64 bits."""
+    """Decode like `decode`, but faster for a body with thousands of numbers, none of them over 64 bits."""
     try:
         return orjson.loads(body)
     except ValueError:
@@ -76,7 +76,7 @@ def _excerpt(body: bytes) -> str:
 
 
 def error_of(answer: Answer, method: str) -> GatewayError:
-    """Return the error an answer of status 300 and more stands for."""
+    """Return the error for a response with status 300 or higher."""
     reason, message = _reason_and_message(answer)
     status = answer.status
     writes = method not in SAFE_METHODS
@@ -124,7 +124,7 @@ def _forbidden(message: str) -> GatewayError:
 
 
 def check_status(data: Any, method: str) -> Any:
-    """Return the data of a 2xx answer, or raise what a Status of failure inside it says."""
+    """Return the data of a 2xx response, or raise the error for a failure Status in its body."""
     if isinstance(data, Mapping) and data.get("kind") == "Status" and data.get("status") == "Failure":
         code = data.get("code")
         raise error_of(

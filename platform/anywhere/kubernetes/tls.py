@@ -1,4 +1,4 @@
-"""TLS settings of a cluster, and our errors for those of OpenSSL."""
+"""TLS contexts for clusters, and the mapping of OpenSSL errors to gateway errors."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def tls_context(access: ClusterAccess) -> ssl.SSLContext:
 
 
 def _load_client_certificate(context: ssl.SSLContext, certificate: bytes, key: bytes) -> None:
-    """Load a client certificate. OpenSSL reads it only from a file, so there is one of mode 0600 for that moment."""
+    """Load a client certificate. OpenSSL reads it only from a file, so a temporary file of mode 0600 is used."""
     handle, path = tempfile.mkstemp(prefix="anywhere-", suffix=".pem")
     try:
         with os.fdopen(handle, "wb") as file:
@@ -59,7 +59,7 @@ def _load_client_certificate(context: ssl.SSLContext, certificate: bytes, key: b
 
 
 def tls_error(exc: ssl.SSLError) -> TlsFailed | Unauthorized | BadResponse:
-    """Return our error for one of OpenSSL's."""
+    """Return the gateway error for an OpenSSL error."""
     if isinstance(exc, ssl.SSLCertVerificationError):
         return TlsFailed(f"The server's certificate is not trusted: {exc.verify_message}.")
     reason = (exc.reason or "").replace("_", " ").lower()

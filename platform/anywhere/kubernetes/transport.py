@@ -1,7 +1,8 @@
 """Requests through the official Kubernetes client, over connections of our own.
 
-The official client builds and sends requests and keeps connections open (urllib3). What it has no setting for is in
-`connection`: a deadline and a byte limit for the whole call, cancellation, connecting only to checked addresses.
+The official client builds and sends requests and keeps connections open (urllib3). `connection` adds what the client
+has no setting for: a deadline and a byte limit for the whole call, cancellation, and connecting only to validated
+addresses.
 """
 
 from __future__ import annotations
@@ -31,7 +32,7 @@ if TYPE_CHECKING:
     from anywhere.kubernetes.access import ClusterAccess
 
 FORM = "application/x-www-form-urlencoded"
-IDLE_SECONDS = 20.0  # load balancers drop idle connections without a word
+IDLE_SECONDS = 20.0  # load balancers silently drop idle connections
 MAX_IDLE = 16  # as many as a worker has threads: a new connection costs more than most calls
 # A read whose connection broke is sent once more. Nothing else is repeated here, and no redirect is followed.
 RETRIES = Retry(
@@ -54,7 +55,7 @@ _servers: dict[tuple[int, str], ServerPool] = {}
 
 
 class ServerPool:
-    """One API server as one credential sees it: its connections are shared by all transports of the process."""
+    """The connection pool for one API server and credential, shared by all transports of the process."""
 
     def __init__(self, access: ClusterAccess, endpoint: CheckedEndpoint) -> None:
         self.access = access
@@ -65,8 +66,8 @@ class ServerPool:
             endpoint.host, endpoint.port, maxsize=MAX_IDLE, retries=RETRIES, connect_to_server=self.connect
         )
         self.pool.ConnectionCls = Connection
-        self.client = ApiClient(Configuration(host=access.server, proxy=""))  # and none of the environment
-        self.client.rest_client.pool_manager = cast(PoolManager, self.pool)  # of which it only calls `request`
+        self.client = ApiClient(Configuration(host=access.server, proxy=""))  # ignore proxy environment variables
+        self.client.rest_client.pool_manager = cast(PoolManager, self.pool)  # the client only calls `request`
 
     def connect(self) -> CallSocket:
         """Return a new connection."""
@@ -76,7 +77,7 @@ class ServerPool:
 
 
 class Connection(HTTPSConnection):
-    """A connection of urllib3's pool that is opened by the server, and used again only after a short idle time."""
+    """A pooled urllib3 connection that is opened by its ServerPool and reused only if it was idle briefly."""
 
     def __init__(self, *args: Any, connect_to_server: Callable[[], CallSocket], **options: Any) -> None:
         super().__init__(*args, **options)
@@ -86,7 +87,7 @@ class Connection(HTTPSConnection):
     def connect(self) -> None:
         """Open the connection."""
         self.sock = self._connect_to_server()
-        self.is_verified = True  # the socket's context decides about certificates
+        self.is_verified = True  # the socket's TLS context verifies certificates
 
     def getresponse(self) -> Any:
         """Return the response."""
@@ -130,7 +131,7 @@ class Transport:
         endpoint, now, key = self.endpoint, time.monotonic(), (os.getpid(), self.key)
         with _lock:
             for other in [one for one, server in _servers.items() if now - server.used > IDLE_SECONDS and one != key]:
-                _servers.pop(other).pool.close()  # those of a former token, for instance
+                _servers.pop(other).pool.close()  # for example, the pools of a previous token
             server = _servers.get(key)
             if server is None:
                 server = _servers[key] = ServerPool(self.access, endpoint)
@@ -139,7 +140,7 @@ class Transport:
 
     def send(self, method: str, target: str, headers: Mapping[str, str], body: Any, call: Call) -> Answer:
         """Return the answer to one request; raise with `outcome_unknown` when a write was sent and not answered."""
-        call.remaining()  # an answer that is there at once does not wait, and only waits check for cancellation
+        call.remaining()  # cancellation is checked only while waiting, and an immediate response causes no wait
         path, writes = self.endpoint.prefix + target, method not in SAFE_METHODS
         bodies = (None, body) if headers.get("Content-Type") == FORM else (body, None)
         with call:
@@ -155,10 +156,10 @@ class Transport:
     def open_websocket(
         self, target: str, headers: Mapping[str, str], protocols: Sequence[str], call: Call
     ) -> websocket.WebSocket:
-        """Return an open WebSocket on a connection of its own; nothing was begun when this raises.
+        """Return an open WebSocket on its own connection; if this raises, nothing was started.
 
-        The official client's own `WSClient` is not used: it follows redirects with the token, has no timeout for
-        connecting, and reads on as long as there is output, so that its memory grows with it.
+        The official client's `WSClient` is not used: it follows redirects with the token, has no connect timeout, and
+        keeps reading as long as there is output, so its memory use is unbounded.
         """
         with call:
             sock = self._server().connect()
@@ -199,7 +200,7 @@ def _lower(headers: Mapping[str, str]) -> dict[str, str]:
 
 
 def _read(response: Any, max_bytes: int) -> bytes:
-    """Return the body; the connection goes back to the pool after it, and is closed when it is not wanted."""
+    """Return the body and release the connection to the pool; close the connection if the body is rejected."""
     length = response.headers.get("Content-Length", "")
     try:
         if length.isdigit() and int(length) > max_bytes:

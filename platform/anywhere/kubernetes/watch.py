@@ -1,4 +1,4 @@
-"""One cluster's API for a process that watches: asyncio, raw JSON, one line an event, the same connection policy."""
+"""An asyncio client for watching one cluster's API: raw JSON, one event per line, the same connection policy."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from anywhere.kubernetes.access import ClusterAccess
 
 CONNECT_SECONDS = 5.0
-COMMAND_SECONDS = 20.0  # within which a command starts
+COMMAND_SECONDS = 20.0  # timeout for starting a command
 _TEXT = "text/plain, application/json"
 MAX_LINE = 8 * 1024 * 1024
 _names = ThreadPoolExecutor(max_workers=16, thread_name_prefix="names")
@@ -40,14 +40,14 @@ _names = ThreadPoolExecutor(max_workers=16, thread_name_prefix="names")
 
 @dataclass
 class WatchCounts:
-    """What a client has asked and read so far."""
+    """The number of requests that a client has sent and of bytes that it has read."""
 
     requests: int = 0
     bytes: int = 0
 
 
 class _Checked(AbstractResolver):
-    """Resolves to the addresses that were checked, whatever the name says now."""
+    """Resolves to the validated addresses, regardless of what DNS returns now."""
 
     def __init__(self, get_endpoint: Callable[[], CheckedEndpoint]) -> None:
         self.get_endpoint = get_endpoint
@@ -69,7 +69,7 @@ class _Checked(AbstractResolver):
         ]
 
     async def close(self) -> None:
-        """Return at once."""
+        """Do nothing; there is nothing to close."""
 
 
 class ClusterStream:
@@ -77,14 +77,14 @@ class ClusterStream:
 
     def __init__(self, access: ClusterAccess, connections: int = 60) -> None:
         self.access = access
-        self.connections = connections  # at most, at a time
+        self.connections = connections  # the limit of concurrent connections
         self.counts = WatchCounts()
         self._session: aiohttp.ClientSession | None = None
         self._endpoint: CheckedEndpoint | None = None
         self._tls: ssl.SSLContext | None = None
 
     async def look_up(self) -> None:
-        """Find out where the cluster's server is now, and check that; new connections lead there."""
+        """Resolve and validate the server's address again; new connections use the result."""
         lookup = asyncio.get_running_loop().run_in_executor(_names, endpoint_of, self.access)
         try:
             self._endpoint = await asyncio.wait_for(lookup, CONNECT_SECONDS)
@@ -157,11 +157,11 @@ class ClusterStream:
         accept: str = "application/json",
         seconds: float = 30.0,
     ) -> Any:
-        """Return the decoded answer of one GET, whole within `seconds` and 32 MiB."""
+        """Return the decoded response to a GET, which must complete within `seconds` and 32 MiB."""
         return await self._ask(self._open(path, query or {}, accept, seconds, seconds), "GET", seconds)
 
     async def post(self, path: str, body: Mapping[str, Any], *, seconds: float = 30.0) -> Any:
-        """Return the decoded answer of one POST that creates nothing to be kept, such as a review."""
+        """Return the decoded response to a POST that persists nothing, such as a review."""
         return await self._ask(self._open(path, {}, "application/json", seconds, seconds, body=body), "POST", seconds)
 
     async def _ask(self, request: Any, method: str, seconds: float) -> Any:
@@ -189,10 +189,10 @@ class ClusterStream:
     async def watch(
         self, path: str, query: Mapping[str, str], *, accept: str = "application/json", quiet_seconds: float = 90.0
     ) -> AsyncIterator[tuple[str, dict[str, Any]]]:
-        """Return (type, object) of every event until the server ends the watch.
+        """Yield (type, object) for every event until the server ends the watch.
 
-        Ends with an error when nothing is heard for `quiet_seconds` (ask for bookmarks), when a line is not an event,
-        and with `cluster.gone` when the server has forgotten the asked version.
+        Raise an error when nothing arrives for `quiet_seconds` (request bookmarks) or a line is not an event, and
+        `cluster.gone` when the requested resourceVersion has expired.
         """
         try:
             async with self._open(path, {**query, "watch": "1"}, accept, None, quiet_seconds) as response:
@@ -203,9 +203,9 @@ class ClusterStream:
             raise _error(exc, quiet_seconds) from exc
 
     async def text(self, path: str, query: Mapping[str, str], *, quiet_seconds: float = 60.0) -> AsyncGenerator[bytes]:
-        """Return the parts of a text as they come, such as a log, until the server ends it or is silent for too long.
+        """Yield chunks of a text stream, such as a log, until the server ends it or is silent for too long.
 
-        While nobody takes them, the server waits: no more than 128 KiB are held.
+        A slow consumer applies backpressure to the server: at most 128 KiB are buffered.
         """
         try:
             async with self._open(path, query, _TEXT, None, quiet_seconds, 65_536) as response:
@@ -220,9 +220,9 @@ class ClusterStream:
     async def command(
         self, pod: str, container: str, command: Sequence[str], *, tty: bool = False
     ) -> AsyncIterator[InteractiveCommand]:
-        """Return a command that was started in a container, to talk to; `pod` is the path of the pod.
+        """Start an interactive command in a container and yield it; `pod` is the pod's URL path.
 
-        Closing the connection does not end what runs at a terminal. Forbidden without access to pods/exec.
+        Closing the connection does not end a command that has a TTY. Raise Forbidden without access to pods/exec.
         """
         query = [("command", word) for word in command] + [("container", container), ("stdin", "true")]
         query += [("stdout", "true"), ("tty", "true") if tty else ("stderr", "true")]
@@ -231,9 +231,9 @@ class ClusterStream:
 
     @asynccontextmanager
     async def port(self, pod: str, port: int) -> AsyncIterator[PodPort]:
-        """Return a connection to a port of a pod; `pod` is its path. Forbidden without access to pods/portforward.
+        """Yield a connection to a port of a pod; `pod` is its URL path. Forbidden without access to pods/portforward.
 
-        Whether something listens there is known with the first `read`.
+        Only the first `read` shows whether anything listens on the port.
         """
         socket = await self._websocket(f"{pod}/portforward", [("ports", str(port))], (PORT_FORWARD,))
         async with opened_port(socket) as connection:
@@ -259,7 +259,7 @@ class ClusterStream:
             raise _error(exc, COMMAND_SECONDS) from exc
 
     async def _check(self, response: aiohttp.ClientResponse) -> None:
-        """Return when a stream has begun; raise what the server says instead."""
+        """Check that a stream has started; otherwise raise the server's error."""
         if response.status != 200:
             raise error_of(Answer(response.status, {}, await self._read(response, MAX_BYTES)), "GET")
         if response.headers.get("Content-Encoding", "identity").lower() != "identity":

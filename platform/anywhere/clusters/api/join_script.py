@@ -1,6 +1,6 @@
-"""What the script of a join asks for. It has no account here: its one-time code says for whom it comes.
+"""Endpoints that the join script calls. It has no user account: its one-time code identifies the join.
 
-Answers are plain text, for a shell to read or to show.
+Responses are plain text, for a shell to parse or print.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ NO_STORE = {"Cache-Control": "no-store"}
 
 
 def portal_of(request: HttpRequest) -> str:
-    """Return the portal's address as whoever asks reaches it."""
+    """Return the portal's base URL as the client reached it."""
     return request.build_absolute_uri("/").rstrip("/")
 
 
@@ -42,7 +42,7 @@ def _find(request: HttpRequest, code: Any, token: str = "") -> Join:
 
 @require_safe
 def script(request: HttpRequest, code: str) -> HttpResponse:
-    """Return the script; a code that nothing waits for gets one that says so."""
+    """Return the join script; for an invalid code, return a script that prints the error."""
     try:
         _find(request, code)
         text = join_script.script(portal_of(request), code)
@@ -70,7 +70,7 @@ def _as_text(view: Callable[[HttpRequest], str]) -> Callable[[HttpRequest], Http
 @require_POST
 @_as_text
 def step(request: HttpRequest) -> str:
-    """Return what the script creates, or, once it brings a token, where its progress is to be seen."""
+    """Return the objects for the script to create or, once it sends a token, the URL of the progress page."""
     body = json.loads(request.body)
     shape = JoinTokenIn if isinstance(body, dict) and "token" in body else ArriveIn
     read = shape(data=body)

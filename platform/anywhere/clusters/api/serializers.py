@@ -1,4 +1,4 @@
-"""The shapes of clusters in the API."""
+"""Serializers of the clusters API."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ FORBIDDEN_NAMESPACES = frozenset({"kube-system", "kube-public", "kube-node-lease
 
 
 def is_name(value: str) -> None:
-    """Raise ValidationError for a text that cannot be a cluster's name."""
+    """Raise ValidationError for an invalid cluster name."""
     if not _NAME.match(value) or _UUID.match(value):
         raise serializers.ValidationError(
             "Use 1 to 63 letters, digits, dots, dashes, underscores or spaces, with a letter or digit at both ends."
@@ -31,7 +31,7 @@ def is_name(value: str) -> None:
 
 
 def is_namespace(value: str) -> None:
-    """Raise ValidationError for a text that cannot be a namespace to be restricted to."""
+    """Raise ValidationError for a namespace that a connection cannot be restricted to."""
     if value and not _NAMESPACE.match(value):
         raise serializers.ValidationError("A namespace has lower-case letters, digits and dashes, at most 63.")
     if value in FORBIDDEN_NAMESPACES:
@@ -39,14 +39,14 @@ def is_namespace(value: str) -> None:
 
 
 class KubeconfigIn(In):
-    """A kubeconfig and the context that is meant."""
+    """A kubeconfig and the context to use."""
 
     kubeconfig = serializers.CharField(trim_whitespace=False, write_only=True)
     context = serializers.CharField(required=False, allow_null=True, allow_blank=True, max_length=500)  # type: ignore[assignment]
 
 
 class InspectIn(KubeconfigIn):
-    """A kubeconfig to look at."""
+    """A kubeconfig to inspect."""
 
     namespace = serializers.CharField(required=False, allow_blank=True, validators=[is_namespace])
     allow_insecure_tls = serializers.BooleanField(required=False)
@@ -59,7 +59,7 @@ class RegisterIn(InspectIn):
 
 
 class AgentOptionsIn(In):
-    """How an agent gets from its cluster to the portal: by an HTTP proxy, or with a CA of your own."""
+    """Options for the agent's connection to the portal: an HTTP proxy, or a custom CA."""
 
     proxy = serializers.RegexField(r"^https?://[^\s/]+/?$", required=False, allow_blank=True, max_length=500)
     no_proxy = serializers.CharField(required=False, allow_blank=True, max_length=1000)
@@ -67,7 +67,7 @@ class AgentOptionsIn(In):
 
 
 class JoinIn(In):
-    """A cluster that a command is to connect; `cluster` names one by its id that gets another credential."""
+    """A cluster to connect with a command; set `cluster` to the id of an existing one to replace its credential."""
 
     name = serializers.CharField(required=False, validators=[is_name])
     namespace = serializers.CharField(required=False, allow_blank=True, validators=[is_namespace])
@@ -76,20 +76,20 @@ class JoinIn(In):
     agent_options = AgentOptionsIn(required=False)
 
     def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:
-        """Return the fields when they say which cluster is meant."""
+        """Require either `name` or `cluster`."""
         if "name" not in attrs and "cluster" not in attrs:
             raise serializers.ValidationError({"name": ["Enter a name for the cluster."]})
         return attrs
 
 
 class ContextNamespaceIn(serializers.Serializer[Any]):
-    """The part of a kubectl context that is used."""
+    """The fields of a kubectl context that the portal uses."""
 
     namespace = serializers.CharField(required=False, allow_blank=True, validators=[is_namespace])
 
 
 class KubectlContextIn(serializers.Serializer[Any]):
-    """A context of kubectl, as it prints it."""
+    """A kubectl context, as kubectl prints it."""
 
     name = serializers.CharField(max_length=500)
     context = ContextNamespaceIn()  # type: ignore[assignment]
@@ -109,7 +109,7 @@ class ApiServiceIn(serializers.Serializer[Any]):
 
 
 class ArriveIn(serializers.Serializer[Any]):
-    """What the script of a join tells of its cluster."""
+    """The join script's report on its cluster."""
 
     code = serializers.CharField(max_length=100)
     identity = serializers.CharField(allow_blank=True, max_length=64)
@@ -123,7 +123,7 @@ class ArriveIn(serializers.Serializer[Any]):
 
 
 class JoinTokenIn(serializers.Serializer[Any]):
-    """The token that the script of a join brings, with the mark of its visit before."""
+    """The token that the join script sends, with the `visit` value returned by its first request."""
 
     code = serializers.CharField(max_length=100)
     token = serializers.CharField()
@@ -131,19 +131,19 @@ class JoinTokenIn(serializers.Serializer[Any]):
 
 
 class PracticeIn(In):
-    """A practice cluster to make."""
+    """A practice cluster to create."""
 
     name = serializers.CharField(required=False, allow_blank=True, validators=[is_name])
 
 
 def is_log_link(value: str) -> None:
-    """Raise ValidationError for a text that leads to no log store."""
+    """Raise ValidationError for an invalid log store URL template."""
     if value and (problem := log_link.problem_of(value)):
         raise serializers.ValidationError(problem)
 
 
 class RenameIn(PartialIn):
-    """A cluster's new name, or the address of its log store with placeholders; an empty one removes the link."""
+    """A cluster's new name, or the URL template of its log store; an empty template removes the link."""
 
     name = serializers.CharField(required=False, validators=[is_name])
     log_link = serializers.CharField(required=False, allow_blank=True, max_length=2000, validators=[is_log_link])
@@ -180,7 +180,7 @@ class ContextOut(Out):
 
 
 class ChosenOut(Out):
-    """What is taken from a kubeconfig; no secret among it."""
+    """The settings used from a kubeconfig, without secrets."""
 
     context = serializers.CharField()  # type: ignore[assignment]
     server = serializers.CharField()
@@ -212,7 +212,7 @@ class WillCreateOut(Out):
 
 
 class FindingOut(Out):
-    """A sentence worth saying before something is done."""
+    """An error, warning or note reported before an action."""
 
     level = serializers.ChoiceField(choices=["error", "warning", "note"])
     code = serializers.CharField()
@@ -235,7 +235,7 @@ class InspectOut(Out):
 
 
 class JoinRefusalOut(Out):
-    """Why the last attempt of a join was refused; `cluster` is the one that is connected already."""
+    """Why the last attempt of a join was refused; `cluster` is the id of the existing connection, if any."""
 
     code = serializers.CharField()
     title = serializers.CharField()
@@ -244,7 +244,7 @@ class JoinRefusalOut(Out):
 
 
 class JoinOut(Out):
-    """A cluster that is expected, and what became of it."""
+    """A request to connect a cluster with a command, and its status."""
 
     id = serializers.UUIDField()
     name = serializers.CharField()
@@ -257,12 +257,12 @@ class JoinOut(Out):
     operation = serializers.UUIDField(source="operation_id", allow_null=True)
 
     def get_kubectl_context(self, join: Join) -> str:
-        """Return the context of the kubectl that the script ran with."""
+        """Return the kubectl context that the script ran with."""
         return str(join.seen.get("context", ""))
 
 
 class NewJoinOut(JoinOut):
-    """A new join with its command, which is shown this once."""
+    """A new join with its command, which is shown only once."""
 
     command = serializers.SerializerMethodField()
     will_create = serializers.SerializerMethodField()
@@ -278,7 +278,7 @@ class NewJoinOut(JoinOut):
 
 
 class RoomOut(Out):
-    """An amount: cores, bytes, pieces."""
+    """Resource amounts: CPU in cores, memory in bytes, and numbers of pods and GPUs."""
 
     cpu = serializers.FloatField()
     memory = serializers.IntegerField()
@@ -287,7 +287,7 @@ class RoomOut(Out):
 
 
 class NodeOut(Out):
-    """A node; `requested` is null where pods are not seen."""
+    """A node; `requested` is null when the portal cannot list pods."""
 
     name = serializers.CharField()
     zone = serializers.CharField()
@@ -331,7 +331,7 @@ class IngressClassOut(Out):
 
 
 class LoadBalancerOut(Out):
-    """Whether services of type LoadBalancer get an address, as seen."""
+    """Whether Services of type LoadBalancer get an address, judging by existing ones."""
 
     supported = serializers.BooleanField(allow_null=True)
     evidence = serializers.CharField()
@@ -345,7 +345,7 @@ class NamespaceOut(Out):
 
 
 class OptionsOut(Out):
-    """What the pickers of the install form offer."""
+    """The choices offered by the install form."""
 
     namespaces = NamespaceOut(many=True)
     storage_classes = StorageClassOut(many=True)
@@ -353,7 +353,7 @@ class OptionsOut(Out):
 
 
 class InventoryOut(Out):
-    """What a cluster had when it was last read; lists that may not be seen are empty and named under `unseen`."""
+    """The cluster's last inventory; lists that the portal may not read are empty and named in `unseen`."""
 
     observed_at = serializers.DateTimeField()
     version = serializers.CharField()
@@ -392,7 +392,7 @@ class ReachabilityOut(Out):
 
 
 class CredentialOut(Out):
-    """The portal's credential: its kind and its life, never itself."""
+    """The kind, expiry and last renewal of the portal's credential; never the secret itself."""
 
     kind = serializers.CharField()
     expires_at = serializers.DateTimeField(allow_null=True)
@@ -407,7 +407,7 @@ class RegistrationOut(Out):
 
 
 class SharedOut(Out):
-    """Who else uses the physical cluster: other connections of the organization, and whether others do."""
+    """The organization's other connections to the same physical cluster, and whether other organizations use it."""
 
     registrations = RegistrationOut(many=True)
     by_others = serializers.BooleanField()
@@ -439,7 +439,7 @@ class ClusterOut(Out):
 
     @extend_schema_field(SharedOut(allow_null=True))
     def get_shared(self, cluster: Cluster) -> Any:
-        """Return who else uses the physical cluster; only on the detail."""
+        """Return who else uses the physical cluster; set only in the detail view."""
         shared = self.context.get("shared")
         return None if shared is None else SharedOut(shared).data
 
@@ -461,7 +461,7 @@ class ClusterOut(Out):
 
     @extend_schema_field(ReachabilityOut)
     def get_reachability(self, cluster: Cluster) -> Any:
-        """Return whether it answers."""
+        """Return the cluster's reachability."""
         seen = {
             "reachable": cluster.reachable,
             "since": cluster.reachable_since,
@@ -473,13 +473,13 @@ class ClusterOut(Out):
 
     @extend_schema_field(CredentialOut(allow_null=True))
     def get_credential(self, cluster: Cluster) -> Any:
-        """Return the life of our credential."""
+        """Return the kind, expiry and last renewal of the portal's credential."""
         own = _portal_credential(cluster)
         return CredentialOut(own).data if own else None
 
     @extend_schema_field(InventoryOut(allow_null=True))
     def get_inventory(self, cluster: Cluster) -> Any:
-        """Return the last known facts."""
+        """Return the last inventory."""
         if cluster.inventory is None:
             return None
         lists = {key: cluster.inventory.get(key) or [] for key in ("nodes", "storage_classes", "ingress_classes")}

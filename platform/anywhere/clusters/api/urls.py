@@ -1,4 +1,4 @@
-"""Where clusters live under /api/v1/."""
+"""URL routes of the clusters API, under /api/v1/."""
 
 from django.urls import path
 

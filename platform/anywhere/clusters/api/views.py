@@ -1,4 +1,4 @@
-"""The addresses of clusters."""
+"""Views of the clusters API."""
 
 from __future__ import annotations
 
@@ -34,26 +34,26 @@ class Clusters(ApiView):
 
     @extend_schema(operation_id="clusters_register", request=shapes.RegisterIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Connect a cluster by a kubeconfig, which is used once and forgotten."""
+        """Connect a cluster with a kubeconfig, which is used once and then deleted."""
         organization = organizations.get_organization(request.user, org, to="change")
         operation = actions.request_register(organization, request.user, **self.read(shapes.RegisterIn))
         return self.accepted(OperationOut(operation).data)
 
 
 class Inspect(ApiView):
-    """What a kubeconfig holds."""
+    """Inspection of a kubeconfig."""
 
     keep_answers = "no"
 
     @extend_schema(operation_id="clusters_inspect", request=shapes.InspectIn, responses=shapes.InspectOut)
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Return what would be taken and created; nothing is stored and nothing is connected to."""
+        """Preview the settings used and the objects created; nothing is stored and the cluster is not contacted."""
         organization = organizations.get_organization(request.user, org, to="change")
         return self.show(shapes.InspectOut, selectors.inspect(organization, **self.read(shapes.InspectIn)))
 
 
 class Joins(ApiView):
-    """Clusters that connect by a command."""
+    """Connecting clusters with a command."""
 
     keep_answers = "sealed"
 
@@ -70,17 +70,17 @@ class Joins(ApiView):
 
 
 class JoinDetail(ApiView):
-    """One expected cluster."""
+    """One request to connect a cluster with a command."""
 
     @extend_schema(operation_id="clusters_join_show", responses=shapes.JoinOut)
     def get(self, request: ApiRequest, org: str, id: UUID) -> Response:
-        """Return whether the cluster has come, and the operation that connects it."""
+        """Return whether the command has been run, and the operation that connects the cluster."""
         organization = organizations.get_organization(request.user, org, to="change", is_used=False)
         return self.show(shapes.JoinOut, access.get_join(organization, id))
 
     @extend_schema(operation_id="clusters_join_cancel", responses=shapes.JoinOut)
     def delete(self, request: ApiRequest, org: str, id: UUID) -> Response:
-        """Make the command worthless; one that was run stays as it is."""
+        """Invalidate the command; this has no effect if it was already run."""
         organization = organizations.get_organization(request.user, org, to="change")
         return self.show(shapes.JoinOut, joins.cancel(access.get_join(organization, id), request.user))
 
@@ -90,7 +90,7 @@ class PracticeClusters(ApiView):
 
     @extend_schema(operation_id="clusters_practice", request=shapes.PracticeIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Make a simulated cluster and connect it."""
+        """Create a simulated cluster and connect it."""
         organization = organizations.get_organization(request.user, org, to="change")
         operation = actions.request_practice(organization, request.user, **self.read(shapes.PracticeIn))
         return self.accepted(OperationOut(operation).data)
@@ -106,12 +106,12 @@ class ClusterDetail(ApiView):
 
     @extend_schema(operation_id="clusters_show", responses=shapes.ClusterOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the cluster with its last known facts."""
+        """Return the cluster with its last inventory."""
         return self._shown(access.get_cluster(request.user, id))
 
     @extend_schema(operation_id="clusters_rename", request=shapes.RenameIn, responses=shapes.ClusterOut)
     def patch(self, request: ApiRequest, id: UUID) -> Response:
-        """Rename the cluster, or set the address of its log store."""
+        """Rename the cluster, or set the URL of its log store."""
         cluster = access.get_cluster(request.user, id, to="change")
         return self._shown(actions.change(cluster, request.user, **self.read(shapes.RenameIn)))
 
@@ -122,7 +122,7 @@ class ClusterDetail(ApiView):
         responses={202: OperationOut},
     )
     def delete(self, request: ApiRequest, id: UUID) -> Response:
-        """Remove the cluster: our account there goes, nothing is uninstalled."""
+        """Remove the cluster and delete the portal's account in it; nothing is uninstalled."""
         cluster = access.get_cluster(request.user, id, to="change")
         body = self.read(shapes.RemoveIn)
         forget = body["forget"] or request.query_params.get("forget") == "true"
@@ -155,7 +155,7 @@ class ClusterRefresh(ApiView):
 
 
 class ClusterOptions(ApiView):
-    """What the install form offers to choose from."""
+    """The choices offered by the install form."""
 
     @extend_schema(operation_id="clusters_options", responses=shapes.OptionsOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
@@ -180,7 +180,7 @@ class PracticeSettings(ApiView):
         responses=shapes.PracticeSettingsOut,
     )
     def patch(self, request: ApiRequest, id: UUID) -> Response:
-        """Tell the practice cluster to fail, to stop failing, or how fast to be."""
+        """Start or stop a simulated failure, or set the speed of the practice cluster."""
         cluster = access.get_cluster(request.user, id, to="change")
         body = self.read(shapes.PracticeSettingsIn)
         return self.show(shapes.PracticeSettingsOut, actions.configure_practice(cluster, request.user, **body))

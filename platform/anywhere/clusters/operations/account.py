@@ -1,4 +1,4 @@
-"""Our account in a cluster: what the given credential may create, creating it, and its tokens."""
+"""The portal's service account in a cluster: permission checks, creation, tokens and deletion."""
 
 from __future__ import annotations
 
@@ -44,10 +44,10 @@ def _can_create(kubernetes: KubernetesGateway, names: tuple[str, ...], namespace
 
 
 def create(kubernetes: KubernetesGateway, plan: rules.AccessRequest) -> rules.AccessRequest:
-    """Return the plan as it was carried out: every object is there, owned by the first.
+    """Create the plan's objects, all owned by the first, and return the plan as applied.
 
-    When the cluster refuses a rule because the given credential does not have it itself, the rules are cut down to
-    what it has.
+    When the cluster refuses a rule because the given credential lacks that permission itself, the rules are reduced to
+    the credential's own permissions.
     """
     try:
         _apply(kubernetes, plan)
@@ -102,7 +102,7 @@ def _token_in(secret: dict[str, Any]) -> str:
 
 
 def issue_own_token(kubernetes: KubernetesGateway, owner: tuple[str, str]) -> AccountToken | None:
-    """Return a longer token of the given service account itself, or None when it may not ask for one."""
+    """Return a longer-lived token for the given service account, or None when it may not request one."""
     try:
         return kubernetes.token_request(owner[0], owner[1], tokens.LIFE_SECONDS)
     except (Forbidden, NotFound, Invalid):
@@ -121,17 +121,17 @@ def missing_rules(
 
 
 def claim(kubernetes: KubernetesGateway, plan: rules.AccessRequest, registration: object) -> str:
-    """Mark the service account as that of a registration; return the uid that `delete` needs, "" when it is unknown."""
+    """Annotate the service account with its registration; return the uid that `delete` needs, "" if unknown."""
     ref = Ref.named("ServiceAccount", plan.account, plan.namespace)
     try:
         stored = kubernetes.patch(ref, {"metadata": {"annotations": {rules.REGISTRATION: str(registration)}}})
-    except (Forbidden, NotFound):  # its permissions were cut down; it is known by its labels then
+    except (Forbidden, NotFound):  # its permissions were reduced; its labels identify it instead
         return ""
     return ownership.owner_uid(stored, cluster_wide=plan.mode == "cluster")
 
 
 def delete(kubernetes: KubernetesGateway, account: str, namespace: str, uid: str) -> bool:
-    """Return whether our account was there; what it owns goes with it. `namespace` is "" for a cluster-wide account.
+    """Delete our account and its dependents; return whether it existed. `namespace` is "" if it is cluster-wide.
 
     Raises Conflict, and deletes nothing, when the object of that name has another uid.
     """
@@ -141,7 +141,7 @@ def delete(kubernetes: KubernetesGateway, account: str, namespace: str, uid: str
 
 
 def deletion_command(account: str, namespace: str) -> str:
-    """Return the command that does by hand what `delete` does."""
+    """Return the kubectl command equivalent to `delete`."""
     if namespace:
         return f"kubectl -n {namespace} delete serviceaccount {account}"
     return f"kubectl delete clusterrole {account}"

@@ -1,4 +1,4 @@
-"""The agent of a cluster that the portal cannot reach: kept up to date, and removed last of all."""
+"""Upgrade and removal of the agent in a cluster that the portal cannot reach directly."""
 
 from __future__ import annotations
 
@@ -29,9 +29,9 @@ def namespace_of(cluster: Cluster) -> str:
 
 
 def upgrade_agents() -> int:
-    """Return how many connected agents had the code of another version and were given that of this one.
+    """Upgrade connected agents that run another version's code; return their number.
 
-    A round has a limited time, and no order in which clusters that hang could keep the others from their turn.
+    Each round has a time budget and takes clusters in random order, so that hanging clusters cannot starve the others.
     """
     ends = time.monotonic() + BUDGET_SECONDS
     digests = holders.connected_agents()
@@ -54,10 +54,10 @@ def _upgrade(cluster: Cluster) -> bool:
 
 
 def hand_over(kubernetes: KubernetesGateway, cluster: Cluster, account: Mapping[str, Any]) -> list[str]:
-    """Make the agent belong to the owner of the portal's service account: the cluster deletes it after that one.
+    """Give the agent's objects the same owner as the portal's service account, so they are garbage-collected with it.
 
-    Were it deleted by the portal, the way to delete the account would be gone. Returns the objects that have the
-    agent's name but are not ours; they are left alone.
+    If the portal deleted the agent itself, it would lose the connection it needs to delete the account. Return the
+    objects that have the agent's name but are not ours; they are left alone.
     """
     meta = account["metadata"]
     own = {**kinds.type_meta("ServiceAccount"), "name": meta["name"], "uid": meta["uid"]}
@@ -76,7 +76,7 @@ def hand_over(kubernetes: KubernetesGateway, cluster: Cluster, account: Mapping[
 
 
 def deletion_command(cluster: Cluster, account: str) -> str:
-    """Return the one command that deletes by hand the agent and, where one is named, the portal's account."""
+    """Return the kubectl command that deletes the agent and, if `account` is given, the portal's account."""
     owner = "serviceaccount" if cluster.namespace else "clusterrole"
     name = manifest.name_of(cluster.pk)
     objects = [f"{kind.lower()}/{name}" for kind in AGENT_KINDS]

@@ -1,4 +1,4 @@
-"""From a given credential to an account of our own: the steps that registering and replacing a credential share."""
+"""Steps shared by registration and credential replacement: use the uploaded credential to create our own account."""
 
 from __future__ import annotations
 
@@ -34,13 +34,13 @@ STEPS = (
     ("forget", "Discard the uploaded credential"),
     ("inventory", "Read the cluster inventory"),
 )
-AGENT_SECONDS = 300.0  # it may have to load its image first
-SETTLE_SECONDS = 10.0  # a cluster may take a moment to know new permissions
+AGENT_SECONDS = 300.0  # the agent's image may have to be pulled first
+SETTLE_SECONDS = 10.0  # new permissions may take a moment to take effect
 
 
 @dataclass
 class Establishment:
-    """What the steps hand to each other."""
+    """State shared between the steps."""
 
     version: str = ""
     identity: str = ""
@@ -58,7 +58,7 @@ class Establishment:
 def establish(run: Run, cluster: Cluster) -> None:
     """Create or renew our account with the uploaded credential, save its token, delete the upload, read the inventory.
 
-    Each step may be carried out twice. Once the token is kept, a second attempt only reads the inventory.
+    Each step is idempotent. Once the token is saved, a second attempt only reads the inventory.
     """
     if not run.checkpoint.get("kept"):
         _make_account(run, cluster)
@@ -78,7 +78,7 @@ def establish(run: Run, cluster: Cluster) -> None:
 
 
 def same_cluster_as(names: list[str]) -> str:
-    """Return the line for a cluster that the organization has connected under these names too."""
+    """Return the log message for a cluster that the organization has also connected under these names."""
     hint = "Each connection has its own account and services; a name can be used once in a namespace."
     return f"This is the same cluster as {', '.join(names)}. {hint}"
 
@@ -133,7 +133,7 @@ def _make_account(run: Run, cluster: Cluster) -> None:
 
 
 def _wait_for_agent(run: Run, access: ClusterAccess) -> None:
-    """Return when the agent is connected, which kubectl may have created just now; AgentAway when it does not come."""
+    """Wait for the agent, which kubectl may have just created, to connect; raise AgentAway on timeout."""
     run.extend_deadline(AGENT_SECONDS, "agent")
     ends = run.clock.now() + AGENT_SECONDS
     while True:
@@ -149,7 +149,7 @@ def _wait_for_agent(run: Run, access: ClusterAccess) -> None:
 
 
 def _account_name(cluster: Cluster, namespace: str) -> str:
-    """Return the name of the account the registration has, else one that no other registration uses."""
+    """Return the name of the registration's existing account, else a name that no other registration uses."""
     known = Credential.objects.filter(purpose=PORTAL, kind="service-account")
     if own := known.filter(cluster=cluster).first():
         return own.service_account
@@ -158,7 +158,7 @@ def _account_name(cluster: Cluster, namespace: str) -> str:
 
 
 def _make_practice(run: Run, cluster: Cluster) -> None:
-    """Create the simulated cluster and take its kubeconfig as the uploaded one."""
+    """Create the simulated cluster and store its kubeconfig as the uploaded credential."""
     made_id, record = practice.create()
     with run.fenced():
         cluster.practice_id, cluster.server = made_id, record.server.url
@@ -174,7 +174,7 @@ def _refuse_another_cluster(cluster: Cluster, found: Establishment) -> None:
 def _choose_access(
     run: Run, kubernetes: KubernetesGateway, found: Establishment, access: ClusterAccess, name: str
 ) -> None:
-    """Choose the shape of the account: cluster-wide, one namespace, or the given account itself."""
+    """Choose the kind of account: cluster-wide, one namespace, or the given account itself."""
     namespace = str(run.input.get("namespace") or "")
     if joined := str(run.input.get("account") or ""):
         found.plan, found.joined = rules.plan(joined, namespace), True
@@ -220,7 +220,7 @@ def _issue_token(run: Run, kubernetes: KubernetesGateway, found: Establishment, 
 
 
 def _renewed(run: Run, kubernetes: KubernetesGateway, found: Establishment, given: str) -> AccountToken:
-    """Return a longer token of our account, requested with the given one, which is kept only if it never expires."""
+    """Use the given token to request a longer-lived one; fall back to the given token only if it never expires."""
     expires_at = str(run.input.get("expires_at") or "")
     ends = run.clock.now() + SETTLE_SECONDS
     while True:
@@ -261,7 +261,7 @@ def _verify(run: Run, cluster: Cluster, found: Establishment, given: ClusterAcce
 
 
 def _save_credential(run: Run, cluster: Cluster, found: Establishment) -> None:
-    """Write the new credential and delete the uploaded one, in one transaction of the lease's holder."""
+    """Save the new credential and delete the uploaded one, in one transaction fenced by the operation's lease."""
     now = timezone.now()
     with run.fenced():
         row = Cluster.objects.select_for_update().get(pk=cluster.pk)
@@ -296,16 +296,16 @@ def _save_credential(run: Run, cluster: Cluster, found: Establishment) -> None:
 
 
 def abort(run: Run, cluster: Cluster) -> None:
-    """Forget the uploaded credential; a cluster that never had one of ours becomes `failed`."""
+    """Delete the uploaded credential; a cluster that never had a portal credential becomes `failed`."""
     with run.fenced():
-        if Cluster.objects.get(pk=cluster.pk).state == ClusterState.REMOVING:  # asked for meanwhile, and next in line
+        if Cluster.objects.get(pk=cluster.pk).state == ClusterState.REMOVING:  # a removal is queued next
             Credential.objects.filter(cluster=cluster, purpose=UPLOADED).delete()
         else:
             settle(cluster)
 
 
 def settle(cluster: Cluster) -> None:
-    """Forget the uploaded credential and say what is true: registered with a credential of ours, else failed."""
+    """Delete the uploaded credential and set the state: registered if there is a portal credential, else failed."""
     Credential.objects.filter(cluster=cluster, purpose=UPLOADED).delete()
     has_own_credential = Credential.objects.filter(cluster=cluster, purpose=PORTAL).exists()
     half = Cluster.objects.filter(pk=cluster.pk, state__in=[ClusterState.REGISTERING, ClusterState.REMOVING])
@@ -321,9 +321,9 @@ def left_behind(run: Run, cluster: Cluster) -> str:
 
 
 def unused(cluster: Cluster, made: Mapping[str, Any]) -> tuple[str, str]:
-    """Return what a registration created that nobody uses now, as a sentence, and the command that deletes it.
+    """Return a sentence naming the unused objects that a registration created, and the command that deletes them.
 
-    `made` is what the registration remembers. Both are empty when all of it is in use.
+    `made` is the registration's checkpoint. Both strings are empty when everything is in use.
     """
     name, namespace = str(made["account"]), str(made["namespace"])
     in_use = Credential.objects.filter(purpose=PORTAL, service_account=name).exists()

@@ -1,4 +1,4 @@
-"""How operations on clusters fail: code, title, detail and what to do next, with their parameters."""
+"""Failures of cluster operations, each with its code, title, detail and next steps."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def connection_failure(error: GatewayError, server: str) -> OperationFailed:
 
 
 def other_cluster(name: str) -> OperationFailed:
-    """Return the failure of a new credential that belongs to another cluster than the registered one."""
+    """Return the failure for a new credential that belongs to a different cluster."""
     return OperationFailed(
         f"The kubeconfig is for another cluster than {name}, and the services of {name} are not there.",
         code="cluster.other_cluster",
@@ -68,7 +68,7 @@ def permissions_missing(namespace: str, lacking: Sequence[AccessRule]) -> Operat
 
 
 def token_not_renewed(account: str) -> OperationFailed:
-    """Return the failure for an account that may not ask for a token of its own, so that its access would soon end."""
+    """Return the failure for an account that may not renew its own token, so that its access would soon expire."""
     return OperationFailed(
         f"The cluster did not issue a new token for {account}, and the given one expires within the hour. "
         "Connect the cluster again.",
@@ -79,5 +79,5 @@ def token_not_renewed(account: str) -> OperationFailed:
 
 
 def no_account_token() -> TimedOut:
-    """Return the error of a service account that got no token in time."""
+    """Return the error for a service account that got no token in time."""
     return TimedOut("The cluster issued no token for the account: neither by TokenRequest nor in a Secret.")

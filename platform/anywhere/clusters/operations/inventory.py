@@ -1,4 +1,4 @@
-"""Reads what a cluster has; lists the credential may not see are left out and named."""
+"""Read a cluster's inventory; resources that the credential may not list are omitted and named in `unseen`."""
 
 from __future__ import annotations
 
@@ -18,20 +18,20 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Ref
 from anywhere.lib.compiled import Parameter, compiled
 
 EVERY_SECONDS = 300
-PAUSE = timedelta(seconds=5)  # changes that come together are followed by one reading
+PAUSE = timedelta(seconds=5)  # debounces a burst of changes into one read
 METRICS, SNAPSHOTS = "metrics.k8s.io/", "snapshot.storage.k8s.io/"
 Objects = list[dict[str, Any]]
 
 
 class InventoryReader:
-    """Lists objects through one gateway and notes what could not be seen."""
+    """Lists objects through one gateway and records which resources could not be read."""
 
     def __init__(self, kubernetes: KubernetesGateway, namespace: str) -> None:
         self.kubernetes, self.namespace = kubernetes, namespace
         self.unseen: list[str] = []
 
     def list_cluster_wide(self, resource: str, name: str) -> Objects | None:
-        """Return all objects of a cluster-wide resource, or None when they may not be seen."""
+        """Return all objects of a cluster-scoped resource, or None when they cannot be listed."""
         try:
             return self.kubernetes.list(resource)
         except (Forbidden, NotFound):
@@ -48,9 +48,9 @@ class InventoryReader:
 
 
 def read(kubernetes: KubernetesGateway, namespace: str = "") -> dict[str, Any]:
-    """Return the inventory document; `namespace` restricts it to what is seen from one namespace.
+    """Return the inventory document; `namespace` restricts it to what is visible from one namespace.
 
-    Parts that may not be seen are None, and their names are under `unseen`.
+    Parts that cannot be read are None and are named in `unseen`.
     """
     reader = InventoryReader(kubernetes, namespace)
     version = kubernetes.version().git_version
@@ -85,9 +85,9 @@ def read(kubernetes: KubernetesGateway, namespace: str = "") -> dict[str, Any]:
 
 
 def _gateways(reader: InventoryReader, known: Sequence[str] | None) -> list[dict[str, Any]]:
-    """Return the Gateways that may be seen.
+    """Return the Gateways that the credential may list.
 
-    The cluster is asked in any case: what is known of its kinds may be older than its Gateway API.
+    Always query the cluster: the cached discovery data may predate the installation of the Gateway API.
     """
     try:
         found = reader.kubernetes.list(f"{rules.GATEWAY_API}/gateways", reader.namespace or None)
@@ -118,7 +118,7 @@ def _namespaces(reader: InventoryReader) -> list[dict[str, Any]]:
 
 
 def save(cluster: Cluster, document: dict[str, Any], now: datetime | None = None) -> None:
-    """Write the document as the cluster's last known facts, dated now."""
+    """Save the document as the cluster's inventory, with the current time."""
     now = now or timezone.now()
     Cluster.objects.filter(pk=cluster.pk).update(
         inventory=document, inventory_at=now, inventory_due_at=now + timedelta(seconds=EVERY_SECONDS)

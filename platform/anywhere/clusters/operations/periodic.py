@@ -1,6 +1,6 @@
-"""What beat asks for again and again: tokens renewed in time, inventories kept fresh, half registrations tidied.
+"""Periodic tasks: renew tokens, refresh inventories, and clean up interrupted registrations.
 
-Each row is claimed by a compare-and-swap of its due time, so that two workers never do the same one.
+Each row is claimed by a compare-and-swap of its due time, so that two workers never process the same row.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ FORGET_AFTER = timedelta(seconds=30)
 
 
 def renew_due_credentials(now: datetime | None = None) -> int:
-    """Return how many tokens were replaced by new ones; a failed attempt is repeated after ten minutes."""
+    """Renew the tokens that are due and return their number; a failed attempt is retried after ten minutes."""
     moment, renewed, ends = now or timezone.now(), 0, time.monotonic() + BUDGET_SECONDS
     due = Credential.objects.select_related("cluster").filter(
         purpose=PORTAL, renew_at__lte=moment, cluster__state=ClusterState.REGISTERED
@@ -94,7 +94,7 @@ def _refresh(cluster: Cluster, now: datetime | None) -> int:
 
 
 def finish_interrupted_registrations(now: datetime | None = None) -> int:
-    """Return how many clusters were found half registered or half removed, with no operation to end that.
+    """Clean up clusters left half registered or half removed with no active operation; return their number.
 
     Their uploaded credentials are deleted, and their state is corrected.
     """

@@ -1,4 +1,4 @@
-"""Reading a cluster's inventory when a person asks for it."""
+"""The operation that refreshes a cluster's inventory on a user's request."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from anywhere.operations.run import Run
 
 @handler("refresh", steps=(("connect", "Connect"), ("inventory", "Read the cluster inventory")), deadline_seconds=90)
 def refresh(run: Run) -> None:
-    """Read the inventory; a cluster that does not answer keeps its last known facts."""
+    """Read the inventory; an unreachable cluster keeps its last one."""
     cluster = cluster_of(run)
     access = access_of(cluster)
     with run.connect(access) as gateways:
@@ -36,7 +36,7 @@ def refresh(run: Run) -> None:
 
 
 def mark_reachable(cluster: Cluster) -> None:
-    """Write that the cluster has just answered."""
+    """Record that the cluster has just responded."""
     now = timezone.now()
     Cluster.objects.filter(pk=cluster.pk).exclude(reachable=True).update(reachable=True, reachable_since=now)
     Cluster.objects.filter(pk=cluster.pk).update(checked_at=now, unreachable_code="", unreachable_reason="")

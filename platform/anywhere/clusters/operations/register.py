@@ -1,4 +1,4 @@
-"""Registering a cluster, and giving it another credential."""
+"""The operations that register a cluster and replace its credential."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Removing a cluster: our account there goes, nothing is uninstalled."""
+"""The operation that removes a cluster: it deletes our account there and uninstalls nothing."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def _remove(run: Run, cluster: Cluster) -> None:
 
 
 def _delete_account(run: Run, cluster: Cluster) -> str:
-    """Return "" when nothing of ours is left there, else the sentence that says what is and how to delete it."""
+    """Delete our account; return a message on what remains and how to delete it, or "" when nothing remains."""
     credential = Credential.objects.filter(cluster=cluster, purpose="portal").first()
     if credential is None:
         return _left_by_registrations(cluster)
@@ -79,10 +79,10 @@ def _delete_what_is_ours(kubernetes: KubernetesGateway, cluster: Cluster, creden
     try:
         found = kubernetes.get(Ref.named("ServiceAccount", name, credential.namespace))
     except NotFound:
-        if cluster_wide or cluster.through_agent:  # something may be left, and nothing tells whose it is
+        if cluster_wide or cluster.through_agent:  # objects may remain, and their owner cannot be determined
             raise
         return ""
-    # An account that registrations of an earlier portal shared goes with the last of them, whichever one it names.
+    # Earlier versions shared an account between registrations: the last one deletes it, whichever it is annotated for.
     removed = selectors.registrations(cluster, removed=True).filter(state=ClusterState.REMOVED)
     ours = {str(pk) for pk in (cluster.pk, *removed.values_list("pk", flat=True))}
     if why := ownership.why_not_ours(found, credential.account_uid, ours, cluster_wide=cluster_wide):
@@ -103,7 +103,7 @@ def _left_alone(cluster: Cluster, name: str, why: str) -> str:
 
 
 def _left_by_registrations(cluster: Cluster) -> str:
-    """Return what a cluster that was never connected may still have of ours, and how to delete it."""
+    """Return a message on what failed registrations may have left in the cluster, and how to delete it."""
     tried = Operation.objects.filter(subject_type="cluster", subject_id=cluster.pk, memory__has_key="created")
     last = tried.order_by("-created_at").first()
     what, command = unused(cluster, last.memory) if last and not cluster.is_practice else ("", "")
@@ -111,7 +111,7 @@ def _left_by_registrations(cluster: Cluster) -> str:
 
 
 def mark_removed(cluster: Cluster) -> None:
-    """Mark a cluster as removed, delete its credentials and let go of the services that live there."""
+    """Mark a cluster as removed, delete its credentials and stop managing its services."""
     Credential.objects.filter(cluster=cluster).delete()
     cluster.services.exclude(state="uninstalled").update(state="uninstalled", verdict="unknown", reason=REMOVED)
     cluster.stacks.filter(state="present").update(state="uninstalled")

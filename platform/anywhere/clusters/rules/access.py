@@ -1,9 +1,9 @@
 """What the portal creates in a cluster for itself: a namespace, a service account, and exactly these permissions.
 
-Two shapes: for the whole cluster (ClusterRole), and for one namespace (Role) when the credential may not create cluster
-roles or the person chose a namespace. Everything hangs on one owner, so that deleting the cluster role (or the system
-namespace; in the second shape, the service account) takes all of it away. Each registration has an account of its own:
-two of them, of one organization, of two or of two portals, may lead to the same cluster without touching each other.
+There are two modes: cluster-wide (ClusterRole), and one namespace (Role) when the credential may not create cluster
+roles or the user chose a namespace. All objects descend from one owner, so deleting the cluster role (or the system
+namespace; in namespace mode, the service account) deletes them all. Each registration has its own account, so several
+registrations, even of different organizations or portals, can share a cluster without interfering.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from anywhere.kubernetes.kinds import KINDS, SCALABLE, Kind, group_of, groups, n
 
 SYSTEM_NAMESPACE = "anywhere-system"
 LABELS = {"app.kubernetes.io/name": "anywhere", "app.kubernetes.io/managed-by": "anywhere"}
-REGISTRATION = "anywhere/registration"  # annotation of the service account: the id of the cluster that it was made for
+REGISTRATION = "anywhere/registration"  # annotation on the service account: the id of the cluster it was created for
 
 # What does not work without a rule. Those that are required are recognized by these constants.
 NO_INSTALL = "Services cannot be installed."
@@ -35,7 +35,7 @@ WRITE = ("get", "list", "watch", "create", "update", "patch", "delete")
 WRITE_MANY = (*WRITE, "deletecollection")
 
 METRICS_ACCOUNT, METRICS_NAMESPACE = "anywhere-metrics", "monitoring"  # under which the package `monitoring` runs
-# As the service proxy is asked for them: the one of the package, and those of widespread charts.
+# Names in the service proxy's format: the package's Prometheus, and those of popular charts.
 PROMETHEUS = (
     "http:prometheus:9090", "http:prometheus-operated:9090", "http:prometheus-k8s:9090", "http:prometheus-server:80",
 )  # fmt: skip
@@ -55,11 +55,11 @@ class AccessRule:
     resource_names: tuple[str, ...] = ()
 
     def as_dict(self) -> dict[str, Any]:
-        """Return the rule in the shape of the API."""
+        """Return the rule as the API serializes it."""
         return {key: value for key, value in asdict(self).items() if key != "without"}
 
     def as_policy(self) -> dict[str, Any]:
-        """Return the rule as it stands in a role."""
+        """Return the rule as an RBAC PolicyRule."""
         policy: dict[str, Any] = {
             "apiGroups": list(self.api_groups),
             "resources": list(self.resources),
@@ -259,7 +259,7 @@ _CLUSTER_WIDE = (
 
 
 def with_watch_permissions(rules: tuple[AccessRule, ...], kinds: Iterable[Kind]) -> tuple[AccessRule, ...]:
-    """Return the rules, and one to read each watched kind that they do not cover."""
+    """Return the rules plus a read rule for each watched kind that they do not cover."""
     reading = [rule for rule in rules if set(READ) <= set(rule.verbs) and not rule.resource_names]
     covered = {pair for rule in reading for pair in product(rule.api_groups, rule.resources)}
     watched = [(group_of(kind.api_version), kind.resource.plural) for kind in kinds if kind.watched]
@@ -282,13 +282,13 @@ METRICS = (
 
 @dataclass(frozen=True)
 class AccessRequest:
-    """What is to be created under the name `account`; `mode` is cluster or namespace."""
+    """The account and RBAC objects to create under the name `account`; `mode` is cluster or namespace."""
 
     mode: str
     namespace: str
     account: str
     rules: tuple[AccessRule, ...]
-    metrics: tuple[AccessRule, ...] = ()  # of the account that Prometheus runs under
+    metrics: tuple[AccessRule, ...] = ()  # rules for the account that Prometheus runs under
 
     def own_rules(self) -> tuple[AccessRule, ...]:
         """Return the permissions our account has over itself, in its namespace."""
@@ -296,7 +296,7 @@ class AccessRequest:
         return (AccessRule(("",), ("serviceaccounts/token",), ("create",), why, resource_names=(self.account,)),)
 
     def objects(self) -> list[dict[str, Any]]:
-        """Return the objects in the order they are created: first the ones that own the others."""
+        """Return the objects in creation order: owners before their dependents."""
         account = make_object("ServiceAccount", self.account, self.namespace)
         account["automountServiceAccountToken"] = False
         self_name = f"{self.account}-self"
@@ -312,7 +312,7 @@ class AccessRequest:
         return [space, role, account, own, own_binding, binding, *self._metrics_objects()]
 
     def _metrics_objects(self) -> list[dict[str, Any]]:
-        """Return the permissions of Prometheus; the package makes the account itself."""
+        """Return the RBAC objects for Prometheus; the package creates the service account itself."""
         if not self.metrics:
             return []
         name = f"{self.account}-metrics"
@@ -321,17 +321,17 @@ class AccessRequest:
         return [_role("ClusterRole", name, "", self.metrics), binding]
 
     def owner_of(self, index: int) -> int | None:
-        """Return which object owns the object at an index: the namespace owns the cluster role, that owns the rest."""
+        """Return the index of an object's owner: the namespace owns the cluster role, which owns the rest."""
         if index == 0:
             return None
         return 0 if self.mode == "namespace" or index == 1 else 1
 
     def manifest(self) -> str:
-        """Return the objects as YAML for people."""
+        """Return the objects as YAML for display."""
         return yaml.safe_dump_all(self.objects(), sort_keys=False, width=120)
 
     def as_dict(self) -> dict[str, Any]:
-        """Return the preview in the shape of the API."""
+        """Return the preview as the API serializes it."""
         return {
             "mode": self.mode,
             "namespace": self.namespace,
@@ -342,13 +342,13 @@ class AccessRequest:
 
 
 def account_name(organization_id: object, server: str = "", namespace: str = "") -> str:
-    """Return the name of the account that a registration makes: known before it, and the same when it is repeated."""
+    """Return a deterministic account name, so that it is known before the registration and stable across retries."""
     registration = f"{organization_id} {server} {namespace}"
     return f"anywhere-{hashlib.sha256(registration.encode()).hexdigest()[:8]}"
 
 
 def plan(account: str, namespace: str = "") -> AccessRequest:
-    """Return what is created: for the whole cluster, or only in `namespace` when one is named."""
+    """Return the plan of objects to create: cluster-wide, or only in `namespace` if given."""
     if namespace:
         return AccessRequest("namespace", namespace, account, NAMESPACED)
     undo = AccessRule(
@@ -369,7 +369,7 @@ def digest() -> str:
 
 
 def owned_by(obj: dict[str, Any], owner: dict[str, Any]) -> dict[str, Any]:
-    """Return the object, owned by another as the cluster stored that one."""
+    """Return the object with an owner reference to `owner`, which is given as the cluster stored it."""
     meta = owner["metadata"]
     reference = {"apiVersion": owner["apiVersion"], "kind": owner["kind"], "name": meta["name"], "uid": meta["uid"]}
     return {**obj, "metadata": {**obj["metadata"], "ownerReferences": [reference]}}
@@ -408,12 +408,12 @@ def _resources_to_check(rule: AccessRule) -> list[str]:
 
 
 def only_namespace(namespace: str) -> str:
-    """Return the limit of a credential that is restricted to one namespace."""
+    """Return the message for a credential that is restricted to one namespace."""
     return f"Services can be installed only in the namespace {namespace}."
 
 
 def limits(mode: str, namespace: str, lacking: Sequence[AccessRule]) -> list[str]:
-    """Return the sentences that say what will not work, most telling first."""
+    """Return the messages that say what will not work, most important first."""
     sentences = []
     if mode == "namespace":
         sentences.append(only_namespace(namespace))
@@ -436,7 +436,7 @@ def token_secret(namespace: str, account: str) -> dict[str, Any]:
 
 
 def make_object(kind: str, name: str, namespace: str) -> dict[str, Any]:
-    """Return an object with our labels; `namespace` is "" for one of the whole cluster."""
+    """Return an object with our labels; `namespace` is "" for a cluster-scoped object."""
     metadata: dict[str, Any] = {"name": name}
     if namespace:
         metadata["namespace"] = namespace
@@ -449,7 +449,7 @@ def _role(kind: str, name: str, namespace: str, rules: Sequence[AccessRule]) -> 
 
 
 def make_binding(kind: str, name: str, role_kind: str, namespace: str, to: AccessRequest) -> dict[str, Any]:
-    """Return the binding that gives the role of its name to an account."""
+    """Return a binding that grants the role of the same name to an account."""
     binding = make_object(kind, name, namespace)
     return {
         **binding,

@@ -1,4 +1,4 @@
-"""What the certificates and keys of a kubeconfig are, and whether they can be used."""
+"""Parsing and validation of the certificates and keys in a kubeconfig."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ class ClientCertificate:
 
 
 def decode(text: str, path: str) -> str:
-    """Return the text behind a base64 value; KubeconfigRefused names the field."""
+    """Decode a base64 value to text; raise KubeconfigRefused naming the field."""
     try:
         return base64.b64decode("".join(text.split()), validate=True).decode("ascii")
     except (binascii.Error, ValueError):
@@ -50,7 +50,7 @@ def decode(text: str, path: str) -> str:
 
 
 def read_authority(text: str, path: str, now: datetime) -> Authority:
-    """Return the CA certificates in PEM text; KubeconfigRefused for keys among them, broken or expired ones."""
+    """Parse CA certificates from PEM; raise KubeconfigRefused for private keys and broken or expired certificates."""
     blocks = _blocks(text, path)
     if any("PRIVATE KEY" in kind for kind, _ in blocks):
         raise _refused("key_in_ca", f"{path} holds a private key. Only CA certificates belong there.", path)

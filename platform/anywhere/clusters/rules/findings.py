@@ -1,4 +1,4 @@
-"""What is worth saying about something before it is done: an error, a warning or a note, each with what to do."""
+"""Findings reported before an action: errors, warnings and notes, each with a suggested fix."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any
 
 @dataclass(frozen=True)
 class Finding:
-    """One sentence for a person; `level` is error, warning or note. `manifest` fixes it when it is applied."""
+    """One message for the user; `level` is error, warning or note. Applying `manifest` fixes the problem."""
 
     level: str
     code: str
@@ -19,5 +19,5 @@ class Finding:
     manifest: str | None = None
 
     def as_dict(self) -> dict[str, Any]:
-        """Return the finding in the shape of the API."""
+        """Return the finding as the API serializes it."""
         return {key: value for key, value in asdict(self).items() if value is not None}

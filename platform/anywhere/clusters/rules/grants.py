@@ -1,4 +1,4 @@
-"""Further permissions for the portal's account: a manifest that an administrator of the cluster applies. Pure."""
+"""Additional permissions for the portal's account, as a manifest for a cluster administrator to apply. Pure."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ import yaml
 
 from anywhere.clusters.rules.access import AccessRequest, make_binding, make_object
 
-Policy = dict[str, Any]  # a rule as it stands in a role
+Policy = dict[str, Any]  # an RBAC PolicyRule
 
 
 @dataclass(frozen=True)

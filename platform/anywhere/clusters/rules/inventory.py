@@ -1,4 +1,4 @@
-"""What a cluster has: pure sums over raw nodes, pods and classes."""
+"""Pure functions that summarize raw nodes, pods and classes into a cluster's inventory."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ SECURITY_LABEL = "pod-security.kubernetes.io/enforce"
 
 
 def make_amounts(cpu: float = 0.0, memory: int = 0, pods: int = 0, gpu: int = 0) -> dict[str, Any]:
-    """Return an amount: cores, bytes, pieces."""
+    """Return resource amounts: CPU in cores, memory in bytes, and numbers of pods and GPUs."""
     return {"cpu": round(cpu, 3), "memory": int(memory), "pods": int(pods), "gpu": int(gpu)}
 
 
 def parse_amounts(resources: Mapping[str, Any] | None) -> dict[str, Any]:
-    """Return an amount of a raw resource list; what cannot be read counts as 0."""
+    """Return the amounts in a raw resource list; values that cannot be parsed count as 0."""
     given = resources or {}
     numbers = {name: _number(value) for name, value in given.items()}
     cpu, memory, pods = (numbers.get(name, 0.0) for name in ("cpu", "memory", "pods"))
@@ -33,7 +33,7 @@ def parse_amounts(resources: Mapping[str, Any] | None) -> dict[str, Any]:
 
 
 def pod_request(pod: Object) -> dict[str, Any]:
-    """Return what the scheduler counts for a pod."""
+    """Return a pod's resource requests as the scheduler counts them."""
     requested = pod_resources.requests(pod.get("spec") or {}, pod.get("status"))
     return make_amounts(
         float(requested.get("cpu", 0)), int(requested.get("memory", 0)), 1, int(pod_resources.gpus(requested))
@@ -47,7 +47,7 @@ def is_counted(pod: Object) -> bool:
 
 
 def nodes(raw_nodes: Sequence[Object], raw_pods: Iterable[Object] | None) -> list[dict[str, Any]]:
-    """Return the nodes with what they offer and what their pods ask for; `requested` is None when pods are not seen."""
+    """Return the nodes with their allocatable and requested resources; `requested` is None without pod data."""
     requested: dict[str, dict[str, Any]] = {}
     for pod in raw_pods or ():
         if is_counted(pod):
@@ -76,7 +76,7 @@ def repels_pods(node: Object) -> bool:
 
 
 def is_usable(node: Mapping[str, Any]) -> bool:
-    """Return whether ordinary pods may be put on a node of `nodes`."""
+    """Return whether ordinary pods can be scheduled on a node returned by `nodes`."""
     return bool(node["ready"]) and not node["unschedulable"]
 
 
@@ -91,7 +91,7 @@ def totals(shown: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
 
 
 def free(node: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what is left on a node, never less than nothing."""
+    """Return a node's free resources, never below zero."""
     offered, requested = node["allocatable"], node["requested"] or make_amounts()
     return make_amounts(
         max(0.0, offered["cpu"] - requested["cpu"]),
@@ -157,7 +157,7 @@ def gateways(raw: Iterable[Object]) -> list[dict[str, Any]]:
 
 
 def load_balancer(services: Iterable[Object]) -> dict[str, Any]:
-    """Return whether LoadBalancer services get an address, as seen: None when none has been tried."""
+    """Return whether existing LoadBalancer Services get an address; `supported` is None when there are none."""
     with_address: list[str] = []
     without: list[str] = []
     for service in services:
@@ -186,7 +186,7 @@ def namespaces(raw: Iterable[Object]) -> list[dict[str, Any]]:
 
 
 def quotas(raw: Iterable[Object]) -> list[dict[str, Any]]:
-    """Return the quotas: what is allowed and what is used, as the cluster writes it."""
+    """Return the quotas with their hard limits and usage, as the cluster reports them."""
     return [
         {
             "namespace": namespace_of(one),
@@ -200,7 +200,7 @@ def quotas(raw: Iterable[Object]) -> list[dict[str, Any]]:
 
 
 def limit_ranges(raw: Iterable[Object]) -> list[dict[str, Any]]:
-    """Return the limit ranges of each namespace, as the cluster writes them."""
+    """Return the limit ranges of each namespace, as the cluster reports them."""
     return [
         {
             "namespace": namespace_of(one),

@@ -1,4 +1,4 @@
-"""The objects of an account as kubectl creates them, one stage after the other: each stage owns the next. Pure."""
+"""An account's objects in the stages in which kubectl creates them; each stage owns the next. Pure."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ import yaml
 
 from anywhere.clusters.rules.access import AccessRequest, HasPermission, grantable, owned_by, token_secret
 
-OWNER = "uid-of-the-owner"  # the script writes the uid of the stage before in its place
+OWNER = "uid-of-the-owner"  # placeholder: the script substitutes the uid from the previous stage
 
 
 def answer(plan: AccessRequest, visit: str) -> str:
-    """Return what the script reads: the account, its namespace, the stages, and the Secret for clusters that need one.
+    """Return the response to the script: the account, its namespace, the stages, and a fallback token Secret.
 
     The script sends `visit` back with its token.
-    Each part stands between `# NAME` and `# end`.
+    Each part is enclosed by `# NAME` and `# end`.
     """
     parts = {str(number): objects for number, objects in enumerate(stages(plan), 1)}
     parts["secret"] = [token_secret(plan.namespace, plan.account)]
@@ -43,13 +43,13 @@ def _below(obj: dict[str, Any], owner: dict[str, Any]) -> dict[str, Any]:
 
 
 def reduced(plan: AccessRequest, may: HasPermission) -> AccessRequest:
-    """Return the plan with the permissions that somebody with these permissions may give."""
+    """Return the plan reduced to the permissions that a user with the permissions `may` can grant."""
     metrics = plan.metrics if may("get", "", "nodes/metrics") else ()
     return replace(plan, rules=tuple(grantable(plan.rules, may)), metrics=metrics)
 
 
 def permissions(review: Mapping[str, Any]) -> HasPermission:
-    """Return whether a SelfSubjectRulesReview has a permission; rules for named objects alone do not count."""
+    """Return a permission check based on a SelfSubjectRulesReview; rules limited to resource names are ignored."""
     status = review.get("status")
     given = status.get("resourceRules") if isinstance(status, Mapping) else None
     found = [rule for rule in given or [] if isinstance(rule, Mapping) and not rule.get("resourceNames")]

@@ -1,7 +1,7 @@
-"""A kubeconfig read to our own record: server, CA, and a token or a client certificate. Everything else is refused.
+"""Parse a kubeconfig into a record: server, CA, and a token or a client certificate. Everything else is refused.
 
-`read` gives the document with its contexts; `Document.choose` gives the record of one of them. Nothing is executed, no
-file is opened, no name is resolved.
+`read` returns the document with its contexts; `Document.choose` returns the record of one context. Nothing is executed,
+no file is opened, no name is resolved.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ _KNOWN_USER = frozenset(
 
 @dataclass(frozen=True)
 class Document:
-    """A kubeconfig that was read: its contexts, and which keys are left aside."""
+    """A parsed kubeconfig: its contexts, and the keys that were ignored."""
 
     contexts: tuple[Context, ...]
     current_context: str
@@ -106,7 +106,7 @@ def parse(
 
 
 def read(text: str | bytes) -> Document:
-    """Return the kubeconfig's document; size, characters, YAML features and shape have been checked."""
+    """Parse a kubeconfig into a Document, validating its size, characters, YAML features and structure."""
     document = strict_yaml.load(_clean(text))
     if not isinstance(document, dict):
         raise refuse("not_a_kubeconfig", "The text is not a kubeconfig: it has no clusters, users and contexts.")

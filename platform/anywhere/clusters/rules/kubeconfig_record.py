@@ -1,4 +1,4 @@
-"""One context of a kubeconfig as our own record; what a record may not come from is refused here."""
+"""Build the validated record of one kubeconfig context, refusing unsupported or unsafe settings."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ _TOKEN = re.compile(r"[A-Za-z0-9._~+/=:-]+\Z")
 
 @dataclass(frozen=True)
 class Context:
-    """One line of the list a person chooses from."""
+    """A kubeconfig context, as listed for the user to choose from."""
 
     name: str
     cluster: str
@@ -42,7 +42,7 @@ class Context:
 
 @dataclass(frozen=True)
 class Kubeconfig:
-    """What is saved of a kubeconfig: one endpoint with one credential."""
+    """The stored part of a kubeconfig: one endpoint with one credential."""
 
     context: Context
     server: ServerAddress
@@ -57,7 +57,7 @@ class Kubeconfig:
     findings: tuple[Finding, ...]
 
     def secret(self) -> dict[str, str]:
-        """Return what is sealed: {"token"}, {"client_certificate", "client_key"}, or all three as kubectl does."""
+        """Return the secret to encrypt: {"token"}, {"client_certificate", "client_key"}, or all three like kubectl."""
         found = {"token": self.token} if self.token else {}
         if self.client is not None:
             found |= {"client_certificate": self.client.certificate, "client_key": self.client.key}
@@ -259,7 +259,7 @@ def _findings(
 
 
 def text_of(entry: Mapping[str, Any], key: str, where: str) -> str:
-    """Return an entry's text under a key, "" when it is not there."""
+    """Return the string under a key of an entry, "" when the key is missing."""
     value = entry.get(key)
     if value is None:
         return ""

@@ -1,4 +1,4 @@
-"""The address of a log store with places for what is looked at, such as `https://logs.example.org/?ns={namespace}`."""
+"""URL templates of log stores, with placeholders, such as `https://logs.example.org/?ns={namespace}`."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ PLACEHOLDER_IN_HOST = "Placeholders are allowed only after the host name."
 
 
 def problem_of(template: str) -> str:
-    """Return what is wrong with a template in a sentence, "" when nothing is. Values are put in URL-encoded."""
+    """Return a template's validation error, or "" if it is valid. Values are URL-encoded when substituted."""
     try:
         parts = urlsplit(template)
         is_address = parts.scheme in ("http", "https") and bool(parts.hostname)

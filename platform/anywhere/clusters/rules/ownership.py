@@ -1,4 +1,4 @@
-"""Whether the objects that have the name of a registration's account are the ones that it made. Pure."""
+"""Check whether objects named like a registration's account were created by that registration. Pure."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ CREATED_AGAIN = "this connection did not create the object that has its name now
 
 
 def has_our_labels(obj: Mapping[str, Any]) -> bool:
-    """Return whether an object has the labels that every version has given to what it creates for itself."""
+    """Return whether an object has the labels that every version of the portal sets on its own objects."""
     labels = obj["metadata"].get("labels") or {}
     return all(labels.get(key) == value for key, value in LABELS.items())
 
@@ -20,7 +20,7 @@ def has_our_labels(obj: Mapping[str, Any]) -> bool:
 def owner_uid(account: Mapping[str, Any], *, cluster_wide: bool) -> str:
     """Return the uid of the object that owns a service account and its roles; "" when there is none.
 
-    An account may delete its cluster role but not read it, so that uid is taken from the reference to it.
+    An account may delete its cluster role but not read it, so that uid is taken from the owner reference.
     """
     meta = account["metadata"]
     if not cluster_wide:
@@ -30,10 +30,10 @@ def owner_uid(account: Mapping[str, Any], *, cluster_wide: bool) -> str:
 
 
 def why_not_ours(account: Mapping[str, Any], uid: str, registrations: Collection[str], *, cluster_wide: bool) -> str:
-    """Return why a service account is not one of these registrations; "" when it is.
+    """Return why a service account does not belong to one of these registrations; "" when it does.
 
-    `uid` is the `owner_uid` that was recorded. Earlier versions wrote neither it nor the annotation: their accounts
-    are known by the labels.
+    `uid` is the `owner_uid` that was recorded. Earlier versions wrote neither it nor the annotation: their accounts are
+    identified by their labels.
     """
     made_for = (account["metadata"].get("annotations") or {}).get(REGISTRATION)
     if made_for and made_for not in registrations:

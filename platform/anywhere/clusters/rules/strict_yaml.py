@@ -1,6 +1,6 @@
-"""YAML without its traps: every scalar stays text, and what serves attacks more than people is refused.
+"""A strict YAML loader: every scalar stays a string, and features that mainly enable attacks are refused.
 
-Built over the events of libyaml's parser, so nothing is expanded or constructed before it has been checked.
+It works on the events of libyaml's parser, so nothing is expanded or constructed before it has been checked.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ def load(text: str) -> Node:
 
 
 class _StrictBuilder:
-    """Collects events to a tree; `stack` holds the open containers, `keys` the key each open mapping waits with."""
+    """Builds a tree from events; `stack` holds the open containers, `keys` the pending key of each open mapping."""
 
     def __init__(self) -> None:
         self.document: Node = None
@@ -48,7 +48,7 @@ class _StrictBuilder:
         self.keys: list[str | None] = []
 
     def take(self, event: yaml.Event) -> None:
-        """Take the next event."""
+        """Process the next event."""
         if isinstance(event, yaml.AliasEvent):
             raise _unsafe("an alias", event)
         if isinstance(event, yaml.DocumentStartEvent):

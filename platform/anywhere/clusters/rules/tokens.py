@@ -1,4 +1,4 @@
-"""When a token is renewed, and whose it is."""
+"""Token renewal times, and the service account that a token belongs to."""
 
 from __future__ import annotations
 
@@ -9,14 +9,14 @@ from datetime import datetime, timedelta
 
 LIFE_SECONDS = 30 * 24 * 3600
 SHORTEST, LONGEST = timedelta(minutes=1), timedelta(days=1)
-SHARE = 12  # a new token is asked for when this part of the old one's life is over
+SHARE = 12  # a token is renewed after 1/SHARE of its lifetime
 
 
 def renewal_time(now: datetime, expires_at: datetime | None) -> datetime | None:
-    """Return when the next token is asked for; None for a token that does not expire.
+    """Return when to request the next token; None for a token that does not expire.
 
-    Early and often: what is left of its life is how long the portal may be off before it has lost the cluster. Some
-    clusters end each token after a day, whatever was asked for; it is renewed every two hours then.
+    Renew early and often: the token's remaining lifetime is how long the portal can be down without losing access to
+    the cluster. Some clusters cap tokens at one day, whatever was requested; those are renewed every two hours.
     """
     if expires_at is None:
         return None

@@ -1,4 +1,4 @@
-"""Health of CustomResourceDefinition and APIService, and the general rule for kinds nobody knows."""
+"""Health of CustomResourceDefinition and APIService, and the generic rule for unknown kinds."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def api_service(obj: Raw, now: datetime | None = None) -> Health:
 
 
 def generic(obj: Raw, now: datetime | None = None) -> Health:
-    """Return the health of an object of any kind by the conventions most controllers keep; healthy without a status."""
+    """Return the health of an object of any kind by common controller conventions; healthy without a status."""
     observed = value_at(obj, "status", "observedGeneration")
     if isinstance(observed, int) and observed != number_at(obj, "metadata", "generation"):
         return Health(PROGRESSING, "object.not_observed", "Its controller has not observed the change yet.")

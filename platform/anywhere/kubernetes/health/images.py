@@ -1,4 +1,4 @@
-"""Why an image cannot be had, from what the kubelet says."""
+"""Why an image cannot be pulled, derived from the kubelet's message."""
 
 from __future__ import annotations
 

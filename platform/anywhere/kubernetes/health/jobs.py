@@ -40,9 +40,9 @@ def job(obj: Raw, now: datetime | None = None) -> Health:
 
 
 def without_past_runs(objects: Sequence[Raw]) -> list[Raw]:
-    """Return the objects without the Jobs of schedules, but for a run that failed when none has succeeded since.
+    """Return the objects without the Jobs of CronJobs, except failed runs with no later success.
 
-    What a schedule is worth is whether its last run succeeded; a run under way or over changes nothing at the service.
+    Only the outcome of a CronJob's last run matters; a running or completed Job does not affect the service's health.
     """
     last: dict[tuple[str, str], datetime] = {}
     for obj in objects:

@@ -10,7 +10,7 @@ from anywhere.kubernetes.objects import Raw, elapsed, mappings_at, text_at
 from anywhere.lib.times import parse_time
 
 ADDRESS_GRACE_SECONDS = 180.0
-REASONS = {  # of the Gateway API, for controllers that say no more than these
+REASONS = {  # Gateway API reasons, for controllers that give no message
     "NotAllowedByListeners": "The Gateway accepts no routes from this namespace.",
     "NoMatchingListenerHostname": "The Gateway does not serve this domain.",
     "NoMatchingParent": "The Gateway has no such listener.",
@@ -31,7 +31,7 @@ def ingress(obj: Raw, now: datetime | None = None) -> Health:
 
 
 def http_route(obj: Raw, now: datetime | None = None) -> Health:
-    """Return the health of an HTTPRoute: what the Gateways it asks for say of it."""
+    """Return the health of an HTTPRoute, from the conditions that its parent Gateways report."""
     conditions = [
         entry for parent in mappings_at(obj, "status", "parents") for entry in mappings_at(parent, "conditions")
     ]

@@ -109,7 +109,7 @@ def _statuses(obj: Raw, *names: str) -> Iterator[Raw]:
 
 
 def cause(obj: Raw, now: datetime | None = None) -> Cause | None:
-    """Return what keeps a pod from serving as far as its status says, None when nothing is wrong with it."""
+    """Return why a pod is not serving according to its status, or None when nothing is wrong with it."""
     if is_on_lost_node(obj):
         node = text_at(obj, "spec", "nodeName")
         more = {"whose": "cluster", "next": (WAIT,), "rank": 8}
@@ -129,10 +129,11 @@ def cause(obj: Raw, now: datetime | None = None) -> Cause | None:
 
 
 def is_on_lost_node(obj: Raw) -> bool:
-    """Return whether the pod's node is silent: the cluster took its readiness away, not the kubelet.
+    """Return whether the pod's node is unresponsive: the control plane, not the kubelet, marked the pod not ready.
 
-    Source: the node lifecycle controller sets the pod's Ready condition alone to False (MarkPodsNotReady), while the
-    kubelet's last word, ContainersReady, stays True. Readiness gates look alike and are recognized by their reason.
+    Source: the node lifecycle controller sets only the pod's Ready condition to False (MarkPodsNotReady), while
+    ContainersReady, as last reported by the kubelet, stays True. Readiness gates look the same and are recognized by
+    their reason.
     """
     ready = condition(obj, "Ready")
     return (

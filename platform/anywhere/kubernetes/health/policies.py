@@ -11,7 +11,7 @@ from anywhere.kubernetes.health.verdicts import DEGRADED, HEALTHY, PROGRESSING, 
 from anywhere.kubernetes.objects import Raw, elapsed, mappings_at, text_at
 from anywhere.lib.times import parse_time
 
-GRACE_SECONDS = 180.0  # pods have numbers a minute after they started, and the autoscaler looks every 15 seconds
+GRACE_SECONDS = 180.0  # pod metrics appear a minute after a pod starts, and the autoscaler syncs every 15 seconds
 _BAD_SCALE = {"FailedGetScale", "FailedUpdateScale"}
 _BAD_METRIC = {
     "FailedGetResourceMetric",
@@ -59,7 +59,7 @@ def _from_annotation(text: str) -> dict[str, Raw]:
 
 
 def disruption_budget(obj: Raw, now: datetime | None = None) -> Health:
-    """Return the health of a disruption budget; too few pods is the workload's matter, not the budget's."""
+    """Return the health of a disruption budget; too few pods is reported on the workload, not on the budget."""
     for entry in mappings_at(obj, "status", "conditions"):
         if text_at(entry, "status") == "False" and text_at(entry, "reason") != "InsufficientPods":
             if _is_new(entry, now):

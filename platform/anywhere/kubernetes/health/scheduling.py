@@ -1,4 +1,4 @@
-"""Why no node takes a pod, from the scheduler's sentence and the pod's own requests."""
+"""Why a pod is unschedulable, derived from the scheduler's message and the pod's requests."""
 
 from __future__ import annotations
 

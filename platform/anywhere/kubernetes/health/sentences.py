@@ -1,4 +1,4 @@
-"""Texts of health: cut to one line, with their full stop, in the right number."""
+"""Text helpers for health messages: truncation, full stops and plurals."""
 
 from __future__ import annotations
 
@@ -17,9 +17,10 @@ def shorten(text: str, limit: int = MAX_REASON) -> str:
 
 
 def shorten_start(text: str, limit: int = MAX_REASON) -> str:
-    """Return the end of a text on one line: of a log, the last words tell why it ends.
+    """Return the end of a text on one line: the end of a log explains why the program exited.
 
-    It is cut between words and after secrets were masked: half of a secret, or one without its name, is not recognized.
+    Secrets are redacted before the text is cut between words: a partial secret, or one without its key, would not be
+    recognized.
     """
     line = re.sub(r"\s+", " ", redact.text(text)).strip()
     return line if len(line) <= limit else "… " + line[2 - limit :].partition(" ")[2]
@@ -32,7 +33,7 @@ def sentence(text: str) -> str:
 
 
 def without_empty_reason(text: str) -> str:
-    """Return the text without a colon at its end: "Startup probe failed: " of a probe that says nothing."""
+    """Strip a trailing colon, as in "Startup probe failed: " from a probe without output."""
     line = text.rstrip()
     return line[:-1] if line.endswith(":") else text
 

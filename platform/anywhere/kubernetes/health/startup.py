@@ -1,4 +1,4 @@
-"""Startup probes: they fail while a program starts, which says nothing as long as they may still succeed."""
+"""Startup probes: failures while a program starts are expected, and ignored as long as the probe may still succeed."""
 
 from __future__ import annotations
 
@@ -7,20 +7,20 @@ from datetime import datetime
 from anywhere.kubernetes.objects import Raw, elapsed, mappings_at, number_at, text_at, value_at
 from anywhere.lib.times import parse_time
 
-# What Kubernetes sets where a probe says nothing: https://kubernetes.io/docs/concepts/workloads/pods/probes/
+# Kubernetes defaults for a probe: https://kubernetes.io/docs/concepts/workloads/pods/probes/
 PERIOD, FAILURES = 10, 3
 
 
 def is_startup_failure(event: Raw) -> bool:
-    """Return whether an event tells that a startup probe failed."""
+    """Return whether an event reports a failed startup probe."""
     text = (text_at(event, "message") or text_at(event, "note")).lower()
     return text_at(event, "reason") == "Unhealthy" and text.startswith("startup probe ")
 
 
 def may_still_start(pod: Raw, now: datetime | None) -> bool:
-    """Return whether every container has started, or has time left for it in its first run.
+    """Return whether every container has started, or is in its first run and within its startup probe's time limit.
 
-    A container that was restarted has no such time: it may have been stopped because its startup probe kept failing.
+    A restarted container gets no such allowance: it may have been killed because its startup probe kept failing.
     """
     statuses = mappings_at(pod, "status", "initContainerStatuses") + mappings_at(pod, "status", "containerStatuses")
     if any(number_at(status, "restartCount") for status in statuses):

@@ -14,7 +14,7 @@ _ERRORS = ("ControllerResizeError", "NodeResizeError")
 
 
 def claim(obj: Raw, now: datetime | None = None) -> Health:
-    """Return the health of a claim; what keeps a Pending one from a volume is found in its events, by `causes`."""
+    """Return the health of a claim; `causes` finds why a Pending claim has no volume in the claim's events."""
     phase = text_at(obj, "status", "phase")
     if phase == "Lost":
         return Health(FAILED, "storage.claim_lost", "The volume behind the claim is gone.")
@@ -32,7 +32,7 @@ def claim(obj: Raw, now: datetime | None = None) -> Health:
 
 
 def is_growing(obj: Raw) -> bool:
-    """Return whether a claim asks for more than its volume has: nothing else says so before a controller has looked."""
+    """Return whether a claim requests more than its capacity: the only sign of a resize until a controller reacts."""
     if is_condition_true(obj, "FileSystemResizePending") or is_condition_true(obj, "Resizing"):
         return True
     requested, given = requested_storage(obj), value_at(obj, "status", "capacity", "storage")
@@ -43,7 +43,7 @@ def is_growing(obj: Raw) -> bool:
 
 
 def cannot_grow(obj: Raw) -> str:
-    """Return why a volume does not grow as its claim's status says, empty when it says nothing of the kind."""
+    """Return the resize error in a claim's status, or "" when there is none."""
     for kind in _ERRORS:
         if is_condition_true(obj, kind):
             return text_at(condition(obj, kind), "message") or kind

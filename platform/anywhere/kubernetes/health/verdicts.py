@@ -17,11 +17,11 @@ ORDER = (HEALTHY, SUSPENDED, PROGRESSING, DEGRADED, FAILED, UNKNOWN)  # best to 
 
 @dataclass(frozen=True)
 class Cause:
-    """The one thing that stands in the way.
+    """The cause of a health problem.
 
-    `title` names it in plain words, `detail` adds the cluster's own, `message` is the cluster's text alone.
-    `whose`: yours, cluster, package or ours. `certain`: it does not pass by waiting. `next`: [{action, title, detail}].
-    `container` is the one whose log is worth reading, `rank` the order among several causes, lowest first.
+    `title` names it in plain words, `detail` adds the cluster's message, `message` is the cluster's message alone.
+    `whose`: yours, cluster, package or ours. `certain`: waiting will not resolve it. `next`: [{action, title, detail}].
+    `container` is the container whose log is worth reading, `rank` the priority among several causes, lowest first.
     """
 
     code: str
@@ -41,7 +41,7 @@ class Cause:
 
 @dataclass(frozen=True)
 class Health:
-    """A verdict, why, since when where the object says it, and what can be done."""
+    """A verdict with its reason, its start time if the object reports one, and a suggested fix."""
 
     verdict: str
     code: str = ""

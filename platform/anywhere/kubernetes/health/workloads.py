@@ -1,4 +1,4 @@
-"""Health of Deployment, StatefulSet, DaemonSet and ReplicaSet by what their own status says."""
+"""Health of Deployment, StatefulSet, DaemonSet and ReplicaSet, based on their own status."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from anywhere.lib.times import parse_time
 
 @dataclass(frozen=True)
 class ReplicaCounts:
-    """How many pods a workload wants and how many serve."""
+    """A workload's numbers of ready and desired pods."""
 
     ready: int
     desired: int

@@ -1,4 +1,4 @@
-"""The health of a whole release: one verdict with the one cause that explains it, and what is shown of its objects."""
+"""The health of a whole release: one verdict with its main cause, and the display data for its objects."""
 
 from anywhere.kubernetes.release_health.causes import cause
 from anywhere.kubernetes.release_health.rollup import service_health, waits_for_work

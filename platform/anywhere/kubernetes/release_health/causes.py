@@ -1,4 +1,4 @@
-"""The one cause that matters of a release that is not healthy, out of statuses, pods, claims and events."""
+"""Find the main cause of an unhealthy release from statuses, pods, claims and events."""
 
 from __future__ import annotations
 
@@ -48,10 +48,10 @@ def cause(
     claims: Sequence[Raw] = (),
     now: datetime | None = None,
 ) -> Cause | None:
-    """Return the cause that matters most among those that do not pass by waiting, None while there is none.
+    """Return the most important cause that waiting will not resolve, or None when there is none.
 
-    `objects` are the live managed objects, `pods` and `claims` what belongs to them. Without `now`, every wait counts
-    as over. An install that sees a cause may stop waiting.
+    `objects` are the live managed objects, `pods` and `claims` those that belong to them. Without `now`, every grace
+    period counts as over. An install that sees a cause may stop waiting.
     """
     certain = [one for one in all_causes(objects, pods, events, claims, now) if one.certain]
     return min(certain, key=lambda one: one.rank, default=None)
@@ -64,7 +64,7 @@ def main_cause(
     claims: Sequence[Raw] = (),
     now: datetime | None = None,
 ) -> Cause | None:
-    """Return the cause that matters most, those that may clear on their own too."""
+    """Return the most important cause, including causes that may clear on their own."""
     found = all_causes(objects, pods, events, claims, now)
     return min(found, key=lambda one: (not one.certain and one.rank > 30, one.rank, not one.certain), default=None)
 
@@ -76,13 +76,13 @@ def all_causes(
     claims: Sequence[Raw] = (),
     now: datetime | None = None,
 ) -> list[Cause]:
-    """Return everything that stands in the way, in the order it was found."""
+    """Return all causes, in the order they were found."""
     groups, other_pods = group_by_workload(objects, pods)
     return list(_find_all(objects, groups, other_pods, events, [*claims, *_unlisted_claims(pods, claims)], now))
 
 
 def _unlisted_claims(pods: Sequence[Raw], claims: Sequence[Raw]) -> list[Raw]:
-    """Return stand-ins for claims that pods without a node wait for and nobody listed: their events tell the reason."""
+    """Return placeholders for unlisted claims that unscheduled pods wait for: the claims' events give the reason."""
     known = {name_of(claim) for claim in claims}
     found = {}
     for pod in pods:
@@ -177,7 +177,7 @@ def causes_of_workload(
 
 
 def _split_by_template(group: WorkloadPods) -> tuple[list[Raw], list[Raw]]:
-    """Return the pods made from the newest template, and the older ones; before the controller looked, all are old."""
+    """Return the pods of the newest template and the older ones; all are old until the controller sees a change."""
     workload, pods = group.workload, group.active_pods
     if has_unobserved_changes(workload):
         return [], pods
@@ -197,7 +197,7 @@ def _split_by_template(group: WorkloadPods) -> tuple[list[Raw], list[Raw]]:
 
 
 def _newest_template_hash(deployment: Raw, pods: Sequence[Raw]) -> str:
-    """Return the hash of the newest template: of the set the Deployment names, else of the newest pod."""
+    """Return the newest template's hash: from the ReplicaSet that the Deployment names, else from the newest pod."""
     named = _NAMED_SET.search(text_at(condition(deployment, "Progressing"), "message"))
     prefix = f"{name_of(deployment)}-"
     if named and named[1].startswith(prefix):
@@ -271,7 +271,7 @@ def _of_job(group: WorkloadPods, events: Sequence[Raw], now: datetime | None) ->
             namespace=namespace_of(workload),
         )
         return
-    # A failed pod is replaced, not restarted: what another one met as well does not pass.
+    # A failed pod is replaced, not restarted: a failure that a second pod hits too is permanent.
     unstartable = [one for one in inner if one.code == "container.cannot_start"]
     yield from (replace(one, certain=True) if one in unstartable[1:] else one for one in inner)
     if not group.active_pods and parse_time(text_at(workload, "status", "startTime")) is not None:

@@ -1,4 +1,4 @@
-"""Causes that only events tell: pods that may not be made, volumes that do not come, probes that fail."""
+"""Causes that only events reveal: rejected pods, volumes that are not provisioned, failing probes."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def seen_at(event: Raw) -> datetime | None:
 
 
 def count_of(event: Raw) -> int:
-    """Return how often it happened."""
+    """Return how often an event occurred."""
     return max(number_at(event, "count"), number_at(event, "series", "count"), 1)
 
 
@@ -91,7 +91,7 @@ def refused_pods(message: str, kind: str, name: str, namespace: str = "") -> Cau
 
 
 def _forbidden(limits: str) -> str:
-    """Return what a quota has a limit of 0 for, of "pods=0,requests.cpu=2"; empty when there is none."""
+    """Return the resource that a quota limits to 0, given e.g. "pods=0,requests.cpu=2"; "" when there is none."""
     for entry in limits.split(","):
         name, _, amount = entry.strip().partition("=")
         if amount.strip() == "0":
@@ -185,7 +185,7 @@ def of_pod(events: Sequence[Raw], pod: Raw, now: datetime | None) -> Cause | Non
         if reason == "FailedCreatePodSandBox" and not started:
             tries = sum(
                 count_of(each) for each in recent_events if text_at(each, "reason") == reason
-            )  # each names another id
+            )  # each event names a different id
             if "OOM-killed" in text or "memory limit too low" in text:
                 title = f"Pod {name} cannot start: its memory limit is too low"
                 return _cause("container.out_of_memory", title, text, "yours", 12, seen | {"certain": tries >= 2})

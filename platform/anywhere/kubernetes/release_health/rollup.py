@@ -31,8 +31,8 @@ from anywhere.kubernetes.release_health.workload_pods import (
     mounted_claims,
 )
 
-BUDGET_SECONDS = 600.0  # how long "progressing" is believed
-GRACE_SECONDS = 20.0  # how long a cause that may pass leaves a starting service "progressing"
+BUDGET_SECONDS = 600.0  # how long a service may stay "progressing"
+GRACE_SECONDS = 20.0  # how long a starting service stays "progressing" despite a possibly transient cause
 
 
 def service_health(
@@ -81,7 +81,7 @@ def service_health(
 def waits_for_work(
     objects: Sequence[Raw], pods: Sequence[Raw], claims: Sequence[Raw], events: Sequence[Raw], now: datetime | None
 ) -> bool:
-    """Return whether all that is not done yet are jobs whose pods work: how long that takes, only they know."""
+    """Return whether only Jobs with running pods remain unfinished; their duration cannot be predicted."""
     return _only_jobs_work(*_judge(objects, pods, claims, events, now))
 
 
@@ -148,7 +148,7 @@ def _is_serving(objects: Sequence[Raw], pods: Sequence[Raw]) -> bool:
 def _combine(
     objects: Sequence[Raw], runners: Sequence[Raw], healths: Mapping[int, Health], found: Cause | None
 ) -> Health:
-    """Join the objects' healths; suspended parts do not suspend a service while others run."""
+    """Combine the objects' healths; suspended parts do not suspend a service while others run."""
     active = [obj for obj in objects if healths[id(obj)].verdict != SUSPENDED]
     suspended = [obj for obj in runners if healths[id(obj)].verdict == SUSPENDED]
     controllers = [obj for obj in runners if kind_of(obj) in WORKLOADS]
@@ -177,7 +177,7 @@ def _lower_first(text: str) -> str:
 
 
 def _with_cause(rolled: Health, found: Cause, serving: bool, going: float, since: datetime | None) -> Health:
-    """Join the verdict with its cause: a cause that may pass keeps a newly started service in the progressing state."""
+    """Combine the verdict with its cause: a possibly transient cause keeps a newly started service progressing."""
     if rolled.verdict == PROGRESSING and not found.certain and since is not None and going < GRACE_SECONDS:
         return Health(PROGRESSING, found.code, sentence(found.title), cause=found)
     if rolled.verdict == PROGRESSING and found.code in ("container.not_ready", "workload.blocked_by_old_pod"):

@@ -1,4 +1,4 @@
-"""What is shown of a release: a row for each workload and claim, and the objects page's shape."""
+"""Display data for a release: a row for each workload and claim, and the data of the objects page."""
 
 from __future__ import annotations
 
@@ -147,7 +147,7 @@ def objects_seen(
 
 
 def _requested(pods: Sequence[Raw], claims: Sequence[Mapping[str, Any]]) -> dict[str, float]:
-    """Return {cpu, memory, storage} in cores and bytes: what pods on a node and their claims take of the cluster."""
+    """Return {cpu, memory, storage} in cores and bytes: the total requested by scheduled pods and their claims."""
     placed = [
         mapping_at(pod, "spec", "resources", "requests")
         for pod in pods

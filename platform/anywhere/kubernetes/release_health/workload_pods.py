@@ -21,7 +21,7 @@ class WorkloadPods:
 
     @property
     def active_pods(self) -> list[Raw]:
-        """Return the pods that are not being removed (or cannot be, on a silent node) and have not ended well."""
+        """Return the pods that have not succeeded and are not terminating, plus those stuck on an unresponsive node."""
         return [
             pod
             for pod in self.pods
