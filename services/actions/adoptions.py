@@ -1,4 +1,4 @@
-"""Asking to adopt a release that somebody's Helm installed."""
+"""Requests to adopt a Helm release that was installed outside the portal."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ from services.rules import names
 
 
 def request_adopt(cluster: Cluster, user: User, name: str, namespace: str) -> Operation:
-    """Return the operation that makes a service of a release.
+    """Return the operation that adopts a release as a service.
 
-    Raise ClusterNotConnected, or NotFoundFault in the cluster's own namespaces.
+    Raise ClusterNotConnected, or NotFoundFault for a reserved namespace.
     """
     check_cluster(cluster)
     if names.is_reserved(namespace):

@@ -1,4 +1,4 @@
-"""Consoles as the database and the audit trail know them: opened, still there, closed. Never what is typed."""
+"""Database and audit records of consoles: open, heartbeat, close. Input is never recorded."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from anywhere.accounts.models import User
 from services import errors
 from services.models import OpenConsole, Service
 
-LOST_AFTER = timedelta(seconds=60)  # without a sign of life
+LOST_AFTER = timedelta(seconds=60)  # without a heartbeat
 
 
 def open_console(service: Service, user: User, name: str, pod: str, container: str) -> OpenConsole:
-    """Return the new open console; TooManyRequests when the person has as many as they may."""
+    """Record and return a new open console; raise TooManyRequests when the user has reached the limit."""
     now = timezone.now()
     with transaction.atomic():
-        User.objects.select_for_update().get(pk=user.pk)  # two at once are counted one after the other
+        User.objects.select_for_update().get(pk=user.pk)  # serializes concurrent checks of the limit
         most = settings.CONSOLES_PER_PERSON
         if OpenConsole.objects.filter(user=user, seen_at__gt=now - LOST_AFTER).count() >= most:
             raise errors.too_many_consoles(most)
@@ -33,12 +33,12 @@ def open_console(service: Service, user: User, name: str, pod: str, container: s
 
 
 def keep_console(console: OpenConsole) -> None:
-    """Note that a console is still open."""
+    """Record a heartbeat of an open console."""
     OpenConsole.objects.filter(pk=console.pk).update(seen_at=timezone.now())
 
 
 def close_console(console: OpenConsole, why: str) -> None:
-    """Remove an open console and record how long it was open, and why it ended; once."""
+    """Delete an open console and audit its duration and why it ended; idempotent."""
     with transaction.atomic():
         found = (
             OpenConsole.objects.select_for_update(of=("self",))
@@ -55,7 +55,7 @@ def close_console(console: OpenConsole, why: str) -> None:
 
 
 def close_lost() -> int:
-    """Return how many consoles were closed whose process of the portal has not been heard of."""
+    """Close consoles whose portal process stopped sending heartbeats; return their number."""
     lost = list(OpenConsole.objects.filter(seen_at__lt=timezone.now() - LOST_AFTER))
     for console in lost:
         close_console(console, "lost")

@@ -11,7 +11,7 @@ from services.models import Service
 
 
 def follow_channel(service: Service, user: User, channel: ReleaseChannel | None) -> Service:
-    """Return the service, which is offered the versions of this channel from now on, or the newest ones without it."""
+    """Set the channel whose versions the service is offered (None: the newest versions); return the service."""
     if service.channel_id != (channel.pk if channel else None):
         with transaction.atomic():
             service.channel = channel

@@ -1,4 +1,4 @@
-"""Forwarded ports as the database and the audit trail know them: who, which service, how long, how much."""
+"""Database and audit records of port forwarding: user, service, duration and traffic."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
 from services.models import PortForward, Service
 
-UNUSED_AFTER = timedelta(minutes=3)  # without an open connection; each is noted once a minute
+UNUSED_AFTER = timedelta(minutes=3)  # without an open connection; open connections are recorded once a minute
 
 
 def note(service: Service, user: User, session: UUID, connections: int = 0, sent: int = 0, received: int = 0) -> None:
-    """Add to what went through the ports that a person forwards; their first connection is recorded."""
+    """Add to the counters of a user's port-forwarding session; audit its first connection."""
     now = timezone.now()
     with transaction.atomic():
         forward, is_new = PortForward.objects.get_or_create(
@@ -32,7 +32,7 @@ def note(service: Service, user: User, session: UUID, connections: int = 0, sent
 
 
 def end_unused() -> int:
-    """Return how many were ended, as none of their connections is open any more."""
+    """End the port-forwarding sessions that have no open connection; return their number."""
     unused = PortForward.objects.filter(seen_at__lt=timezone.now() - UNUSED_AFTER)
     ended = 0
     for id_ in list(unused.values_list("pk", flat=True)):

@@ -20,7 +20,7 @@ def check_labels(given: Mapping[str, str]) -> None:
 
 
 def label_service(service: Service, user: User, change: Mapping[str, str | None]) -> Service:
-    """Return the service with some labels set and those that are null removed; the others stay."""
+    """Set the given labels, remove those whose value is null, and return the service; other labels are kept."""
     with transaction.atomic():
         row = Service.objects.select_for_update(of=("self",)).only("labels").get(pk=service.pk)
         before, after = row.labels, labels.merged(row.labels, change)

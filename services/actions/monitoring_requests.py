@@ -1,4 +1,4 @@
-"""What people ask of a cluster's monitoring: install it, or use a Prometheus that is there."""
+"""Requests for a cluster's monitoring: install it, or use an existing Prometheus."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ from services.selectors.monitoring import OWN_PROMETHEUS, Endpoint, endpoint_of
 
 
 def request_monitoring(cluster: Cluster, user: User, version: Version, api_servers: Sequence[str]) -> Operation:
-    """Return the operation that installs the package `monitoring`; raise MonitoringRefused where there is one.
+    """Return the operation that installs the package `monitoring`; raise MonitoringRefused if monitoring exists.
 
-    `api_servers` are the addresses from which the portal's questions come to Prometheus.
+    `api_servers` are the source addresses from which the portal's queries reach Prometheus.
     """
     if cluster.is_practice:
         raise errors.monitoring_simulated()
@@ -36,7 +36,7 @@ def request_monitoring(cluster: Cluster, user: User, version: Version, api_serve
 
 
 def use_prometheus(cluster: Cluster, user: User, endpoint: Endpoint | None) -> None:
-    """Take the series of the cluster from a Prometheus that is there; None forgets it."""
+    """Use an existing Prometheus for the cluster's metrics; None clears the setting."""
     with transaction.atomic():
         cluster.prometheus = endpoint.as_dict() if endpoint else None
         cluster.save(update_fields=["prometheus"])

@@ -1,4 +1,4 @@
-"""Who may be on which page of a service: a code from the portal, exchanged once for a cookie of the page's own host."""
+"""Access to the web pages of services: a one-time code from the portal is exchanged for a cookie on the page's host."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from services.models import PageVisit, Service, ServicePage, ServiceState
 
 CODE_LIFE = timedelta(seconds=30)
 LETTERS = "abcdefghijkmnpqrstuvwxyz23456789"
-VISIT_LIFE = timedelta(hours=12)  # then the portal is asked again, which takes a person who is signed in no click
+VISIT_LIFE = timedelta(hours=12)  # then the portal authorizes again, without a click for a signed-in user
 
 
 def pages_of(service: Service, names: list[str]) -> dict[str, ServicePage]:
-    """Return the host names of pages; one that has none yet gets one for ever."""
+    """Return the host name records of these pages; a page without one is assigned a permanent host name."""
     found = {page.name: page for page in ServicePage.objects.filter(service=service, name__in=names)}
     for name in names:
         if name not in found:
@@ -35,7 +35,7 @@ def _named(service: Service, name: str) -> ServicePage:
     try:
         with transaction.atomic():
             return ServicePage.objects.create(service=service, name=name, label=_new_label(service))
-    except IntegrityError:  # somebody else asked at the same moment
+    except IntegrityError:  # a concurrent request created it
         return ServicePage.objects.get(service=service, name=name)
 
 
@@ -44,7 +44,7 @@ def _new_label(service: Service) -> str:
 
 
 def page_for(user: User | None, label: str) -> ServicePage:
-    """Return the page of a host name when the user may open it; an AppError otherwise."""
+    """Return the page with this host name label; raise AppError unless the user may open it."""
     page = ServicePage.objects.filter(label=label).first()
     if page is None:
         raise errors.page_not_found()
@@ -55,7 +55,7 @@ def page_for(user: User | None, label: str) -> ServicePage:
 
 
 def begin(page: ServicePage, user: User, session_cookie: str) -> str:
-    """Return a code that opens the page once, within 30 seconds, for as long as the session lasts."""
+    """Return a one-time code that is valid for 30 seconds and grants access to the page while the session lasts."""
     now, code = timezone.now(), secrets.token_urlsafe(32)
     session_key = sessions.stored_key(session_cookie)
     PageVisit.objects.filter(expires_at__lt=now).delete()
@@ -66,7 +66,7 @@ def begin(page: ServicePage, user: User, session_cookie: str) -> str:
 
 
 def enter(label: str, code: str) -> str:
-    """Return the cookie that a code of this host name is exchanged for, "" when it is none or was used."""
+    """Exchange a code for this host name for a cookie and return it; "" when the code is invalid or already used."""
     now, cookie = timezone.now(), secrets.token_urlsafe(32)
     waiting = PageVisit.objects.filter(digest=digest(code), is_entered=False, page__label=label, expires_at__gt=now)
     with transaction.atomic():
@@ -79,7 +79,7 @@ def enter(label: str, code: str) -> str:
 
 
 def visited_page(label: str, cookie: str) -> ServicePage:
-    """Return the page that a cookie is for, with its service, when its owner may be there now; an AppError if not."""
+    """Return a cookie's page with its service; raise AppError unless the cookie's user still has access."""
     found = PageVisit.objects.filter(digest=digest(cookie), is_entered=True, expires_at__gt=timezone.now())
     visit = found.filter(page__label=label).first() if cookie else None
     if visit is None:
@@ -92,7 +92,7 @@ def visited_page(label: str, cookie: str) -> ServicePage:
 
 
 def _signed_in(session_key: str) -> User | None:
-    """Return who is signed in with a session; None once it is over, also by a new password."""
+    """Return the user of a session; None once the session has ended, for example by a password change."""
     request = HttpRequest()
     request.session = sessions.by_stored_key(session_key)
     user = get_user(request)

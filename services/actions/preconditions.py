@@ -1,4 +1,4 @@
-"""If-Match: a service is changed only if its generation, which every edit raises, is the one the client has seen."""
+"""If-Match: a service is changed only if the client has seen its current generation, which every edit increments."""
 
 from __future__ import annotations
 
@@ -18,20 +18,20 @@ from services.selectors.stack_details import generation
 
 EDIT_KINDS = ("change", "scale", "rollback")
 MAX_EDITS = 20
-# An ETag of ours: the generation, then what else the answer had. Compression on the way makes it a weak one.
+# Our ETags: the generation, then a digest of the response. They are weak, since responses may be compressed.
 _TAG = re.compile(r'(?:W/)?"(?:(\d{1,9})(?:\.[^"]*)?|[^"]*)"')
 
 
 def generations_in(if_match: str) -> set[int]:
-    """Return the generations that an If-Match header names; tags of other things name none."""
+    """Return the generations in an If-Match header; ETags in other formats are ignored."""
     return {int(number) for number in _TAG.findall(if_match) if number}
 
 
 @contextmanager
 def require_unchanged(service: Service, if_match: str | None) -> Iterator[None]:
-    """Open a transaction in which the service is as the client has seen it; raise ServiceChanged when it is not.
+    """Open a transaction in which the service matches If-Match; raise ServiceChanged when it does not.
 
-    Without the header, or with `*`, any state will do.
+    Without the header, or with `*`, any state matches.
     """
     with transaction.atomic():
         if if_match is not None and if_match.strip() != "*":
@@ -42,7 +42,7 @@ def require_unchanged(service: Service, if_match: str | None) -> Iterator[None]:
 
 @contextmanager
 def require_stack_unchanged(stack: Stack, if_match: str | None) -> Iterator[None]:
-    """Do the same for a stack, which is changed by every edit of one of its services."""
+    """Like `require_unchanged`, for a stack; an edit of any of its services counts as a change of the stack."""
     with transaction.atomic():
         if if_match is not None and if_match.strip() != "*":
             Stack.objects.select_for_update(of=("self",)).only("pk").get(pk=stack.pk)
@@ -71,7 +71,7 @@ def _edits_since(service: Service, seen: int) -> list[dict[str, Any]]:
 def _edits_of_stack(stack: Stack, members: Iterable[Service], count: int) -> list[dict[str, Any]]:
     """Return the edits that raised the generations of the members by `count`, oldest first.
 
-    An edit of the stack raises that of every member it changes.
+    An edit of the stack increments the generation of every member it changes.
     """
     of_stack = Q(subject_type="stack", subject_id=stack.pk, kind="change_stack")
     ids = [service.pk for service in members]

@@ -1,4 +1,4 @@
-"""What a person chose for a service: checked, complete, and compared with what is asked of it now."""
+"""A user's choice for a service: validated, completed, and compared with the current desired state."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from services.rules import domains, edits, refusals, sizes
 from services.rules.edits import Intent
 from services.selectors import effective_values, service_details
 
-PLACEHOLDER = "a-secret-that-is-kept-or-will-be-made"  # stands for a secret while values are checked; never stored
+PLACEHOLDER = "a-secret-that-is-kept-or-will-be-made"  # replaces a secret during validation; never stored
 
 
 @dataclass(frozen=True)
@@ -43,9 +43,9 @@ class Choice:
 def validated_choice(
     version: Version, plan: str | None, values: Mapping[str, Any], kept: Mapping[str, str] | None = None
 ) -> Choice:
-    """Return the choice; InvalidValues names every invalid field, UnknownPlan a plan that is not there.
+    """Return the validated choice; raise InvalidValues with every invalid field, or UnknownPlan.
 
-    `kept` are secrets that stay unless other ones are given; masked and empty secrets keep theirs.
+    `kept` are existing secrets, used unless new ones are given; a masked or empty secret keeps its existing value.
     """
     plan = plan_name(version, plan)
     public, given = split_secrets(values, version.secret_paths)
@@ -64,14 +64,14 @@ def validated_choice(
 def values_of_new(version: Version, plan: str | None, values: Mapping[str, Any]) -> dict[str, Any]:
     """Return a person's values for a new service, with the defaults that the package's publisher corrected.
 
-    From then on they are the service's own: a later correction changes nothing that runs.
+    The defaults become the service's own values, so a later correction does not affect running services.
     """
     chosen = effective_values.plan_values(version, plan_name(version, plan))
     return with_defaults(version.definition, chosen, values)
 
 
 def plan_name(version: Version, plan: str | None) -> str:
-    """Return the name of the plan, or of the recommended one; UnknownPlan says which there are."""
+    """Return the name of the given plan, else of the recommended one; UnknownPlan lists the available plans."""
     known = [p["name"] for p in version.plans]
     if plan:
         if plan not in known:
@@ -82,7 +82,7 @@ def plan_name(version: Version, plan: str | None) -> str:
 
 
 def _with_placeholders(version: Version, whole: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return the values with a stand-in at each empty secret, which will be made before anything is applied."""
+    """Return the values with a placeholder for each empty secret that will be generated before the apply."""
     for path, _ in generated_secrets(version.schema):
         if path in version.secret_paths and not find(whole, path):
             whole = put(whole, path, PLACEHOLDER)
@@ -90,7 +90,7 @@ def _with_placeholders(version: Version, whole: Mapping[str, Any]) -> Mapping[st
 
 
 def secrets_of_predecessor(cluster: Cluster, namespace: str, name: str, version: Version) -> dict[str, str]:
-    """Return the secrets of the uninstalled service whose volumes a new one of this name would find; they open them."""
+    """Return the secrets that unlock the volumes of an uninstalled service, for a new one of its name to reuse."""
     everywhere = [pk for pk, _, _ in clusters.registration_states(cluster)]
     before = _predecessors(cluster.organization_id, everywhere, namespace, name, version.package_id).first()
     return dict((before.secrets if before else None) or {})
@@ -124,10 +124,10 @@ def guard_problems(service: Service, choice: Choice) -> list[dict[str, str]]:
 
 
 def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
-    """Return what a service would be after a change: any of values, plan, version, revision, replicas, domain.
+    """Return the choice that results from changing any of values, plan, version, revision, replicas and domain.
 
-    `values` take the place of all there are; with `merge` they are a merge patch. Sizes that Scale has set and volumes
-    that have grown stay unless the values name them, or `sizes` is "plan" and another plan is chosen.
+    `values` replace all existing values; with `merge` they are a merge patch. Sizes set by Scale and expanded volumes
+    are kept unless the values name them, or `sizes` is "plan" and another plan is chosen.
     """
     if (number := body.get("revision")) is not None:
         revision = _get_revision(service, number)
@@ -160,7 +160,7 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
 
 
 def _domain_patch(service: Service, requested: Mapping[str, Any] | None) -> dict[str, Any]:
-    """Return the values that share the service under a domain; CannotShare when its package does not say where."""
+    """Return the values patch that shares the service under a domain; raise CannotShare if the package lacks paths."""
     paths = service_details.domain_paths(service)
     if not paths:
         raise errors.not_shareable(service.package.title)
@@ -172,7 +172,7 @@ def _domain_patch(service: Service, requested: Mapping[str, Any] | None) -> dict
 def sizes_overriding_plan(
     service: Service, version: Version, plan: str, values: Mapping[str, Any] | None = None
 ) -> list[sizes.Difference]:
-    """Return the sizes where a person's custom values (those of the service unless given) stand against a plan."""
+    """Return the sizes at which custom values (by default the service's) override a plan."""
     plan = plan_name(version, plan)
     own = service.values if values is None else values
     now, planned = effective_values.merged_values(service), effective_values.merged(version, plan, {})
@@ -180,7 +180,7 @@ def sizes_overriding_plan(
 
 
 def _secrets_after_patch(version: Version, kept: Mapping[str, str], patch: Mapping[str, Any] | None) -> dict[str, str]:
-    """Return the secrets that a merge patch leaves; InvalidValues when it removes one that was made for the service."""
+    """Return the secrets that remain after a merge patch; raise InvalidValues when it removes a generated secret."""
     made = {path for path, _ in generated_secrets(version.schema)}
     for path in made:
         if path in kept and edits.is_removed(patch, path) and edits.is_named(patch, path):
@@ -204,7 +204,7 @@ def _get_revision(service: Service, number: int) -> Revision:
 
 
 def _scaling_path(service: Service, component: str | None, replicas: int) -> tuple[str, int]:
-    """Return the path and number of a scale; CannotScale says what the package allows."""
+    """Return the values path and replica count for scaling; raise CannotScale with what the package allows."""
     rules = service.version.definition.get("scaling") or []
     values = effective_values.merged_values(service)
     rule = next((r for r in rules if component in (None, "", r["component"]) and holds(r, values)), None)
@@ -218,7 +218,7 @@ def _scaling_path(service: Service, component: str | None, replicas: int) -> tup
 
 
 def _scaling_refusal(rule: Mapping[str, Any], now: int, replicas: int) -> errors.CannotScale | None:
-    """Return why a component cannot have this number of replicas; the package's own reason goes first."""
+    """Return why a component cannot have this number of replicas; the package's own reason takes precedence."""
     component = str(rule.get("title", rule["component"]))
     allowed, least, most = rule.get("allowed"), rule.get("minimum", 0), rule.get("maximum")
     is_refused = (replicas < now and rule.get("in") == "refused") or (replicas > now and rule.get("out") == "refused")
@@ -234,7 +234,7 @@ def _scaling_refusal(rule: Mapping[str, Any], now: int, replicas: int) -> errors
 
 
 def changed_fields(service: Service, choice: Choice) -> list[dict[str, Any]]:
-    """Return what a choice changes of what is asked of a service, field by field, without any secret."""
+    """Return the changes that a choice makes to a service's desired state, field by field, with secrets redacted."""
     before = Intent(
         service.version.version,
         service.plan,

@@ -93,7 +93,7 @@ def start_operation(
     supersede: bool = True,
     changes: Sequence[Mapping[str, Any]] | None = None,
 ) -> Operation:
-    """Return the new operation of a service, recorded as what is being done about it and who asked."""
+    """Create and return an operation; record it as the service's latest operation and audit the request."""
     operation = operations.request(
         kind=kind,
         organization=service.organization,
@@ -135,7 +135,7 @@ def _request_edit(service: Service, user: User, kind: str, choice: Choice, summa
 
 
 def save_choice(service: Service, choice: Choice) -> list[dict[str, Any]]:
-    """Record what is asked of a service now, and return what that changes, field by field."""
+    """Save a choice as the service's desired state and return the changes, field by field."""
     changes = changed_fields(service, choice)
     service.version, service.plan, service.values = choice.version, choice.plan, choice.values
     service.secrets, service.scaled = choice.secrets, list(choice.scaled)
@@ -178,7 +178,7 @@ def _change_summary(service: Service, choice: Choice, hook_seconds: int | None) 
 
 @transaction.atomic
 def request_rollback(service: Service, user: User, number: int) -> Operation:
-    """Return the operation that rolls back to a revision; guards hold here too."""
+    """Return the operation that rolls back to a revision; guards apply to rollbacks too."""
     row = _lock_present(service)
     choice = choice_after_change(row, {"revision": number})
     check_guards(row, choice)
@@ -202,7 +202,7 @@ def _scale_summary(part: Mapping[str, Any], replicas: int) -> str:
 
 @transaction.atomic
 def request_procedure(service: Service, user: User, name: str) -> Operation:
-    """Return the operation that runs a procedure; ProcedureNotFound, OperationInProgress while another is under way."""
+    """Return the operation that runs a procedure; raise ProcedureNotFound or OperationInProgress."""
     row = _lock_present(service)
     offered = procedures.offered(row.version.definition, effective_values.merged_values(row))
     chosen = next((one for one in offered if one["name"] == name), None)
@@ -232,8 +232,8 @@ def request_restart(service: Service, user: User) -> Operation:
 def request_retry(service: Service, user: User, ways: Sequence[str] = (), hook_seconds: int | None = None) -> Operation:
     """Return the operation that applies the present desired state again.
 
-    `ways` are what it may do that no other operation does by default (`refused_apply.RETRY_OPTIONS`); what was allowed
-    to the retry that has just failed stays allowed. `hook_seconds` is how long a hook may run from now on.
+    `ways` are options that are off by default (`refused_apply.RETRY_OPTIONS`); the options of a retry that has just
+    failed stay enabled. `hook_seconds` is the new timeout for hooks.
     """
     row = _lock_present(service)
     _save_hook_seconds(row, hook_seconds)
@@ -248,10 +248,10 @@ def request_retry(service: Service, user: User, ways: Sequence[str] = (), hook_s
 def request_uninstall(
     service: Service, user: User, *, delete_data: bool, confirm: str, force: bool = False, forget: bool = False
 ) -> Operation:
-    """Return the operation that uninstalls; deleting the data wants the name typed (ConfirmationMissing).
+    """Return the uninstall operation; deleting the data requires the name as confirmation (ConfirmationMissing).
 
-    One that others are bound to wants `force` too (ServiceInUse). With `forget` it is only taken off the list, and
-    what runs in the cluster stays as it is: for clusters that will not answer any more.
+    A service that others are bound to also requires `force` (ServiceInUse). With `forget` the service is only removed
+    from the list and its objects stay in the cluster; this is for clusters that are permanently unreachable.
     """
     row = _lock_present(service)
     if not force and (users := [other.name for other in bindings.bound_by(row)]):
@@ -275,7 +275,7 @@ def request_preflight(
     namespace: str,
     clusters: Sequence[Cluster],
 ) -> Operation:
-    """Return the question's operation; its result says for each cluster whether it fits."""
+    """Return the preflight operation; its result says for each cluster whether the service fits."""
     choice = validated_choice(version, plan, values_of_new(version, plan, values))
     body = {
         "version": str(version.pk), "plan": choice.plan, "values": choice.values, "secrets": choice.secrets,
@@ -286,10 +286,10 @@ def request_preflight(
 
 
 def request_plan(service: Service, user: User, body: Mapping[str, Any]) -> Operation:
-    """Return the question's operation; its result says what the change would do.
+    """Return the plan operation; its result says what the change would do.
 
-    `values` of the result are the values that change, with those that return to their defaults; `sizes` those that the
-    service keeps although the new plan says otherwise.
+    In the result, `values` are the changed values, including those reset to their defaults; `sizes` are the sizes that
+    the service keeps although the new plan differs.
     """
     _check_present(service)
     question = plan_question(service, choice_after_change(service, body))
@@ -297,7 +297,7 @@ def request_plan(service: Service, user: User, body: Mapping[str, Any]) -> Opera
 
 
 def plan_question(service: Service, choice: Choice) -> dict[str, Any]:
-    """Return what the plan of a choice is made from."""
+    """Return the input of the plan operation for a choice."""
     is_other_plan = choice.plan != service.plan
     kept = sizes_overriding_plan(service, choice.version, choice.plan, choice.values) if is_other_plan else []
     return {

@@ -32,7 +32,7 @@ PREFLIGHT_STEP = ("preflight", "Run preflight checks for all members")
 
 @dataclass(frozen=True)
 class MemberChoice:
-    """What a member of a stack will be: its name in the stack, that of its service, and the choice for it."""
+    """A planned member of a stack: its name in the stack, the name of its service, and its choice."""
 
     member: str
     title: str
@@ -42,7 +42,7 @@ class MemberChoice:
 
 @dataclass(frozen=True)
 class StackChoice:
-    """A stack as a person asks for it."""
+    """A stack as requested by a user."""
 
     version: Version
     plan: str | None
@@ -53,7 +53,7 @@ class StackChoice:
 
 
 def stack_choice(version: Version, body: Mapping[str, Any], name: str = "", namespace: str = "") -> StackChoice:
-    """Return the stack that a body asks for; without a name one called as the catalogue calls it."""
+    """Return the stack that a request body describes; the name defaults to the package's name."""
     name = name or body.get("name") or version.package.name
     namespace = namespace or body.get("namespace") or name
     return StackChoice(version, body.get("plan"), name, namespace, body.get("values") or {}, body.get("without") or ())
@@ -62,8 +62,8 @@ def stack_choice(version: Version, body: Mapping[str, Any], name: str = "", name
 def choose_members(wanted: StackChoice, cluster: Cluster | None = None) -> list[MemberChoice]:
     """Return the choices for all members, in the order they are installed, each bound to the others it needs.
 
-    With a cluster, a member finds the secrets of volumes that an earlier one of its name has left there. Raises
-    UnknownPlan, InvalidStack, InvalidName, InvalidValues.
+    With a cluster, a member inherits the secrets for volumes that an earlier service of its name left there. Raises
+    UnknownPlan, InvalidStack, InvalidServiceName, InvalidValues.
     """
     plan = service_choices.plan_name(wanted.version, wanted.plan)
     members = wanted.version.definition["members"]
@@ -121,8 +121,8 @@ def _choose_member(
 def request_install(
     organization: Organization, user: User, *, cluster: Cluster, wanted: StackChoice
 ) -> tuple[Stack, Operation]:
-    """Return the new stack and the one operation that installs its members; nothing is made on the cluster before all
-    of them were found to fit. Raises NameTaken, ClusterNotConnected and what `choose` raises."""
+    """Return the new stack and the operation that installs its members; nothing is created on the cluster until all
+    members pass preflight. Raises ServiceNameTaken, ClusterNotConnected and the errors of `choose_members`."""
     service_requests.check_cluster(cluster)
     chosen = choose_members(wanted, cluster)
     try:
@@ -207,10 +207,10 @@ def request_retry(stack: Stack, user: User | None) -> Operation:
 
 @transaction.atomic
 def request_change(stack: Stack, user: User, body: Mapping[str, Any]) -> Operation:
-    """Return the one operation that changes the members: to the sizes of another plan, to other values or numbers.
+    """Return the single operation that changes the members' plan, values or replica counts.
 
-    `values` and `replicas` are by member; the values are merge patches. What is not named stays. Nothing is changed
-    when one of the members refuses its part.
+    `values` and `replicas` are keyed by member; the values are merge patches. Omitted settings are kept. Nothing is
+    changed when the change of any member is refused.
     """
     row = _lock_present(stack)
     plan, requested = _member_requests(row, body)
@@ -222,7 +222,7 @@ def request_change(stack: Stack, user: User, body: Mapping[str, Any]) -> Operati
 
 
 def _changes_of_stack(changes: Mapping[str, Sequence[Mapping[str, Any]]]) -> list[dict[str, Any]]:
-    """Return the changes of all members, each path with its member first."""
+    """Return the changes of all members, each path prefixed with its member's name."""
     return [
         {**change, "path": f"{member}.{change['path']}".rstrip(".")}
         for member, found in changes.items()
@@ -231,7 +231,7 @@ def _changes_of_stack(changes: Mapping[str, Sequence[Mapping[str, Any]]]) -> lis
 
 
 def _member_requests(stack: Stack, body: Mapping[str, Any]) -> tuple[str, list[tuple[Service, dict[str, Any]]]]:
-    """Return the stack's plan after a change, and for each member what is asked of it; UnknownMember."""
+    """Return the stack's plan after a change, and the change request for each member; raise InvalidStack."""
     plan = service_choices.plan_name(stack.version, body.get("plan") or stack.plan)
     definitions = {member["name"]: member for member in stack.version.definition["members"]}
     members = [service for service in stack_details.members(stack) if service.state != ServiceState.UNINSTALLED]
@@ -251,7 +251,7 @@ def _member_requests(stack: Stack, body: Mapping[str, Any]) -> tuple[str, list[t
 
 
 def request_plan(stack: Stack, user: User, body: Mapping[str, Any]) -> Operation:
-    """Return the question's operation; its result says what a change would do to all members together."""
+    """Return the plan operation; its result says what a change would do to all members together."""
     if stack.state != StackState.PRESENT:
         raise errors.stack_uninstalled(stack.name)
     parts = []
@@ -274,7 +274,7 @@ def _check_members(named: Sequence[str], members: Sequence[str]) -> None:
 
 
 def _change_member(service: Service, requested: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return what changes of a member, recorded as asked for; an error names the member."""
+    """Save a member's new desired state and return the changes; errors name the member."""
     row = Service.objects.select_for_update(of=("self",)).select_related("version", "package").get(pk=service.pk)
     with _naming(service):
         choice = service_choices.choice_after_change(row, requested)
@@ -298,7 +298,7 @@ def _naming(service: Service) -> Iterator[None]:
 
 @transaction.atomic
 def request_uninstall(stack: Stack, user: User, *, delete_data: bool, confirm: str) -> Operation:
-    """Return the operation that uninstalls all members, the last one first; deleting the data wants the name typed."""
+    """Return the operation that uninstalls all members in reverse order; deleting data requires confirming the name."""
     row = _lock_present(stack)
     if delete_data and confirm != row.name:
         raise errors.confirmation_missing(row.name)
@@ -310,7 +310,7 @@ def request_uninstall(stack: Stack, user: User, *, delete_data: bool, confirm: s
 def request_preflight(
     organization: Organization, user: User, *, wanted: StackChoice, clusters: Sequence[Cluster]
 ) -> Operation:
-    """Return the question's operation; its result says for each cluster whether all members fit there together."""
+    """Return the preflight operation; its result says for each cluster whether all members fit there together."""
     parts = [
         {
             "title": chosen.title, "name": chosen.service, "version": str(chosen.choice.version.pk),

@@ -1,4 +1,4 @@
-"""The address of a service's alert rules."""
+"""The API endpoint for a service's alert rules."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from services.selectors.rule_states import rule_states
 
 
 class AlertRuleOut(Out):
-    """An alert rule. `detail` says for what it holds, or why it is not evaluated."""
+    """An alert rule. `detail` says what triggered it, or why it is not evaluated."""
 
     name = serializers.CharField()
     summary = serializers.CharField()
@@ -27,7 +27,7 @@ class AlertRuleOut(Out):
 
 
 class AlertRulesOut(Out):
-    """The alert rules of a service. `detail` says why they are not evaluated, where they are not."""
+    """The alert rules of a service. If they are not evaluated, `detail` says why."""
 
     state = serializers.ChoiceField(choices=["ready", "none", "waiting", "unreachable", "not_installed", "simulated"])
     detail = serializers.CharField(allow_blank=True)
@@ -40,5 +40,5 @@ class ServiceAlertRules(ApiView):
 
     @extend_schema(operation_id="services_alert_rules", responses=AlertRulesOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the alert rules that the service's package brings, and which of them hold."""
+        """Return the alert rules of the service's package, and the state of each."""
         return self.show(AlertRulesOut, rule_states(access.get_service(request.user, id)))

@@ -1,4 +1,4 @@
-"""The address by which a service follows a channel of its package."""
+"""The API endpoint for the release channel that a service follows."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class FollowedChannelOut(Out):
 
 
 class ServiceChannel(ApiView):
-    """The channel that a service follows. It has an ETag of its own, since it does not raise the generation."""
+    """The channel that a service follows. It has its own ETag, since it does not increment the generation."""
 
     @extend_schema(operation_id="services_channel", responses=FollowedChannelOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:

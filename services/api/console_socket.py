@@ -1,8 +1,8 @@
-"""A console over a WebSocket: who may open it, what goes over it, and what is recorded of it.
+"""A console over a WebSocket: authorization, message format and auditing.
 
-Binary messages are what is typed and, behind a byte that names the stream, what is printed. Text messages are JSON:
-from the client {cols, rows}, {end: true} for the end of the input, {stay: true}, {here: true}; to it {event: …}, `here`
-among them, which the client answers.
+Binary messages carry the input and, prefixed with a byte that identifies the stream, the output. Text messages are
+JSON. The client sends {cols, rows}, {end: true} for the end of the input, {stay: true} and {here: true}. The server
+sends {event: …}, including the event `here`, which the client answers.
 """
 
 from __future__ import annotations
@@ -78,7 +78,7 @@ class SocketPerson:
 
 
 def _control(text: str) -> ConsoleInput:
-    """Return what a text message says; what is no such message is only a sign of life."""
+    """Parse a text message; an unrecognized message counts only as a heartbeat."""
     try:
         control = json.loads(text)
     except (ValueError, RecursionError):
@@ -97,7 +97,7 @@ def _size(columns: Any, rows: Any) -> tuple[int, int]:
 
 
 def _allowed(scope: Scope, id_: str) -> tuple[LogTarget, User]:
-    """Return the service and the person who asks, if they may open its consoles now."""
+    """Return the service and the requesting user, if that user may currently open its consoles."""
     user = who(request_of(scope))
     service = access.get_service_for_console(user, id_)
     assert user is not None
@@ -105,7 +105,7 @@ def _allowed(scope: Scope, id_: str) -> tuple[LogTarget, User]:
 
 
 def _begin(scope: Scope, id_: str, name: str, container: str) -> tuple[LogTarget, User, Console]:
-    """Return also the console: without a name a shell where a container is chosen, else the first of the package."""
+    """Return service, user and console; the default is a shell if a container is given, else the package's first."""
     target, user = _allowed(scope, id_)
     found = {one.name: one for one in service_details.consoles(target.service)}
     name = name or (rules.SHELL if container else next(iter(found)))

@@ -1,4 +1,4 @@
-"""The address that lists the consoles of a service. They are opened at `services/{id}/console/`, over a WebSocket."""
+"""The API endpoint that lists a service's consoles. They are opened at `services/{id}/console/`, over a WebSocket."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ class ConsolePlaceOut(Out):
 
 
 class ConsoleOut(Out):
-    """A program that a person talks to."""
+    """An interactive program in a container."""
 
     name = serializers.CharField()
     title = serializers.CharField()
@@ -49,7 +49,7 @@ class ConsoleOut(Out):
 
 
 class ConsolesOut(Out):
-    """The consoles of a service. `refusal` says why the person who asks may not open them."""
+    """The consoles of a service. `refusal` says why the requesting user may not open them."""
 
     results = ConsoleOut(many=True)
     refusal = serializers.CharField(allow_blank=True)

@@ -1,4 +1,4 @@
-"""Sharing a service under a domain: its shape in a change, and what certificates can come from."""
+"""Sharing a service under a domain: the request fields, and the available certificate issuers and Gateways."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ _NOT_A_DOMAIN = "Enter a domain name such as notes.example.org, without https://
 
 
 class DomainIn(In):
-    """A domain, and its certificate: of an issuer of cert-manager, in a Secret of the namespace, or none.
+    """A domain and its certificate: from a cert-manager issuer, from a Secret in the namespace, or none.
 
-    With a `gateway` ("namespace/name") an HTTPRoute takes the place of the Ingress; the Gateway has the certificate.
+    With a `gateway` ("namespace/name") an HTTPRoute replaces the Ingress, and the Gateway provides the certificate.
     """
 
     host = serializers.RegexField(
@@ -38,7 +38,7 @@ class DomainIn(In):
     )  # fmt: skip
 
     def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:
-        """Refuse a certificate beside a Gateway, which has its own."""
+        """Reject a certificate combined with a Gateway, which has its own."""
         if attrs.get("gateway") and (attrs.get("issuer") or attrs.get("tls_secret")):
             raise serializers.ValidationError({"gateway": "The certificate is that of the Gateway: choose none here."})
         return attrs
@@ -71,13 +71,13 @@ class IssuerOut(Out):
 
 
 class IssuersOut(Out):
-    """The issuers that a service can have its certificate from."""
+    """The issuers that can issue a certificate for a service."""
 
     results = IssuerOut(many=True)
 
 
 class GatewayOut(Out):
-    """A Gateway of the Gateway API: the domains it answers to (none: any), and whether all of it is encrypted."""
+    """A Gateway of the Gateway API: the domains it serves (empty: any), and whether all its traffic is encrypted."""
 
     name = serializers.CharField()
     hosts = serializers.ListField(child=serializers.CharField())
@@ -85,7 +85,7 @@ class GatewayOut(Out):
 
 
 class GatewaysOut(Out):
-    """The Gateways that lead to the service's namespace; `preferred` is empty where an Ingress is the usual way."""
+    """The Gateways that route to the service's namespace; `preferred` is empty where an Ingress is the default."""
 
     results = GatewayOut(many=True)
     preferred = serializers.CharField(allow_blank=True)
@@ -96,7 +96,7 @@ class ServiceGateways(ApiView):
 
     @extend_schema(operation_id="services_gateways", responses=GatewaysOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the Gateways that take routes from the service's namespace, read from the cluster just now."""
+        """Return the Gateways that accept routes from the service's namespace, read live from the cluster."""
         service = access.get_service(request.user, id)
         return self.show(GatewaysOut, gateways(service))
 
@@ -106,6 +106,6 @@ class ServiceIssuers(ApiView):
 
     @extend_schema(operation_id="services_issuers", responses=IssuersOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the issuers of cert-manager, read from the cluster just now; none where it is not installed."""
+        """Return the cert-manager issuers, read live from the cluster; empty if cert-manager is not installed."""
         service = access.get_service(request.user, id)
         return self.show(IssuersOut, {"results": [one._asdict() for one in issuers(service)]})

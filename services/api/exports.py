@@ -1,4 +1,4 @@
-"""A service as a file for another tool."""
+"""Exporting a service as a file for another tool."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ TO = OpenApiParameter("to", str, enum=list(formats.TOOLS), required=True, descri
 
 
 class ExportCommandOut(Out):
-    """Something to run in a shell, and why."""
+    """A shell command and its purpose."""
 
     title = serializers.CharField()
     text = serializers.CharField()
 
 
 class LeftOutOut(Out):
-    """A secret value that is not in the file, and the Secret of the release that has it; empty when none is known."""
+    """A secret value omitted from the file, and the release's Secret that contains it (empty if unknown)."""
 
     path = serializers.CharField()
     secret = serializers.CharField(allow_blank=True)
@@ -48,7 +48,7 @@ class ServiceExport(ApiView):
 
     @extend_schema(operation_id="services_export", parameters=[TO], responses=ExportOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the file with which the tool takes the release over as it is; secrets are left out and named."""
+        """Return the file with which the tool takes over the release unchanged; secrets are omitted and listed."""
         service = access.get_service(request.user, id)
         tool = request.query_params.get("to", "")
         if not tool:

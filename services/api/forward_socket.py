@@ -1,8 +1,8 @@
 """A port of a service over a WebSocket: one WebSocket is one TCP connection.
 
-Binary messages are its bytes. Of text messages, `end` says that the client sends nothing more, and an empty one is a
-sign of life in either direction. The last text message is JSON, {why, problem}, when something else than the service or
-the client ended the connection.
+Binary messages carry the connection's bytes. The text message `end` means that the client has finished sending; an
+empty text message is a heartbeat in either direction. If neither the service nor the client ended the connection, the
+last text message is JSON: {why, problem}.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ from services.rules import forwarding
 from services.rules.forwarding import ForwardedPort
 
 logger = logging.getLogger(__name__)
-SILENT_SECONDS = 90.0  # without a sign of life a client that gave some is gone: `anywhere` gives one every 20
+SILENT_SECONDS = 90.0  # a client that sent heartbeats is gone after this silence; `anywhere` sends one every 20 s
 _open: Counter[UUID] = Counter()  # connections of each person in this process
 
 
@@ -65,9 +65,9 @@ class SocketClient:
         self._gives_signs = False
 
     async def read(self) -> bytes | None:
-        """Return the next bytes; none at their end; None when the connection is closed, or the client silent.
+        """Return the next bytes; b"" at the end of input; None when the connection is closed or the client times out.
 
-        A machine that sleeps or has lost its network closes nothing, and what it began in the service would stay open.
+        A sleeping or offline machine does not close its connections, so its sessions in the service would stay open.
         """
         while True:
             try:
@@ -90,12 +90,12 @@ class SocketClient:
         await self._send({"type": "websocket.send", "bytes": data})
 
     async def sign(self) -> None:
-        """Send an empty text, unless bytes are on their way: one who reads slowly is no reason to wait, or to end."""
+        """Send a heartbeat unless a send is in progress: a slow reader must not block it or end the connection."""
         if not self._sending.locked():
             await self._send({"type": "websocket.send", "text": ""})
 
     async def close(self, last_event: Mapping[str, Any]) -> None:
-        """Close the connection, with the reason where there is one to tell."""
+        """Close the connection, first sending the reason if there is one."""
         if last_event:
             await self._send({"type": "websocket.send", "text": json.dumps(last_event, default=str)})
         await self._send({"type": "websocket.close", "code": 1000})
@@ -106,7 +106,7 @@ class SocketClient:
 
 
 def _allowed(scope: Scope, id_: str) -> tuple[LogTarget, User]:
-    """Return the service and the person who asks, if they may see its credentials now."""
+    """Return the service and the requesting user, if that user may currently see its credentials."""
     user = who(request_of(scope))
     service = access.get_service(user, id_, to="change")
     assert user is not None
@@ -114,7 +114,7 @@ def _allowed(scope: Scope, id_: str) -> tuple[LogTarget, User]:
 
 
 def _begin(scope: Scope, id_: str, query: Mapping[str, str]) -> tuple[LogTarget, User, ForwardedPort]:
-    """Return also what is behind the port that is asked for."""
+    """Return the service, the user and the requested port."""
     target, user = _allowed(scope, id_)
     found = connection.forwarded_ports(target.service)
     endpoint, node = query.get("endpoint", ""), query.get("node", "")
@@ -151,7 +151,7 @@ async def _connect(
         try:
             _allowed(scope, str(service.pk))
             forwards.note(service, user, id_)
-        except (OperationalError, InterfaceError):  # nobody knows now; the next look tells
+        except (OperationalError, InterfaceError):  # the database is unavailable; the next check decides
             logger.warning("forward.not_checked", extra={"service": str(service.pk)})
 
     async with ClusterStream(target.access) as cluster:

@@ -1,4 +1,4 @@
-"""The address that tells what of a service can be forwarded. Each connection is a WebSocket at the same address."""
+"""The API endpoint that lists a service's forwardable ports. Each connection is a WebSocket at the same URL."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ one, and with a `session` (a UUID) for all connections that the audit trail coun
 
 
 class ForwardedPortOut(Out):
-    """A port. Where it is fixed, clients are sent to this very port of their own machine."""
+    """A port. If it is fixed, clients are directed to exactly this port on their own machine."""
 
     endpoint = serializers.CharField()
     node = serializers.IntegerField(allow_null=True)
@@ -34,7 +34,7 @@ class ForwardedPortOut(Out):
 
 
 class LocalClientOut(Out):
-    """A program on the person's machine. {host}, {port}, {file} and entries of the binding stand in its words."""
+    """A client on the user's machine. {host}, {port}, {file} and entries of the binding appear as placeholders."""
 
     name = serializers.CharField()
     endpoint = serializers.CharField(allow_blank=True)
@@ -45,7 +45,7 @@ class LocalClientOut(Out):
 
 
 class ForwardingOut(Out):
-    """What can be forwarded; {host} and {port} stand in the snippets. On a practice cluster nothing real answers."""
+    """What can be forwarded. Snippets contain {host} and {port} placeholders. A practice cluster has no real server."""
 
     ports = ForwardedPortOut(many=True)
     clients = LocalClientOut(many=True)
@@ -54,13 +54,13 @@ class ForwardingOut(Out):
 
 
 class ServiceForward(ApiView):
-    """The ports of a service on one's own machine."""
+    """Forwarding the ports of a service to the local machine."""
 
     has_etag = False
 
     @extend_schema(operation_id="services_forward", description=TEXT, responses=ForwardingOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the ports and clients, to those who may see the credentials."""
+        """Return the ports and clients; requires permission to see the credentials."""
         service = access.get_service(request.user, id, to="change")
         ports = [
             {"endpoint": p.endpoint, "node": p.node, "host": p.host, "port": p.local_port, "is_fixed": p.is_fixed}

@@ -1,4 +1,4 @@
-"""The addresses of Helm releases that this portal did not install."""
+"""API endpoints for Helm releases that this portal did not install."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ LABEL = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
 
 
 class FoundReleaseOut(Out):
-    """A Helm release of a cluster. Chart and health are empty and unknown where they could not be read."""
+    """A Helm release on a cluster. If they could not be read, the chart is empty and the health is unknown."""
 
     name = serializers.CharField()
     namespace = serializers.CharField()
@@ -34,7 +34,7 @@ class FoundReleaseOut(Out):
 
 
 class FoundReleasesOut(Out):
-    """All of them."""
+    """The Helm releases found on a cluster."""
 
     results = FoundReleaseOut(many=True)
 
@@ -47,11 +47,11 @@ class AdoptIn(In):
 
 
 class FoundReleases(ApiView):
-    """Releases that somebody's Helm installed."""
+    """Helm releases that were installed outside the portal."""
 
     @extend_schema(operation_id="clusters_releases", responses=FoundReleasesOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the Helm releases that no portal manages, read from the cluster just now."""
+        """Return the Helm releases that no portal manages, read live from the cluster."""
         cluster = clusters.get_cluster(request.user, id, to="change")
         return self.show(FoundReleasesOut, {"results": found_releases(cluster)})
 
@@ -61,7 +61,7 @@ class AdoptRelease(ApiView):
 
     @extend_schema(operation_id="clusters_adopt_release", request=AdoptIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Make a service of a Helm release. Nothing restarts; the operation's result has the id of the service."""
+        """Adopt a Helm release as a service. Nothing restarts; the operation's result has the id of the service."""
         cluster = clusters.get_cluster(request.user, id, to="change")
         operation = adoptions.request_adopt(cluster, request.user, **self.read(AdoptIn))
         return self.accepted(OperationOut(operation).data)

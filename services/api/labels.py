@@ -1,4 +1,4 @@
-"""The address of a service's labels."""
+"""The API endpoint for a service's labels."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from services.api.serializers import ServiceOut
 
 
 class LabelsIn(In):
-    """Labels to set; null removes one, and those that are not named stay."""
+    """Labels to set; null removes a label, and omitted labels are kept."""
 
     labels = serializers.DictField(child=serializers.CharField(allow_null=True, allow_blank=True, max_length=63))
 
@@ -29,7 +29,7 @@ class LabelsOut(Out):
 
 
 class ServiceLabels(ApiView):
-    """The labels of a service. They have an ETag of their own, since they do not raise its generation."""
+    """The labels of a service. They have their own ETag, since they do not increment its generation."""
 
     parser_classes = (StrictJSONParser, MergePatchParser)
 
@@ -40,6 +40,6 @@ class ServiceLabels(ApiView):
 
     @extend_schema(operation_id="services_label", request=LabelsIn, responses=ServiceOut)
     def patch(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the service with its labels; nothing is changed on the cluster."""
+        """Update the labels and return the service; nothing is changed on the cluster."""
         service = access.get_service(request.user, id, to="change")
         return self.show(ServiceOut, label_service(service, request.user, self.read(LabelsIn)["labels"]))

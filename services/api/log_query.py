@@ -1,4 +1,4 @@
-"""What a request for logs asks for: pods, containers, time, text, level and how many lines."""
+"""Query parameters of a log request: pods, containers, time, text, level and number of lines."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _UNITS = {"s": "seconds", "m": "minutes", "h": "hours", "d": "days"}
 
 
 def parse_query(query: QueryDict, last_event: str = "") -> tuple[LogRequest, Cursor | None]:
-    """Return what is asked for, and after which lines; InvalidRequest."""
+    """Return the log request and the cursor to resume from; raise InvalidRequest."""
     cursor = parse_cursor(last_event) or parse_cursor(query.get("after") or "")
     if query.get("after") and cursor is None:
         raise _invalid("after", "This is not the `id` of a page or event.")
@@ -41,7 +41,7 @@ def parse_query(query: QueryDict, last_event: str = "") -> tuple[LogRequest, Cur
 
 
 def _moment(text: str) -> int:
-    """Return the seconds since 1970 of a time or an age, 0 for none."""
+    """Return the Unix time for a timestamp or an age; 0 for empty text."""
     if not text:
         return 0
     now = datetime.now(UTC)

@@ -33,15 +33,15 @@ from services.live.logs import Batch, LogReader, LogRequest, LogTarget
 from services.rules.logs.cursor import Cursor
 from services.rules.logs.lines import Line
 
-RECHECK_SECONDS = 10.0  # between looks whether the reader may still see the service
-MOST_STREAMS = 10  # open ones of one person
-FIRST_WAIT, LONGEST_WAIT = 0.5, 10.0  # before a cluster that was lost is asked again
+RECHECK_SECONDS = 10.0  # between checks that the reader may still see the service
+MOST_STREAMS = 10  # open streams per user
+FIRST_WAIT, LONGEST_WAIT = 0.5, 10.0  # backoff before reconnecting to the cluster
 WILL_RESUME = "The cluster's page has details. The logs continue as soon as it responds."
 _open: Counter[Any] = Counter()
 
 
 def _open_service(request: HttpRequest, id_: UUID) -> tuple[LogTarget, User]:
-    """Return the service and the person who asks, if they may still see it."""
+    """Return the service and the requesting user, if that user may still see it."""
     request.__dict__.pop("_cached_user", None)
     user = who(request)
     service = access.get_service(user, id_)
@@ -50,7 +50,7 @@ def _open_service(request: HttpRequest, id_: UUID) -> tuple[LogTarget, User]:
 
 
 async def _stream(request: HttpRequest, id: UUID) -> HttpResponse | StreamingHttpResponse:
-    """Answer with the live stream or the text file; what is wrong at its beginning is a problem document."""
+    """Respond with the live stream or the text file; an error before streaming starts is a problem document."""
     try:
         target, user = await in_thread(_open_service, request, id)
         view = ServiceLogs()
@@ -75,7 +75,7 @@ async def _stream(request: HttpRequest, id: UUID) -> HttpResponse | StreamingHtt
 async def _batches(
     request: HttpRequest, target: LogTarget, wanted: LogRequest, cursor: Cursor | None
 ) -> AsyncGenerator[Batch | GatewayError]:
-    """Yield what is read, over all cuts of the way to the cluster; an error says why there is nothing just now."""
+    """Yield batches, reconnecting when the connection to the cluster drops; yield an error while it cannot be read."""
     clock = asyncio.get_running_loop().time
     wait = FIRST_WAIT
     while True:
@@ -88,7 +88,7 @@ async def _batches(
                         yield batch
             return
         except GatewayError as error:
-            if not is_read:  # else it may be only a cut, and the next attempt tells
+            if not is_read:  # otherwise the connection may only have dropped; the next attempt shows
                 yield error
         wait = FIRST_WAIT if clock() - began > LONGEST_WAIT else min(wait * 2, LONGEST_WAIT)
         await asyncio.sleep(wait)
@@ -124,7 +124,7 @@ def _problem(error: AppError, more: str = "") -> bytes:
 
 
 def _event(batch: Batch) -> bytes:
-    """Return the events of a batch; a comment where there is nothing to tell."""
+    """Return the server-sent events of a batch; a comment line when the batch is empty."""
     parts = []
     if batch.containers is not None:
         parts.append(b"event: containers\ndata: %b\n\n" % orjson.dumps({"containers": batch.containers}))

@@ -23,7 +23,7 @@ from services.rules.logs.cursor import Cursor
 from services.rules.logs.levels import LEVELS
 from services.rules.logs.lines import Line
 
-PAGE_SECONDS = 10.0  # a page holds a thread of the web process
+PAGE_SECONDS = 10.0  # a page request occupies a thread of the web process
 
 TEXT = """\
 Return the logs of all containers of a service as one, in order of time.
@@ -40,7 +40,7 @@ Secrets of the service, and what looks like one, are masked. A line longer than 
 
 
 class LogLineOut(Out):
-    """A line of a log. `level` is empty where the line names none."""
+    """A log line. `level` is empty if the line has no level."""
 
     time = serializers.CharField(allow_blank=True, help_text="As its node wrote it; clocks of nodes may differ.")
     pod = serializers.CharField()
@@ -71,7 +71,7 @@ class LogsOut(Out):
 
 
 class LogMessageOut(Out):
-    """The data of an event: `skipped` lines came too fast; the rotated logs in `gaps` may lack some."""
+    """The data of an event: `skipped` lines came too fast; the logs in `gaps` were rotated and may be missing lines."""
 
     lines = LogLineOut(many=True, required=False)
     skipped = serializers.IntegerField(required=False)
@@ -115,7 +115,7 @@ class ServiceLogs(ApiView):
 
 
 async def read_page(target: LogTarget, wanted: LogRequest, cursor: Cursor | None) -> dict[str, Any]:
-    """Return the lines that are there; when they are too many for a page the oldest ones, and where to continue."""
+    """Return the existing lines and the cursor to continue from; if they exceed a page, only the oldest lines."""
     lines: list[dict[str, str]] = []
     containers: Any = []
     wanted = replace(wanted, follow=False)

@@ -1,4 +1,4 @@
-"""The address of a service's metrics."""
+"""The API endpoint for a service's metrics."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ from services.rules.metrics.panels import KINDS, UNITS
 
 
 class NumbersRenderer(JSONRenderer):
-    """JSON by orjson, which writes numbers several times as fast."""
+    """A JSON renderer that uses orjson, which serializes numbers several times faster."""
 
     def render(self, data: Any, *_: Any, **__: Any) -> bytes:
-        """Return the document; what orjson does not know is written as by the other addresses."""
+        """Return the JSON document; types that orjson does not support are encoded as by the other endpoints."""
         return orjson.dumps(data, default=self.encoder_class().default, option=orjson.OPT_UTC_Z)
 
 
@@ -48,7 +48,7 @@ class PanelOut(Out):
 
 
 class MarkOut(Out):
-    """Something that happened meanwhile."""
+    """An operation or a change of health in the plotted time range."""
 
     time = serializers.IntegerField(help_text="In seconds since 1970.")
     kind = serializers.ChoiceField(choices=["operation", "health"])
@@ -58,7 +58,7 @@ class MarkOut(Out):
 
 
 class AmountsOut(Out):
-    """What the service's pods use, request and are limited to, all together; null where it is not known."""
+    """The total usage, requests and limits of the service's pods; null where unknown."""
 
     used = serializers.FloatField(allow_null=True)
     requested = serializers.FloatField(allow_null=True)
@@ -74,7 +74,7 @@ class VolumeUseOut(Out):
 
 
 class NowOut(Out):
-    """What is used now: CPU in cores, memory in bytes."""
+    """Current usage: CPU in cores, memory in bytes."""
 
     cpu = AmountsOut()
     memory = AmountsOut()
@@ -91,7 +91,7 @@ class MetricsHintOut(Out):
 
 
 class MetricsOut(Out):
-    """Plots on one grid of times, and what is used now, which needs no monitoring in the cluster."""
+    """Plots on a shared time axis, and current usage, which needs no monitoring in the cluster."""
 
     state = serializers.ChoiceField(choices=["ready", "no_data", "unreachable", "not_installed", "simulated"])
     detail = serializers.CharField(allow_blank=True)
@@ -105,7 +105,7 @@ class MetricsOut(Out):
     hint = MetricsHintOut(allow_null=True)
 
     def get_fields(self) -> dict[str, Any]:
-        """Return the fields; "from" is a word of Python, so it is added here."""
+        """Return the fields; "from" is a Python keyword, so it is added here."""
         return {**super().get_fields(), "from": serializers.DateTimeField()}
 
 
@@ -124,7 +124,7 @@ class ServiceMetrics(ApiView):
         responses=MetricsOut,
     )
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return plots of a time, and what is used now."""
+        """Return the plots for a time range, and current usage."""
         service = access.get_measured_service(request.user, id)
         start, end = read_span(request.query_params)
         panels = frozenset(filter(None, request.query_params.getlist("panel")))

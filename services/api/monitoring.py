@@ -1,4 +1,4 @@
-"""The address of a cluster's monitoring."""
+"""The API endpoint for a cluster's monitoring."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ NOT_A_NAME = "Use at most 63 lowercase letters, digits and hyphens, with no hyph
 
 
 class PrometheusIn(In):
-    """A Prometheus by its Service in the cluster."""
+    """A Prometheus, identified by its Service in the cluster."""
 
     namespace = serializers.RegexField(NAME, error_messages={"invalid": NOT_A_NAME})
     service = serializers.RegexField(NAME, error_messages={"invalid": NOT_A_NAME})
@@ -35,13 +35,13 @@ class PrometheusIn(In):
 
 
 class MonitoringIn(In):
-    """Nothing installs the package `monitoring`; an endpoint takes a Prometheus that is there."""
+    """An empty body installs the package `monitoring`; `endpoint` selects an existing Prometheus."""
 
     endpoint = PrometheusIn(required=False)
 
 
 class PrometheusOut(Out):
-    """A Prometheus by its Service in the cluster."""
+    """A Prometheus, identified by its Service in the cluster."""
 
     namespace = serializers.CharField()
     service = serializers.CharField()
@@ -56,7 +56,7 @@ class MonitoringServiceOut(Out):
 
 
 class MonitoringOut(Out):
-    """Where the series of a cluster come from. `found` lists what looks like a Prometheus, while none is used."""
+    """The source of a cluster's metrics. While none is in use, `found` lists Services that look like a Prometheus."""
 
     state = serializers.ChoiceField(choices=["not_installed", "installing", "ready", "unreachable", "no_rights"])
     detail = serializers.CharField(allow_blank=True)
@@ -71,14 +71,14 @@ class ClusterMonitoring(ApiView):
 
     @extend_schema(operation_id="clusters_monitoring", responses=MonitoringOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return whether there is a Prometheus, and whether it can be asked."""
+        """Return whether the cluster has a Prometheus, and whether it can be queried."""
         return self.show(MonitoringOut, monitoring.read_monitoring(clusters.get_cluster(request.user, id)))
 
     @extend_schema(
         operation_id="clusters_monitoring_set", request=MonitoringIn, responses={202: OperationOut, 200: MonitoringOut}
     )
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Install the package `monitoring`, or use a Prometheus that is there, which is checked at once."""
+        """Install the package `monitoring`, or use an existing Prometheus, which is checked immediately."""
         cluster = clusters.get_cluster(request.user, id, to="change")
         given: dict[str, Any] | None = self.read(MonitoringIn).get("endpoint")
         if given is None:
@@ -98,7 +98,7 @@ class ClusterMonitoring(ApiView):
 
     @extend_schema(operation_id="clusters_monitoring_forget", responses={200: MonitoringOut})
     def delete(self, request: ApiRequest, id: UUID) -> Response:
-        """Forget the Prometheus that was named. An installed package stays: uninstall it as any service."""
+        """Stop using the configured Prometheus. An installed package stays: uninstall it like any other service."""
         cluster = clusters.get_cluster(request.user, id, to="change")
         monitoring_requests.use_prometheus(cluster, request.user, None)
         return self.show(MonitoringOut, monitoring.read_monitoring(cluster))

@@ -1,4 +1,4 @@
-"""The address of the portal that leads to the web page of a service: /open/LABEL?to=PATH."""
+"""The portal URL that redirects to the web page of a service: /open/LABEL?to=PATH."""
 
 from __future__ import annotations
 
@@ -16,8 +16,7 @@ from services.selectors import page_links
 
 @require_safe
 def open_page(request: HttpRequest, label: str) -> HttpResponse:
-    """Return the way to the page's own host, with a code that signs in there once; people who are not signed in do so
-    first."""
+    """Redirect to the page's own host with a one-time sign-in code; anonymous users sign in to the portal first."""
     user = request.user
     if not isinstance(user, User):
         return HttpResponseRedirect(f"/sign-in?next={quote(request.get_full_path(), safe='')}")

@@ -1,4 +1,4 @@
-"""The web pages of a service: where they are, and whether one can be opened now."""
+"""The web pages of a service: their URLs, and whether a page can be opened now."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ class ServicePageOpen(ApiView):
 
     @extend_schema(operation_id="services_open_page", request=EmptyIn, responses=PageOut)
     def post(self, request: ApiRequest, id: UUID, name: str) -> Response:
-        """Return the page once it is known that something answers there; open its `url` in a browser."""
+        """Check that the page responds and return it; open its `url` in a browser."""
         service = access.get_service(request.user, id, to="change")
         self.read(EmptyIn)
         page_links.check_available()

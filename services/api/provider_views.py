@@ -1,4 +1,4 @@
-"""The addresses by which a provider manages the installs of its packages."""
+"""API endpoints with which a provider manages the installs of its packages."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from services.selectors import provider_installs
 
 
 class ProviderInstallOut(Out):
-    """A service of one of the provider's packages, without its name, its place and its values."""
+    """A service of one of the provider's packages, without its name, location and values."""
 
     organization = serializers.CharField(source="organization.slug")
     organization_name = serializers.CharField(source="organization.name")
@@ -31,19 +31,19 @@ class ProviderInstallOut(Out):
     installed_at = serializers.DateTimeField(source="created_at")
 
     def get_cause(self, service: Service) -> str:
-        """Return why it is not healthy, in fixed words."""
+        """Return why the service is not healthy, as a predefined text."""
         return provider_installs.cause(service)
 
 
 class AdoptionWeekOut(Out):
-    """How many services had which version."""
+    """The number of services on each version at one point in time."""
 
     at = serializers.DateTimeField()
     versions = serializers.DictField(child=serializers.IntegerField())
 
 
 class AdoptionOut(Out):
-    """How far the newest version of a package has come."""
+    """The adoption of a package's newest version."""
 
     package = serializers.CharField()
     newest = serializers.CharField()

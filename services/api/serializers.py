@@ -1,4 +1,4 @@
-"""The shapes of installed services in the API."""
+"""API serializers for installed services."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ MAX_HOOK_SECONDS = 24 * 3600
 
 
 class ClusterRefOut(Out):
-    """A cluster, named."""
+    """A reference to a cluster."""
 
     id = serializers.UUIDField()
     name = serializers.CharField()
@@ -34,7 +34,7 @@ class ClusterRefOut(Out):
 
 
 class PackageRefOut(Out):
-    """A package, named."""
+    """A reference to a package."""
 
     name = serializers.CharField()
     provider = serializers.CharField(help_text="With the name it is the reference provider/name.")
@@ -43,18 +43,18 @@ class PackageRefOut(Out):
 
 
 class ServicePackageOut(PackageRefOut):
-    """The package of a service, with who publishes it."""
+    """The package of a service, with its publisher."""
 
     provider_name = serializers.CharField()
 
 
 def package_reference(package: Package) -> dict[str, str]:
-    """Return how documents name a package."""
+    """Return the reference to a package that API responses use."""
     return references.short(package.provider.slug, package.name, package.title)
 
 
 class DesiredOut(Out):
-    """What was asked for."""
+    """The desired state of a service."""
 
     version = serializers.CharField()
     plan = serializers.CharField()
@@ -86,7 +86,7 @@ class ScalingOut(Out):
     reason = serializers.CharField(allow_blank=True)
 
     def get_fields(self) -> dict[str, Any]:
-        """Return the fields; "in" is a word of Python, so it is added here."""
+        """Return the fields; "in" is a Python keyword, so it is added here."""
         return {**super().get_fields(), "in": serializers.CharField()}
 
 
@@ -97,7 +97,7 @@ class UpdateOut(Out):
 
 
 class CostOut(Out):
-    """What a service asks for: so much of what, so many times."""
+    """A resource request of a service: `each` is the amount of `unit`, requested `times` times."""
 
     unit = serializers.ChoiceField(choices=["cpu", "memory", "disk", "gpu"])
     each = serializers.CharField()
@@ -185,14 +185,14 @@ class ServiceOut(Out):
 
     @extend_schema_field(DesiredOut)
     def get_desired(self, service: Service) -> dict[str, Any]:
-        """Return what was asked for."""
+        """Return the desired state."""
         replicas = {row["component"]: row["replicas"] for row in service_details.scaling(service)}
         version = service.version.version
         return {"version": version, "plan": service.plan, "generation": service.generation, "replicas": replicas}
 
     @extend_schema_field(HealthOut)
     def get_health(self, service: Service) -> dict[str, Any]:
-        """Return what is seen; stale when nobody has looked for a while."""
+        """Return the observed health; it is stale when the service has not been observed recently."""
         seen = service.observed_at
         stale = (
             service.cluster.reachable is False or seen is None or timezone.now() - seen > service_details.STALE_AFTER
@@ -204,17 +204,17 @@ class ServiceOut(Out):
 
     @extend_schema_field(ScalingOut(many=True))
     def get_scaling(self, service: Service) -> list[dict[str, Any]]:
-        """Return how it may be scaled."""
+        """Return how the service may be scaled."""
         return service_details.scaling(service)
 
     @extend_schema_field(BoundServiceOut(many=True, allow_null=True))
     def get_bound_to(self, service: Service) -> Any:
-        """Return the services whose address and credentials it uses; only on the detail."""
+        """Return the services whose address and credentials this service uses; only in the detail response."""
         return self._bound("bound_to")
 
     @extend_schema_field(BoundServiceOut(many=True, allow_null=True))
     def get_bound_by(self, service: Service) -> Any:
-        """Return the services that use its address and credentials; only on the detail."""
+        """Return the services that use this service's address and credentials; only in the detail response."""
         return self._bound("bound_by")
 
     def _bound(self, side: str) -> Any:
@@ -223,7 +223,7 @@ class ServiceOut(Out):
 
     @extend_schema_field(CostOut(many=True))
     def get_costs(self, service: Service) -> list[dict[str, Any]]:
-        """Return what it asks its cluster for, as the package counts it."""
+        """Return the service's resource requests, as its package calculates them."""
         return service_details.costs(service)
 
     @extend_schema_field(UpdateOut(allow_null=True))
@@ -234,7 +234,7 @@ class ServiceOut(Out):
 
     @extend_schema_field(serializers.EmailField(allow_null=True))
     def get_created_by(self, service: Service) -> str | None:
-        """Return the e-mail address of who asked for it."""
+        """Return the e-mail address of the user who requested the service."""
         return service.requested_by.email if service.requested_by else None
 
 
@@ -244,7 +244,7 @@ def _hook_seconds() -> serializers.IntegerField:
 
 
 class ClusterNameOut(Out):
-    """A cluster, in short."""
+    """A summary of a cluster."""
 
     id = serializers.UUIDField()
     name = serializers.CharField()
@@ -252,14 +252,14 @@ class ClusterNameOut(Out):
 
 
 class ReplicasOut(Out):
-    """How many replicas were asked for, by component, and in which generation."""
+    """The desired replicas by component, and the generation of the desired state."""
 
     generation = serializers.IntegerField(help_text="For the next If-Match.")
     replicas = serializers.DictField(child=serializers.IntegerField())
 
 
 class HealthSummaryOut(Out):
-    """What is seen, in short."""
+    """A summary of the observed health."""
 
     verdict = serializers.ChoiceField(choices=Verdict.choices)
     reason = serializers.CharField(allow_blank=True)
@@ -268,7 +268,7 @@ class HealthSummaryOut(Out):
 
 
 class OperationSummaryOut(Out):
-    """An operation, in short."""
+    """A summary of an operation."""
 
     id = serializers.UUIDField()
     kind = serializers.CharField()
@@ -277,7 +277,7 @@ class OperationSummaryOut(Out):
 
 
 class ServiceSummaryOut(Out):
-    """A service as lists show it: a part of its document, with the same names and meanings."""
+    """A service in a list: a subset of the full service's fields, with the same names and meanings."""
 
     id = serializers.UUIDField()
     name = serializers.CharField()
@@ -314,7 +314,7 @@ class InstallIn(In):
 
 
 class RetryIn(In):
-    """What a retry may do beyond applying the same again: the actions that an error's `next` offers."""
+    """Options of a retry beyond applying the same state again: the actions that an error's `next` offers."""
 
     ways = serializers.ListField(
         child=serializers.ChoiceField(choices=list(RETRY_OPTIONS)), required=False, max_length=3
@@ -323,7 +323,7 @@ class RetryIn(In):
 
 
 class PreflightIn(In):
-    """A question: does it fit."""
+    """A preflight request: checks whether a package fits on clusters."""
 
     package = PackageReferenceField()
     version = serializers.CharField(required=False, max_length=60)
@@ -336,7 +336,7 @@ class PreflightIn(In):
 
 
 class NamesIn(In):
-    """What has been typed so far."""
+    """The names that the user has typed so far."""
 
     package = PackageReferenceField(required=False)
     name = serializers.CharField(required=False, allow_blank=True, max_length=300)
@@ -368,7 +368,7 @@ class KeptDataOut(Out):
 
 
 class NamesOut(Out):
-    """Suggestions and checks while somebody types."""
+    """Name suggestions and checks for use while the user types."""
 
     suggested = serializers.CharField()
     name = NameCheckOut()
@@ -379,7 +379,7 @@ class NamesOut(Out):
 class BindableOut(Out):
     """A service that another one can be bound to: `secret` is the value that binds it.
 
-    `namespace` is where it is, given with `scope=cluster`. Its Secret is copied from another namespace by the portal.
+    `namespace` is its namespace, returned with `scope=cluster`. The portal copies a Secret from another namespace.
     """
 
     service = serializers.CharField()
@@ -394,7 +394,7 @@ SIZES = "With another plan: keep the sizes in the service's custom values, or us
 
 
 class ChangeIn(In):
-    """A change of values, plan or version. The values take the place of all there are."""
+    """A change of values, plan or version. The values replace all existing values."""
 
     values = ValuesField(required=False)
     plan = serializers.CharField(required=False, max_length=40)
@@ -409,14 +409,14 @@ def _domain() -> DomainIn:
 
 
 class PatchIn(ChangeIn):
-    """A merge patch (RFC 7396): what is left out stays, and null removes a value, so that its default holds again."""
+    """A merge patch (RFC 7396): omitted values are kept, and null resets a value to its default."""
 
     values = ValuesField(required=False, allow_null=True)
     domain = _domain()
 
 
 class PlanIn(ChangeIn):
-    """A question: what would this do."""
+    """A change to preview without applying it."""
 
     values = ValuesField(required=False, allow_null=True)
     domain = _domain()
@@ -435,14 +435,14 @@ class RollbackIn(In):
 
 
 class ScaleIn(In):
-    """How many replicas of which component."""
+    """The component to scale and its number of replicas."""
 
     component = serializers.CharField(required=False, max_length=40)
     replicas = serializers.IntegerField(min_value=0, max_value=1000)
 
 
 class UninstallIn(In):
-    """Whether the data goes too; then the service's name must be typed."""
+    """Whether to delete the data too; if so, `confirm` must be the service's name."""
 
     delete_data = serializers.BooleanField(required=False, default=False)
     confirm = serializers.CharField(required=False, allow_blank=True, default="", max_length=63)
@@ -463,7 +463,7 @@ class RemovalItemOut(Out):
 
 
 class RemovalOut(Out):
-    """What an uninstall would do: `data` is kept unless its deletion is asked for; `deleted` and `kept` in any case.
+    """What an uninstall would do: `data` is kept unless its deletion is requested; `deleted` and `kept` always apply.
 
     `is_current` is false where the cluster could not be read and the last known state is returned.
     """
@@ -476,7 +476,7 @@ class RemovalOut(Out):
 
 
 class SizeOut(Out):
-    """A size in the service's custom values that stands against a plan: `now` what it is, `plan` what the plan says."""
+    """A size in the service's custom values that overrides a plan: `now` is the current size, `plan` the plan's."""
 
     kind = serializers.ChoiceField(choices=["nodes", "volume"])
     component = serializers.CharField(allow_blank=True)
@@ -487,7 +487,7 @@ class SizeOut(Out):
 
 
 class SizesOut(Out):
-    """The sizes about which to ask before another plan is chosen."""
+    """The sizes to ask the user about before switching plans."""
 
     results = SizeOut(many=True)
 
@@ -504,14 +504,14 @@ class EditOut(Out):
 
 
 class ChangedMeanwhileOut(ProblemOut):
-    """The refusal of a change to a service that is not as its asker saw it, with what was changed since."""
+    """The error for a change to a service that was modified since the client read it, with the edits made since."""
 
     generation = serializers.IntegerField(help_text="For the next If-Match.")
     edits = EditOut(many=True)
 
 
 class ValuesOut(Out):
-    """The values of a service; secrets are masks."""
+    """The values of a service; secrets are masked."""
 
     values = serializers.DictField()
     merged_yaml = serializers.CharField()
@@ -533,7 +533,7 @@ class EndpointOut(Out):
 
 
 class SnippetOut(Out):
-    """A few lines to copy."""
+    """A code snippet to copy."""
 
     id = serializers.CharField()
     title = serializers.CharField()
@@ -542,7 +542,7 @@ class SnippetOut(Out):
 
 
 class ConnectOut(Out):
-    """How to connect; credentials are null until they are asked for, `public` has those of them that are no secret."""
+    """How to connect; `credentials` is null until revealed, and `public` has the entries that are not secret."""
 
     endpoints = EndpointOut(many=True)
     credential_keys = serializers.ListField(child=serializers.CharField())
@@ -557,13 +557,13 @@ class ConnectOut(Out):
 
 
 class RevealOut(Out):
-    """The credentials, asked for and audited."""
+    """The revealed credentials; each request is audited."""
 
     credentials = serializers.DictField(child=serializers.CharField())
 
 
 class ServiceEventOut(Out):
-    """Something that happened."""
+    """An event of a service."""
 
     at = serializers.DateTimeField()
     kind = serializers.ChoiceField(choices=["cluster", "health", "operation"])
@@ -597,7 +597,7 @@ class RevisionOut(Out):
 
     @extend_schema_field(serializers.EmailField(allow_null=True))
     def get_by(self, revision: Any) -> str | None:
-        """Return who asked."""
+        """Return the e-mail address of the user who requested the revision."""
         return revision.requested_by.email if revision.requested_by else None
 
     def get_server_version(self, revision: Any) -> str:
@@ -605,12 +605,12 @@ class RevisionOut(Out):
         return effective_values.server_version(revision.version, revision.plan, revision.values)
 
     def get_can_roll_back(self, revision: Any) -> bool:
-        """Return whether going back to it makes sense."""
+        """Return whether the revision is a valid rollback target."""
         return bool(revision.status == "superseded")
 
 
 class ObjectsOut(Out):
-    """The workloads, pods and volumes of a service as they were seen last."""
+    """The workloads, pods and volumes of a service as last observed."""
 
     observed_at = serializers.DateTimeField(allow_null=True)
     workloads = serializers.ListField(child=serializers.DictField())
@@ -619,7 +619,7 @@ class ObjectsOut(Out):
 
 
 class ProcedureOut(Out):
-    """Something that can be done beside changing it; `danger` says what it costs, and is asked about first."""
+    """A procedure, such as a backup; `danger` describes its risk, which the user is asked to confirm first."""
 
     name = serializers.CharField()
     title = serializers.CharField()
@@ -628,20 +628,20 @@ class ProcedureOut(Out):
 
 
 class ProceduresOut(Out):
-    """What can be done with a service beside changing it."""
+    """The procedures that can be run on a service."""
 
     results = ProcedureOut(many=True)
 
 
 class LagOut(Out):
-    """How far a node is behind."""
+    """The replication lag of a pod."""
 
     value = serializers.FloatField()
     unit = serializers.ChoiceField(choices=["bytes", "seconds", "records", "partitions"])
 
 
 class ServiceNodeOut(Out):
-    """A node of a service, and what it says of itself; `problem` says why it does not."""
+    """A pod of a service with the role and lag it reports; `problem` says why it reports none."""
 
     name = serializers.CharField()
     component = serializers.CharField()
@@ -655,7 +655,7 @@ class ServiceNodeOut(Out):
 
 
 class ServiceNodesOut(Out):
-    """The nodes of a service; none when its package has no word for them."""
+    """The pods of a service; empty when its package does not describe them."""
 
     results = ServiceNodeOut(many=True)
 
@@ -668,7 +668,7 @@ class OpenAlertsOut(Out):
 
 
 class OverviewOut(Out):
-    """Home: what needs a person, what runs, what happened."""
+    """The home page: items that need attention, service and alert counts, and recent operations."""
 
     needs_attention = serializers.ListField(child=serializers.DictField())
     counts = serializers.DictField(child=serializers.IntegerField())

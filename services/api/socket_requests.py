@@ -1,4 +1,4 @@
-"""What all WebSockets of the API share: whose request one is, and where it may come from."""
+"""Code shared by the API's WebSockets: authentication and origin checks."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def _answer(request: HttpRequest) -> HttpResponse:
 
 
 def request_of(scope: Scope) -> HttpRequest:
-    """Return the WebSocket's request as one of HTTP, with its session read again."""
+    """Return the WebSocket's request as an HTTP request, with its session reloaded."""
     scheme = {"ws": "http", "wss": "https"}.get(scope.get("scheme", ""), "http")
     request = ASGIRequest({**scope, "type": "http", "method": "GET", "scheme": scheme}, io.BytesIO())
     SessionMiddleware(_answer).process_request(request)
@@ -33,7 +33,7 @@ def request_of(scope: Scope) -> HttpRequest:
 
 
 def is_from_here(scope: Scope) -> bool:
-    """Return whether the portal's own pages ask, or a program with a token: browsers send cookies for any page."""
+    """Return whether the request comes from the portal's pages or has a token: browsers send cookies from any site."""
     request = request_of(scope)
     origin = request.headers.get("Origin")
     if origin is None:
@@ -45,22 +45,22 @@ def is_from_here(scope: Scope) -> bool:
 
 
 def query_of(scope: Scope) -> dict[str, str]:
-    """Return the query, the last of several values of one name."""
+    """Return the query parameters; the last value of a repeated parameter wins."""
     return {key: values[-1] for key, values in parse_qs(scope["query_string"].decode("latin-1")).items()}
 
 
 class SocketSender:
-    """Sends messages until the other side has left."""
+    """Sends messages until the client disconnects."""
 
     def __init__(self, send: Send) -> None:
         self._send = send
         self.is_gone = False
 
     async def __call__(self, message: Mapping[str, Any]) -> None:
-        """Send a message; nothing happens when nobody is there any more."""
+        """Send a message; do nothing once the client has disconnected."""
         if self.is_gone:
             return
         try:
             await self._send(message)
-        except (OSError, RuntimeError):  # the server says so when the other side has left
+        except (OSError, RuntimeError):  # raised by the server when the client has disconnected
             self.is_gone = True

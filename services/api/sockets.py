@@ -1,4 +1,4 @@
-"""The WebSockets of the API, and who serves each."""
+"""Routes the API's WebSockets to their handlers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The span of time that a request asks for: a range until now, or two times."""
+"""The time range of a request: a duration up to now, or a start and an end."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ SPAN = [
 
 
 def read_span(query: QueryDict) -> tuple[float, float]:
-    """Return the begin and end that are asked for, in seconds since 1970; InvalidRequest."""
+    """Return the requested start and end as Unix times; raise InvalidRequest."""
     now = time.time()
     if not query.get("from"):
         if query.get("to"):

@@ -1,4 +1,4 @@
-"""The shapes of installed stacks in the API."""
+"""API serializers for installed stacks."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from services.selectors import service_details
 
 
 class StackOperationOut(Out):
-    """The last operation of a member, in short."""
+    """A summary of a member's latest operation."""
 
     id = serializers.UUIDField()
     kind = serializers.CharField()
@@ -29,7 +29,7 @@ class StackOperationOut(Out):
 
 
 class StackMemberOut(Out):
-    """One service of a stack; `state` is planned until all members were found to fit."""
+    """One service of a stack; `state` is planned until all members pass preflight."""
 
     member = serializers.CharField()
     title = serializers.CharField()
@@ -46,7 +46,7 @@ class StackMemberOut(Out):
 
 
 class StackHealthOut(Out):
-    """What is seen of a stack: the worst of its services, and which one that is."""
+    """The health of a stack: the worst verdict among its services, and which service has it."""
 
     verdict = serializers.ChoiceField(choices=Verdict.choices)
     reason = serializers.CharField(allow_blank=True)
@@ -73,12 +73,12 @@ class StackOut(Out):
 
     @extend_schema_field(PackageRefOut)
     def get_package(self, stack: Stack) -> dict[str, str]:
-        """Return the catalogue's stack."""
+        """Return the reference to the stack's package in the catalogue."""
         return package_reference(stack.package)
 
     @extend_schema_field(StackHealthOut)
     def get_health(self, stack: Stack) -> dict[str, str]:
-        """Return the worst verdict of the services that are there."""
+        """Return the worst verdict among the stack's present services."""
         present = [s for s in stack.services.all() if s.state == ServiceState.PRESENT]
         verdict, reason = worst([(s.name, s.verdict, s.reason) for s in present])
         return {"verdict": verdict, "reason": reason}
@@ -124,7 +124,7 @@ class StackPatchIn(In):
 
 
 class StackUninstallIn(In):
-    """Whether the data of all services goes too; then the stack's name must be typed."""
+    """Whether to delete the data of all services too; if so, `confirm` must be the stack's name."""
 
     delete_data = serializers.BooleanField(required=False, default=False)
     confirm = serializers.CharField(required=False, allow_blank=True, default="", max_length=63)

@@ -1,4 +1,4 @@
-"""The addresses of installed stacks."""
+"""API endpoints for installed stacks."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ class StackDetail(GenerationView):
 
     @extend_schema(operation_id="stacks_patch", request=shapes.StackPatchIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def patch(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the one operation that changes what the body names of the stack's services."""
+        """Return the single operation that applies the changes in the body to the stack's services."""
         stack = access.get_stack(request.user, id, to="change")
         body = self.read(shapes.StackPatchIn)
         with require_stack_unchanged(stack, request.headers.get("If-Match")):
@@ -100,7 +100,7 @@ class StackPlan(ApiView):
 
     @extend_schema(operation_id="stacks_plan", request=shapes.StackPatchIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the question's operation; its result has the changes and refusals of all services."""
+        """Return the plan operation; its result has the changes and refusals of all services."""
         stack = access.get_stack(request.user, id)
         return self.accepted(
             OperationOut(stack_requests.request_plan(stack, request.user, self.read(shapes.StackPatchIn))).data
@@ -112,7 +112,7 @@ class StackRetry(GenerationView):
 
     @extend_schema(operation_id="stacks_retry", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that installs what is not installed."""
+        """Return the operation that installs the remaining services."""
         stack = access.get_stack(request.user, id, to="change")
         self.read(EmptyIn)
         with require_stack_unchanged(stack, request.headers.get("If-Match")):
@@ -125,7 +125,7 @@ class StackUninstall(GenerationView):
 
     @extend_schema(operation_id="stacks_removal", responses=RemovalOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return what an uninstall of all its services would delete and leave, read from the cluster just now."""
+        """Return what an uninstall of all its services would delete and keep, read live from the cluster."""
         stack = access.get_stack(request.user, id)
         members = [service for service in stack_details.members(stack) if service.state == ServiceState.PRESENT]
         return self.show(RemovalOut, uninstall_preview.preview_uninstall(members))

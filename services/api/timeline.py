@@ -1,4 +1,4 @@
-"""The address of a service's timeline."""
+"""The API endpoint for a service's timeline."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ names the kinds that had more: ask for a shorter span.
 
 
 class TimelineEntryOut(Out):
-    """Something that happened. `until` is null while it lasts, and where it had not ended at the end of the span."""
+    """A timeline entry. `until` is null if it is ongoing, or had not ended by the end of the time range."""
 
     id = serializers.CharField()
     kind = serializers.ChoiceField(choices=[*KINDS, LOG])
@@ -49,7 +49,7 @@ class TimelineEntryOut(Out):
 
 
 class LogCountsOut(Out):
-    """Lines by time, null where they are not known: no node keeps them, or there are too many to count."""
+    """Log line counts over time; null where unknown: no node keeps the lines, or there are too many to count."""
 
     state = serializers.ChoiceField(choices=["ready", "no_lines", "unreachable"])
     detail = serializers.CharField()
@@ -61,7 +61,7 @@ class LogCountsOut(Out):
 
 
 class TimelineOut(Out):
-    """What happened, newest first. `kept_days` says how long each kind is kept, null for ever."""
+    """Timeline entries, newest first. `kept_days` is the retention of each kind; null means unlimited."""
 
     to = serializers.DateTimeField()
     entries = TimelineEntryOut(many=True)
@@ -70,7 +70,7 @@ class TimelineOut(Out):
     logs = LogCountsOut(allow_null=True, help_text="With `kind=log`.")
 
     def get_fields(self) -> dict[str, Any]:
-        """Return the fields; "from" is a word of Python, so it is added here."""
+        """Return the fields; "from" is a Python keyword, so it is added here."""
         return {**super().get_fields(), "from": serializers.DateTimeField()}
 
 

@@ -1,4 +1,4 @@
-"""How many services there are of each kind."""
+"""The API endpoint for an organization's service counts."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.selectors.service_counts import totals
 
 
 class VerdictCountsOut(Out):
-    """How many services have a verdict; one that none has is left out."""
+    """The number of services by verdict; verdicts without services are omitted."""
 
     healthy = serializers.IntegerField(required=False)
     progressing = serializers.IntegerField(required=False)

@@ -1,4 +1,4 @@
-"""The addresses of installed services."""
+"""URL routes of the API for installed services."""
 
 from django.urls import path
 

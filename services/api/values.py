@@ -25,7 +25,7 @@ class ValuesField(serializers.DictField):
     """Values as an object, or as the text of a YAML file that is read as Helm reads it."""
 
     def to_internal_value(self, data: Any) -> Any:
-        """Return the values; a text that cannot be read is refused with its line."""
+        """Return the values; YAML that cannot be parsed is rejected with its line number."""
         if isinstance(data, str):
             try:
                 data = helm_yaml.load_values(data, limits=LIMITS)

@@ -1,4 +1,4 @@
-"""The addresses of installed services."""
+"""API endpoints for installed services."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ from services.selectors import (
     service_lists,
 )
 
-ALLOWED = {  # of each choice in the query
+ALLOWED = {  # allowed values of the query parameters that have choices
     "verdict": Verdict.values,
     "state": [*ServiceState.values, "all"],
     "sort": [sign + name for name in service_lists.SORTS for sign in ("", "-")],
@@ -90,7 +90,7 @@ class Services(ApiView):
 
     @extend_schema(operation_id="services_install", request=shapes.InstallIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Return the operation that installs it."""
+        """Return the operation that installs the service."""
         organization = organizations.get_organization(request.user, org, to="change")
         body = self.read(shapes.InstallIn)
         cluster = clusters.get_cluster_by_name(organization, body["cluster"])
@@ -116,14 +116,14 @@ class ServiceSummaries(ApiView):
 
     @extend_schema(operation_id="services_summaries", parameters=QUERY, responses=page_of(shapes.ServiceSummaryOut))
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return a page of services in short, worst first unless `sort` says otherwise."""
+        """Return a page of service summaries, worst health first unless `sort` says otherwise."""
         rows, pages = _filtered_services(request, org, "severity")
         found = pages.paginate_queryset(rows.values(*service_lists.COLUMNS), request, self)
         return pages.get_paginated_response(service_lists.summaries(found))
 
 
 def _filtered_services(request: ApiRequest, org: str, sort: str) -> tuple[QuerySet[Service], KeysetPages]:
-    """Return the services that the query asks for, and the pages in its order."""
+    """Return the services that match the query, and a paginator for the requested order."""
     organization = organizations.get_organization(request.user, org)
     given = {name: [text for text in texts if text] for name, texts in request.query_params.lists()}
     for cluster in given.get("cluster", ()):
@@ -137,19 +137,19 @@ def _filtered_services(request: ApiRequest, org: str, sort: str) -> tuple[QueryS
 
 
 class Names(ApiView):
-    """Names, checked as one types."""
+    """Name suggestions and checks for use while the user types."""
 
     keep_answers = "no"
 
     @extend_schema(operation_id="services_names", request=shapes.NamesIn, responses=shapes.NamesOut)
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Return a suggestion and what stands against what was typed."""
+        """Return a suggested name and any problems with the given name and namespace."""
         organization = organizations.get_organization(request.user, org)
         return self.show(shapes.NamesOut, name_suggestions.suggest_names(organization, **self.read(shapes.NamesIn)))
 
 
 class Bindable(ApiView):
-    """What a service that is being installed can be bound to."""
+    """The services that a new service can be bound to."""
 
     @extend_schema(
         operation_id="services_bindable",
@@ -160,7 +160,7 @@ class Bindable(ApiView):
         responses=shapes.BindableOut(many=True),
     )
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return the services that publish a binding: of the namespace, or of the whole cluster as seen from it."""
+        """Return the services that publish a binding, in the namespace or, with `scope=cluster`, the whole cluster."""
         organization = organizations.get_organization(request.user, org)
         where = (request.query_params.get(name, "") for name in ("cluster", "namespace"))
         is_wide = request.query_params.get("scope") == "cluster"
@@ -175,7 +175,7 @@ class Preflight(ApiView):
 
     @extend_schema(operation_id="services_preflight", request=shapes.PreflightIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Return the question's operation; its result has the answer."""
+        """Return the preflight operation; its result has the findings for each cluster."""
         organization = organizations.get_organization(request.user, org)
         body = self.read(shapes.PreflightIn)
         found = Cluster.objects.filter(organization=organization).exclude(state__in=("removed", "removing"))
@@ -229,7 +229,7 @@ class ServiceDetail(GenerationView):
 
 
 class ServiceSizes(ApiView):
-    """What to ask before another plan is chosen."""
+    """The sizes to ask the user about before switching plans."""
 
     @extend_schema(
         operation_id="services_sizes",
@@ -237,7 +237,7 @@ class ServiceSizes(ApiView):
         responses=shapes.SizesOut,
     )
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the sizes in the service's custom values that stand against a plan."""
+        """Return the sizes in the service's custom values that override a plan."""
         service = access.get_service(request.user, id)
         version = _with_version(request, service, {"version": request.query_params.get("version")})["version"]
         found = service_choices.sizes_overriding_plan(
@@ -253,14 +253,14 @@ class ServicePlan(ApiView):
 
     @extend_schema(operation_id="services_plan", request=shapes.PlanIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the question's operation; its result has changes and refusals."""
+        """Return the plan operation; its result has the changes and refusals."""
         service = access.get_service(request.user, id)
         body = _with_version(request, service, self.read(shapes.PlanIn))
         return self.accepted(OperationOut(service_requests.request_plan(service, request.user, body)).data)
 
 
 def _with_version(request: ApiRequest, service: Any, body: dict[str, Any]) -> dict[str, Any]:
-    """Return the body with the version itself; one that was withdrawn is only for services that have it."""
+    """Return the body with `version` resolved to its row; a withdrawn version is allowed only if the service has it."""
     if body.get("version"):
         find = catalog.get_version if body["version"] == service.version.version else catalog.get_offered
         body["version"] = find(request.user, service.package, body["version"])
@@ -272,7 +272,7 @@ class ServiceChange(GenerationView):
 
     @extend_schema(operation_id="services_change", request=shapes.ChangeIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that changes it."""
+        """Return the operation that changes the service."""
         service = access.get_service(request.user, id, to="change")
         body = _with_version(request, service, self.read(shapes.ChangeIn))
         with require_unchanged(service, request.headers.get("If-Match")):
@@ -281,7 +281,7 @@ class ServiceChange(GenerationView):
 
 
 class ServiceRollback(GenerationView):
-    """Going back to a revision."""
+    """Rolling back to a revision."""
 
     @extend_schema(
         operation_id="services_rollback", request=shapes.RollbackIn, parameters=[IF_MATCH], responses=ACCEPTED
@@ -300,7 +300,7 @@ class ServiceScale(GenerationView):
 
     @extend_schema(operation_id="services_scale", request=shapes.ScaleIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that scales it."""
+        """Return the operation that scales the service."""
         service = access.get_service(request.user, id, to="change")
         body = self.read(shapes.ScaleIn)
         with require_unchanged(service, request.headers.get("If-Match")):
@@ -309,11 +309,11 @@ class ServiceScale(GenerationView):
 
 
 class ServiceRetry(GenerationView):
-    """Applying the same again."""
+    """Applying the desired state again."""
 
     @extend_schema(operation_id="services_retry", request=shapes.RetryIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that applies it again."""
+        """Return the operation that applies the service's desired state again."""
         service = access.get_service(request.user, id, to="change")
         body = self.read(shapes.RetryIn)
         with require_unchanged(service, request.headers.get("If-Match")):
@@ -328,7 +328,7 @@ class ServiceRestart(GenerationView):
 
     @extend_schema(operation_id="services_restart", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that replaces its pods and waits until it works."""
+        """Return the operation that replaces the service's pods and waits until they are ready."""
         service = access.get_service(request.user, id, to="change")
         self.read(EmptyIn)
         with require_unchanged(service, request.headers.get("If-Match")):
@@ -337,11 +337,11 @@ class ServiceRestart(GenerationView):
 
 
 class ServiceProcedures(ApiView):
-    """What can be done with a service beside changing it."""
+    """The procedures that can be run on a service."""
 
     @extend_schema(operation_id="services_procedures", responses=shapes.ProceduresOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the procedures of its package."""
+        """Return the procedures of the service's package."""
         service = access.get_service(request.user, id)
         return self.show(shapes.ProceduresOut, {"results": service_details.procedures(service)})
 
@@ -351,7 +351,7 @@ class ServiceProcedure(GenerationView):
 
     @extend_schema(operation_id="services_run", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID, name: str) -> Response:
-        """Return the operation that runs it."""
+        """Return the operation that runs the procedure."""
         service = access.get_service(request.user, id, to="change")
         self.read(EmptyIn)
         with require_unchanged(service, request.headers.get("If-Match")):
@@ -360,11 +360,11 @@ class ServiceProcedure(GenerationView):
 
 
 class ServiceNodes(ApiView):
-    """The nodes of a service."""
+    """The pods of a service."""
 
     @extend_schema(operation_id="services_nodes", responses=shapes.ServiceNodesOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return each node with its role and how far it is behind, asked just now."""
+        """Return each pod with its role and replication lag, queried live."""
         service = access.get_service(request.user, id)
         return self.show(shapes.ServiceNodesOut, {"results": nodes.read_nodes(service)})
 
@@ -374,7 +374,7 @@ class ServiceUninstall(GenerationView):
 
     @extend_schema(operation_id="services_removal", responses=shapes.RemovalOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return what an uninstall would delete and what it would leave, read from the cluster just now."""
+        """Return what an uninstall would delete and what it would keep, read live from the cluster."""
         service = access.get_service(request.user, id)
         return self.show(shapes.RemovalOut, uninstall_preview.preview_uninstall([service]))
 
@@ -382,7 +382,7 @@ class ServiceUninstall(GenerationView):
         operation_id="services_uninstall", request=shapes.UninstallIn, parameters=[IF_MATCH], responses=ACCEPTED
     )
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that uninstalls it."""
+        """Return the operation that uninstalls the service."""
         service = access.get_service(request.user, id, to="change")
         body = self.read(shapes.UninstallIn)
         with require_unchanged(service, request.headers.get("If-Match")):
@@ -395,7 +395,7 @@ class ServiceValues(ApiView):
 
     @extend_schema(operation_id="services_values", responses=shapes.ValuesOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the values; secrets are masks."""
+        """Return the values; secrets are masked."""
         service = access.get_service(request.user, id)
         merged = effective_values.masked_merged(service)
         self.generation = service.generation
@@ -427,7 +427,7 @@ class ServiceReveal(ApiView):
 
     @extend_schema(operation_id="services_reveal", request=EmptyIn, responses=shapes.RevealOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the credentials; asking is audited."""
+        """Return the credentials; the request is audited."""
         service = access.get_service(request.user, id, to="change")
         self.read(EmptyIn)
         answer = Response({"credentials": connection.reveal(service, request.user)})
@@ -462,25 +462,25 @@ class ServiceHistory(ApiView):
 
 
 class ServiceObjects(ApiView):
-    """What a service is made of."""
+    """The Kubernetes objects of a service."""
 
     is_compressed = True
 
     @extend_schema(operation_id="services_objects", responses=shapes.ObjectsOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return workloads, pods and volumes as they were seen last."""
+        """Return workloads, pods and volumes as last observed."""
         service = access.get_service(request.user, id)
         return Response({**service_details.objects(service), "observed_at": service.observed_at})
 
 
 class Overview(ApiView):
-    """Home."""
+    """The overview on an organization's home page."""
 
     is_compressed = True
 
     @extend_schema(operation_id="organizations_overview", responses=shapes.OverviewOut)
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return what needs a person, what runs, what happened."""
+        """Return the items that need attention, service and alert counts, and recent operations."""
         organization = organizations.get_organization(request.user, org)
         operations = operation_selectors.list_operations(organization).filter(parent=None)
         overview = {

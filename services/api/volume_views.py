@@ -1,4 +1,4 @@
-"""The addresses of volumes that outlived their service."""
+"""API endpoints for volumes that outlived their service."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class FormerServiceOut(Out):
 
 
 class VolumeOut(Out):
-    """A volume that was kept: made at one time, kept since another."""
+    """A volume that was kept, with when it was created and since when it has been kept."""
 
     id = serializers.UUIDField()
     name = serializers.CharField()
@@ -47,7 +47,7 @@ class VolumeOut(Out):
 
 
 class DeleteVolumeIn(In):
-    """The name of the volume, typed, for its data is deleted permanently."""
+    """The name of the volume as confirmation, since its data is deleted permanently."""
 
     confirm = serializers.CharField(max_length=253)
 
@@ -63,7 +63,7 @@ class Volumes(ApiView):
         responses=page_of(VolumeOut),
     )
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return a page of volumes, the one kept last first."""
+        """Return a page of volumes, most recently kept first."""
         organization = organizations.get_organization(request.user, org)
         filters = {one.name: request.query_params.get(one.name, "") for one in PARAMETERS}
         clusters.check_filter(organization, filters["cluster"])

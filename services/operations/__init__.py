@@ -1,1 +1,1 @@
-"""What workers do with services, one file a verb; importing this package registers the handlers."""
+"""Operation handlers for services, one file per verb; importing this package registers them."""

@@ -1,4 +1,4 @@
-"""Adopting a release that somebody's Helm installed. Only the release's owner changes."""
+"""Adopts a Helm release that was installed outside the portal. Only the release's owner changes."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ from services.rules import adoption
 from services.selectors import effective_values, free_names
 
 STEPS = (("read", "Read the release"), ("chart", "Find the chart"), ("own", "Adopt the release"))
-NAMED = 5  # objects that a note names
+NAMED = 5  # maximum number of objects named in a log message
 
 
 @handler("adopt", steps=STEPS, deadline_seconds=5 * 60)
@@ -90,7 +90,7 @@ def _choice(run: Run, cluster: Cluster, chart: StoredChart, values: Mapping[str,
 def _save(
     run: Run, cluster: Cluster, choice: Choice, release: FoundRelease, record: Object, gateways: Gateways
 ) -> Service:
-    """Return the new service. The release gets its label in the same transaction, or there is neither."""
+    """Save and return the new service. The release is labelled in the same transaction: both happen or neither."""
     existing = Service.objects.filter(pk=run.input["service"]).first()
     if existing is not None:
         return existing

@@ -119,7 +119,7 @@ def _run_rounds_before_apply(
     newest: Release | None,
     rendered: list[Object] | None,
 ) -> Release | None:
-    """Return the newest revision after the rounds in which nodes come or go before everything else is applied."""
+    """Run the scaling rounds that precede the main apply; return the newest revision."""
     for one in guided_scaling.rounds_before_apply(run):
         name, step = service.namespace, f"{one.name}-settle"
         guided_scaling.run_commands_before(run, gateways, name, one)
@@ -199,7 +199,7 @@ def ensure_namespace(run: Run, gateways: Gateways, cluster: Cluster, namespace: 
 
 
 def _save_applied_state(run: Run, service: Service, release: Release, found: Mapping[str, Any]) -> Revision:
-    """Write binding, revision and what is applied now, in one fenced transaction; a repeated run writes it once."""
+    """Save binding, revision and applied generation in one fenced transaction; idempotent."""
     with desired_release.locked(service), run.fenced():
         Service.objects.filter(pk=service.pk).update(
             binding=dict(found),
@@ -222,7 +222,7 @@ def _revision_numbers(service: Parameter) -> QuerySet[Revision, int]:
 
 
 def save_revision(run: Run, service: Service, status: str = "current") -> Revision:
-    """Return the revision row of this operation, current or failed; the one that was current is superseded."""
+    """Save and return this operation's revision, current or failed; the previous current revision is superseded."""
     last = _revision_numbers(service.pk).first()
     existing = Revision.objects.filter(service=service, operation=run.operation).first() if last else None
     if existing:

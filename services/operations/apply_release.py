@@ -74,7 +74,7 @@ def _volumes(service: Parameter) -> QuerySet[Volume]:
 
 
 def helm_request(run: Run, service: Service, wanted: DesiredRelease, part: str = "") -> ReleaseRequest:
-    """Return the request to Helm, with what a person allowed."""
+    """Return the Helm request with the retry options that the user enabled."""
     allowed = set(run.input.get("ways") or [])
     return replace(
         wanted.request(recovery.revision_description(run, part), hooks.timeout_for(service)),
@@ -133,7 +133,7 @@ def _run_helm(
         try:
             with recovery.recorded_revision(run, gateways, service, newest):
                 return gateways.helm.install_or_upgrade(request, should_abort)
-        except ReleaseBusy as exc:  # somebody was faster by a moment
+        except ReleaseBusy as exc:  # another client started just before us
             raise RetryLater(exc.detail, 5) from exc
         except GatewayError as exc:
             if run.should_stop():
@@ -190,7 +190,7 @@ def _delete_finished_jobs(run: Run, gateways: Gateways, service: Service, render
 
 
 def state_before_apply(newest: Release | None) -> str:
-    """Return what a cancel leaves before anything was applied."""
+    """Return the message that describes what is left if the operation is cancelled before the apply."""
     if newest is None:
         return failures.NOTHING_APPLIED
     return failures.revision_kept(newest.revision, newest.status)

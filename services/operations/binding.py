@@ -1,4 +1,4 @@
-"""Reading where a service answers and which credentials it publishes; never their values."""
+"""Reads a service's endpoints and the keys of the credentials it publishes; never their values."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from services.rules.protocols import usual_login
 def read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, Any]], revision: int) -> dict[str, Any]:
     """Return {secret, keys, endpoints, facts}: what the Connect page shows without a password.
 
-    Where the publisher corrected the login, the facts are those of that, and `login` has it.
+    If the publisher corrected the login, the facts come from the corrected login, which is returned as `login`.
     """
     found = _read(service, gateways, manifest, revision)
     if login := (service.version.definition.get("connect") or {}).get("login"):
@@ -59,7 +59,7 @@ def _read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, 
 def _found_by_rules(
     service: Service, gateways: Gateways, live: Sequence[Mapping[str, Any]], node: str, revision: int
 ) -> dict[str, Any]:
-    """Return the same for a chart without a binding, with `access`: what was detected, and where the login is."""
+    """Return the binding of a chart that declares none, with `access`: the detected endpoint and login location."""
     explanation = gateways.helm.explanation(service.name, service.namespace, revision)
     access = find_access(explanation.own, explanation.of_subcharts, explanation.notes)
     points = connection.endpoints(service.version.definition, live, service.name, service.namespace, node)
@@ -80,7 +80,7 @@ def _found_by_rules(
 def _checked_login(
     service: Service, gateways: Gateways, login: Mapping[str, Place]
 ) -> tuple[dict[str, Place], dict[str, str]]:
-    """Return the entries of a login that exist, and those of them that are not secret."""
+    """Return the login entries that exist, and the values of those that are not secret."""
     found: dict[str, Place] = {}
     facts: dict[str, str] = {}
     for name, place in login.items():
@@ -97,9 +97,9 @@ def _checked_login(
 
 
 def read_own(gateways: Gateways, service: Service, kind: str, name: str) -> Mapping[str, Any] | None:
-    """Return a Secret or ConfigMap that a service's chart has named, None when it is another release's or not there.
+    """Return a Secret or ConfigMap named by a service's chart; None when it is missing or belongs to another release.
 
-    The name that a publisher gave may have {release} in it.
+    A name given by a publisher may contain the placeholder {release}.
     """
     for known in names(name, service.name, service.package.name):
         found = gateways.kubernetes.find(Ref.named(kind, known, service.namespace))
@@ -116,7 +116,7 @@ def _node_address(gateways: Gateways) -> str:
         return ""
 
 
-# Keys of the well-known binding entries that name a place or a person, not a secret (servicebinding.io, common types).
+# Well-known binding keys that hold an address or identity, not a secret (servicebinding.io, common types).
 PUBLIC_KEYS = (
     "type", "provider", "host", "port", "database", "username", "bootstrap-servers", "security-protocol",
     "sasl-mechanism", "read-host", "contact-points", "local-datacenter", "keyspace-name", "bucket", "region",
@@ -125,7 +125,7 @@ PUBLIC_KEYS = (
 
 
 def public_facts(data: Mapping[str, str]) -> dict[str, str]:
-    """Return the decoded entries that name a place: never a password, a URI or a certificate."""
+    """Return the decoded public entries: never a password, a URI or a certificate."""
     return {
         connection.fact_name(key): b64decode(data[key]).decode(errors="replace") for key in PUBLIC_KEYS if key in data
     }

@@ -1,4 +1,4 @@
-"""Copies of binding Secrets for services of other namespaces, since a pod mounts only Secrets of its own."""
+"""Copies of binding Secrets for services in other namespaces, since a pod mounts only Secrets of its own namespace."""
 
 from __future__ import annotations
 
@@ -27,19 +27,19 @@ from services.rules.binding_names import qualified, qualified_names
 from services.selectors import bindings, effective_values
 
 logger = logging.getLogger(__name__)
-COPY_OF_LABEL = "anywhere/copy-of"  # the id of the service whose Secret it is
-ORGANIZATION_LABEL = "anywhere/organization"  # the id of the organization that both services are of
+COPY_OF_LABEL = "anywhere/copy-of"  # the id of the service that owns the original Secret
+ORGANIZATION_LABEL = "anywhere/organization"  # the id of the organization that both services belong to
 CREATED, UPDATED = "made", "updated"
 
 
-# for the service that is bound
+# for the service that consumes a binding
 
 
 @contextmanager
 def ensured_for_preflight(run: Run, gateways: Gateways, service: Service) -> Iterator[None]:
-    """Create the copies for a check of the service; delete the newly created ones when it is refused.
+    """Create the copies for the service's preflight; delete the newly created copies if it does not pass.
 
-    In a namespace that is yet to be made there can be none.
+    No copies are created while the namespace does not exist.
     """
     made: list[str] = []
     with suppress(NotFound, Forbidden):
@@ -52,7 +52,7 @@ def ensured_for_preflight(run: Run, gateways: Gateways, service: Service) -> Ite
 
 
 def ensure(run: Run, gateways: Gateways, service: Service, step: str) -> list[str]:
-    """Create or update the copies that the service is bound with; return the names of those that are new."""
+    """Create or update the copies that the service is bound to; return the names of the newly created copies."""
     made = []
     for name, source in bindings.services_by_secret(service.cluster, qualified_names(service.values)).items():
         secret = None if source.pk == service.pk else read_binding_secret(gateways, source)
@@ -65,15 +65,15 @@ def ensure(run: Run, gateways: Gateways, service: Service, step: str) -> list[st
 
 
 def delete_unused(gateways: Gateways, service: Service, *, is_leaving: bool = False) -> None:
-    """Delete the copies that the service was bound with and no service of its namespace names any more.
+    """Delete the copies that the service was bound to and that no service in its namespace references any more.
 
-    With `is_leaving` the service itself does not count.
+    With `is_leaving` the service's own references are ignored.
     """
     was_named = set(qualified_names(service.values))
     for values in service.revisions.values_list("values", flat=True):
         was_named |= set(qualified_names(values))
     if not was_named:
-        return  # without reading the values of all services of the namespace
+        return  # avoids reading the values of all services in the namespace
     still = _names_used_by_others(service) | (set() if is_leaving else set(qualified_names(service.values)))
     _delete(gateways, service, was_named - still)
 
@@ -94,11 +94,11 @@ def _delete(gateways: Gateways, service: Service, names: Iterable[str]) -> None:
                 gateways.kubernetes.delete(Ref.named("Secret", meta["name"], service.namespace), uid=meta["uid"])
 
 
-# for the service whose binding it is
+# for the service that publishes a binding
 
 
 def update(gateways: Gateways, source: Service) -> list[str]:
-    """Return the namespaces in which the copy of a service's binding was brought up to date."""
+    """Update the copies of a service's binding; return the namespaces in which a copy changed."""
     namespaces = bindings.namespaces_with_copies(source)
     secret = read_binding_secret(gateways, source) if namespaces else None
     updated = []
@@ -133,9 +133,9 @@ def read_binding_secret(gateways: Gateways, source: Service) -> Object | None:
 
 
 def _write_copy(gateways: Gateways, source: Service, secret: Object, namespace: str) -> str:
-    """Return CREATED or UPDATED, "" when the copy was as it should be.
+    """Write a copy; return CREATED, UPDATED, or "" when it was already up to date.
 
-    Raise SecretNameTaken when a Secret of its name is there that the portal did not make.
+    Raise SecretNameTaken when a Secret of that name exists that the portal did not create.
     """
     name = qualified(bindings.secret_of(source), source.namespace)
     there = gateways.kubernetes.find(Ref.named("Secret", name, namespace))
@@ -150,7 +150,7 @@ def _write_copy(gateways: Gateways, source: Service, secret: Object, namespace: 
     if there is not None:
         if _labels(there).items() >= labels.items() and all(there.get(key) == part for key, part in wanted.items()):
             return ""
-        if there.get("type") != wanted["type"]:  # it cannot be changed
+        if there.get("type") != wanted["type"]:  # a Secret's type is immutable
             gateways.kubernetes.delete(Ref.named("Secret", name, namespace), uid=there["metadata"]["uid"])
     metadata = {"name": name, "namespace": namespace, "labels": labels}
     gateways.kubernetes.apply({**kinds.type_meta("Secret"), "metadata": metadata, **wanted}, force=True)
@@ -193,7 +193,7 @@ def explains_refusal(cluster: Cluster, gateways: Gateways, wanted: DesiredReleas
 
 
 def findings(cluster: Cluster, gateways: Gateways, wanted: DesiredRelease) -> list[Finding]:
-    """Return what a person should know before a release is bound to services of other namespaces."""
+    """Return the findings about binding a release to services in other namespaces."""
     found = []
     for name, source in _sources(cluster, wanted).items():
         policy = effective_values.merged_values(source).get("networkPolicy")
@@ -205,7 +205,7 @@ def findings(cluster: Cluster, gateways: Gateways, wanted: DesiredRelease) -> li
 
 
 def _blocks_namespace(policy: Any, namespace: str) -> bool:
-    """Return whether a service of a bundled package lets in clients of chosen namespaces, and not of this one."""
+    """Return whether a bundled package's network policy admits only selected namespaces and excludes this one."""
     if not isinstance(policy, Mapping) or not policy.get("enabled") or policy.get("clients") != "namespace":
         return False
     return namespace not in (policy.get("namespaces") or [])

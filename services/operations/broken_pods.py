@@ -1,4 +1,4 @@
-"""Deletes broken pods of a StatefulSet: it never replaces one of a former revision automatically.
+"""Deletes broken pods of a StatefulSet, which never replaces a broken pod of an earlier revision by itself.
 
 Source: the Kubernetes documentation on StatefulSets, "Forced rollback": with ordered pod management a set waits for a
 broken pod to become ready, which it never does, even after its template was fixed; the pod has to be deleted by hand.
@@ -21,7 +21,7 @@ WAITING_REASONS = {
 
 
 def delete_blocking_pods(run: Run, gateways: Gateways, service: Service, seen: LiveObjects) -> None:
-    """Delete pods that are broken, of a former revision, and so in the way of the new one; their volumes stay."""
+    """Delete broken pods of an earlier revision, which block the rollout; their volumes are kept."""
     for one in seen.objects:
         if one.get("kind") != "StatefulSet" or not _is_ordered(one):
             continue

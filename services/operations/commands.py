@@ -20,11 +20,11 @@ from services.rules.commands import CommandContext, Task, choose, tasks, workloa
 PROGRESS_SECONDS = 1.5  # how often the last line of a running command is shown
 LOGGED_LINES = 10  # of the output, written to the operation's log
 FAILED_LINES = 20
-READY_SECONDS = 180.0  # how long a pod may take until its container runs
+READY_SECONDS = 180.0  # how long to wait for a pod's container to run
 
 
 def check_exec_permission(run: Run, gateways: Gateways, namespace: str) -> None:
-    """Raise when the cluster would refuse every command: then nothing has been touched yet."""
+    """Raise when the portal may not exec in pods, so that the operation fails before it changes anything."""
     if not gateways.kubernetes.can_i("create", "", "pods/exec", namespace):
         raise failures.exec_forbidden()
 
@@ -46,7 +46,7 @@ def plan_tasks(
 
 
 def check_not_scaled_to_zero(kubernetes: KubernetesGateway, service: Service, tasks: Sequence[Task]) -> None:
-    """Raise when a workload that a task runs in was scaled to 0: no pod of it will come."""
+    """Raise when a task's workload is scaled to 0, since no pod will ever start."""
     for name in dict.fromkeys(task.workload for task in tasks):
         found = find_workload(kubernetes, service.namespace, name)
         if found is not None and (found.get("spec") or {}).get("replicas") == 0:
@@ -61,7 +61,7 @@ def run_tasks(
     kept: str,
     actions: Sequence[dict[str, str]],
 ) -> None:
-    """Run each task that is not done; OperationFailed with a command's last output, what was kept and what to do."""
+    """Run each unfinished task; raise OperationFailed with the command's last output, what was kept and what to do."""
     for task in tasks:
         if run.is_done(task.step):
             continue
@@ -98,7 +98,7 @@ def _wait_for_pods(run: Run, kubernetes: KubernetesGateway, namespace: str, task
 
 
 def find_workload(kubernetes: KubernetesGateway, namespace: str, name: str) -> Object | None:
-    """Return the StatefulSet, Deployment or DaemonSet of a name."""
+    """Return the StatefulSet, Deployment or DaemonSet with this name."""
     for kind in kinds.ROLLED_OUT:
         if (found := kubernetes.find(Ref(kinds.named(kind).api_version, kind, name, namespace))) is not None:
             return found
@@ -130,7 +130,7 @@ def container_of(pod: Object, wanted: str) -> str:
 
 
 def is_running(pod: Object, container: str) -> bool:
-    """Return whether a container of a pod runs; a node that is leaving runs without being ready."""
+    """Return whether a pod's container is running; a pod that is being scaled in runs without being ready."""
     rows = (pod.get("status") or {}).get("containerStatuses") or []
     return any(row.get("name") == container and "running" in (row.get("state") or {}) for row in rows)
 
@@ -191,7 +191,7 @@ def _is_pod_running(kubernetes: KubernetesGateway, namespace: str, task: Task, p
 
 
 def _wait_until_running(run: Run, kubernetes: KubernetesGateway, namespace: str, task: Task, pod: str) -> str:
-    """Return the container once it runs; RetryLater when it does not for long."""
+    """Return the container's name once it runs; raise OperationFailed after READY_SECONDS."""
     end = run.clock.now() + READY_SECONDS
     while True:
         found = kubernetes.find(Ref.named("Pod", pod, namespace))

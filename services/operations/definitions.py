@@ -1,6 +1,6 @@
-"""Brings the definitions in a chart's `crds/` up to date, which Helm installs once and then never touches.
+"""Updates the CustomResourceDefinitions in a chart's `crds/`, which Helm installs once and never updates.
 
-They belong to all who use the kind: nothing is taken over, and an uninstall leaves them.
+They are shared by all users of the kind: the portal does not take ownership, and an uninstall leaves them.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ GROUP, RESOURCE = "apiextensions.k8s.io", "customresourcedefinitions"
 
 @dataclass(frozen=True)
 class ChangedDefinition:
-    """A definition as it is (None: not on the cluster), as the chart has it, and as it would be."""
+    """A CRD in three states: live (None: not on the cluster), in the chart, and after the apply."""
 
     live: Object | None
     wanted: Object
@@ -79,7 +79,7 @@ def missing_permissions(service: Service, gateways: Gateways, request: ReleaseRe
             continue
         for verb in lacking:
             if verb == "create" and is_new:
-                found.append(Permission(verb, GROUP, RESOURCE, "", ""))  # it cannot be limited to a name
+                found.append(Permission(verb, GROUP, RESOURCE, "", ""))  # RBAC cannot limit `create` to a name
             elif verb != "create" and not kubernetes.can_i(verb, GROUP, RESOURCE, None, name):
                 found.append(Permission(verb, GROUP, RESOURCE, "", name))
     return list(dict.fromkeys(found))
@@ -111,7 +111,7 @@ def _applied_definitions(service: Service, gateways: Gateways) -> dict[str, Obje
 
 
 def _is_unchanged(live: Object | None, wanted: Object, before: Callable[[], Mapping[str, Object]]) -> bool:
-    """Return whether a definition is known without a dry run to need no change: by the cluster, or by the chart."""
+    """Return whether the live definition or the previous chart shows, without a dry run, that no change is needed."""
     if live is not None and rules.is_current(live, wanted):
         return True
     return bool(before().get(wanted["metadata"]["name"], {}).get("spec") == wanted.get("spec"))
@@ -143,7 +143,7 @@ def shared(gateways: Gateways, changed: Sequence[ChangedDefinition], namespace: 
 
 
 def update_definitions(run: Run, service: Service, gateways: Gateways, request: ReleaseRequest) -> None:
-    """Apply what an upgrade changes; raise Forbidden when a permission was revoked after preflight."""
+    """Apply the definitions that an upgrade changes; raise Forbidden when a permission was revoked after preflight."""
     try:
         changed = changed_definitions(service, gateways, request)
         if refused := refusals(changed):

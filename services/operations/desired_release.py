@@ -1,4 +1,4 @@
-"""What a service should be, ready for Helm: chart, values, secrets. Secrets leave this only into the cluster."""
+"""The desired release of a service, ready for Helm: chart, values, secrets. Secrets are sent only to the cluster."""
 
 from __future__ import annotations
 
@@ -25,12 +25,12 @@ from services.selectors.service_row import service_row
 
 _ALPHABET = string.ascii_letters + string.digits
 PASSWORD_LENGTH = 24
-SEED_LENGTH = 48  # what secrets are made from has to have more chance in it than each of them
+SEED_LENGTH = 48  # a seed needs more entropy than each secret derived from it
 
 
 @dataclass(frozen=True)
 class DesiredRelease:
-    """A release as it should be. `values` go to Helm (plan, person and secrets); `merged` also has chart defaults."""
+    """A desired release. `values` go to Helm (plan, user values and secrets); `merged` also has chart defaults."""
 
     release: str
     namespace: str
@@ -66,7 +66,7 @@ def build(
     secrets: Mapping[str, str],
     owner: str = "",
 ) -> DesiredRelease:
-    """Return the release of these choices: layers chart < plan < person, with the secrets put in their places."""
+    """Return the release for these choices: values layered chart < plan < user, with the secrets inserted."""
     above = [effective_values.plan_values(version, plan), insert_secrets(values, secrets)]
     return DesiredRelease(
         release=name,
@@ -81,7 +81,7 @@ def build(
 
 
 def of_service(service: Service) -> DesiredRelease:
-    """Return the release a service row asks for."""
+    """Return the desired release of a service."""
     return build(
         name=service.name,
         namespace=service.namespace,
@@ -115,7 +115,7 @@ def make_secret(kind: str) -> str:
 
 @contextmanager
 def locked(service: Service) -> Iterator[None]:
-    """Open a transaction that holds the service's row: always before the operation's, as requests do it too."""
+    """Open a transaction that locks the service's row; always before the operation's row, as requests do."""
     with transaction.atomic():
         if not service_row(service.pk, lock=True).exists():
             raise Service.DoesNotExist
@@ -123,12 +123,12 @@ def locked(service: Service) -> Iterator[None]:
 
 
 def ensure_secrets(run: Run, service: Service) -> None:
-    """Make the secrets that are missing, once, and keep them sealed with the service; the run redacts all of them."""
+    """Generate missing secrets once and store them encrypted with the service; the run redacts all secrets."""
     if not generate_missing(service.version, service.plan, service.values, service.secrets or {}):
         run.secrets |= {str(s) for s in (service.secrets or {}).values() if s}
         return
     with locked(service), run.fenced():
-        (row,) = service_row(service.pk)  # a person may just have given one
+        (row,) = service_row(service.pk)  # a user may just have set a secret
         known = dict(row.secrets or {})
         made = generate_missing(service.version, service.plan, service.values, known)
         service.secrets = {**known, **made}

@@ -1,10 +1,10 @@
 """Concurrent server-side dry runs of rendered objects.
 
 A dry run goes through authorization, defaulting, validation, quota and every admission plugin and webhook, but only for
-the object that is sent. What controllers make later is therefore asked about too: a pod of each workload, since quota,
-limit ranges and Pod Security judge pods, and a claim of each volume claim template.
+the object that is sent. Objects that controllers create later are therefore dry-run too: a pod of each workload, since
+quota, limit ranges and Pod Security apply to pods, and a claim of each volume claim template.
 
-A namespace that is not there yet refuses everything, so another one stands in for it (`DryRunNamespace`).
+Every request to a namespace that does not exist yet fails, so a substitute is used (`DryRunNamespace`).
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from services.operations.volume_expansion import HELM_FIELD_MANAGER
 from services.rules import demands
 from services.rules.admission import DryRunResult, Question
 
-MAX_CONNECTIONS = 4  # as many connections to a cluster are kept open
+MAX_CONNECTIONS = 4  # matches the number of connections kept open to a cluster
 NO_UID = "00000000-0000-0000-0000-000000000000"
 CALLER_ERRORS = {"cluster.unauthorized", "operation.stopped"}
 HOOK_EVENTS = {False: {"pre-install", "post-install"}, True: {"pre-upgrade", "post-upgrade"}}
@@ -31,14 +31,14 @@ HOOK_EVENTS = {False: {"pre-install", "post-install"}, True: {"pre-upgrade", "po
 
 @dataclass(frozen=True)
 class DryRunNamespace:
-    """The namespace to ask about; `instead` stands in for one that is not there yet."""
+    """The target namespace; `instead` is its substitute while it does not exist."""
 
     namespace: str
     instead: str = ""
 
 
 def questions(objects: Sequence[Object], release: str, upgrade: bool = False) -> Iterator[Question]:
-    """Return what to ask about a release: its objects, its hooks, what its workloads make, and Helm's own record."""
+    """Return the dry runs for a release: its objects, its hooks, its workloads' pods and claims, and Helm's record."""
     yield Question(_helm_record(release))
     least = autoscaler_minimums(objects)
     accounts = {demands.name_of(obj) for obj in objects if obj.get("kind") == "ServiceAccount"}
@@ -92,7 +92,7 @@ def _ask(
 
 
 def _live_object(kubernetes: KubernetesGateway, obj: Object) -> Object | None:
-    """Return the object as it is now: a dry run in Helm's name drops the annotations that name its release."""
+    """Return the live object: a dry run with Helm's field manager drops the annotations that name its release."""
     try:
         return kubernetes.find(Ref.of(obj))
     except Forbidden:
@@ -122,7 +122,7 @@ def is_object_error(error: GatewayError) -> bool:
 
 
 def in_namespace(kubernetes: KubernetesGateway, obj: Object, place: DryRunNamespace) -> Object:
-    """Return the object in its namespace where its kind has one; raise NotFound when the cluster lacks the kind."""
+    """Return the object with its namespace set if its kind is namespaced; raise NotFound for an unknown kind."""
     meta = obj.get("metadata") or {}
     if not kubernetes.is_namespaced(str(obj.get("apiVersion")), str(obj.get("kind"))):
         return obj
@@ -140,7 +140,7 @@ def _helm_record(release: str) -> Object:
 def _pod_from_workload(obj: Object, accounts: set[str]) -> Object | None:
     """Return a pod as the controller of a workload would make it; None for other objects and for pods themselves.
 
-    A service account that comes with the release is not there yet, and would be missed first: "default" stands in.
+    A service account of the release does not exist yet, and that error would come first, so "default" is used.
     """
     template = kinds.pod_template(obj)
     if template is None or obj["kind"] == "Pod":

@@ -31,7 +31,7 @@ Workload = tuple[str, str]  # kind, name
 def externally_scaled_workloads(
     run: Run, gateways: Gateways, service: Service, rendered: Sequence[Object], former: Sequence[Object]
 ) -> frozenset[Workload]:
-    """Return the workloads whose number of pods Helm has to leave out; it stays as it is when the rest is applied."""
+    """Return the workloads whose replicas Helm must omit, so that the apply does not change them."""
     is_requested = run.operation.kind in ("scale", "rollback") or bool(run.checkpoint.get("rounds"))
     found = find_externally_scaled(gateways, service, rendered, former, is_requested=is_requested)
     for live in found.values():
@@ -58,7 +58,7 @@ def find_externally_scaled(
     scaled = _autoscaled_workloads(gateways, service.namespace, rendered, former)
     previously_requested = cache(
         lambda: _previous_replicas(gateways, service)
-    )  # rendered once, and only when somebody scaled by hand
+    )  # rendered once, and only after manual scaling
     found: dict[Workload, Object | None] = {}
     for key, obj in workloads.items():
         if key not in scaled and is_requested:
@@ -78,7 +78,7 @@ def _key(obj: Mapping[str, Any]) -> Workload:
 def _autoscaled_workloads(
     gateways: Gateways, namespace: str, rendered: Sequence[Object], former: Sequence[Object]
 ) -> set[Workload]:
-    """Return the workloads that an autoscaler names, once this release is applied."""
+    """Return the workloads that an autoscaler will target once this release is applied."""
     own = {_key(obj) for obj in rendered if obj.get("kind") in AUTOSCALER_KINDS}
     leaving = {_key(obj) for obj in former if obj.get("kind") in AUTOSCALER_KINDS} - own
     scalers = [obj for obj in rendered if obj.get("kind") in AUTOSCALER_KINDS]
@@ -115,7 +115,7 @@ def _replicas(obj: Mapping[str, Any]) -> Any:
 
 
 def _previous_replicas(gateways: Gateways, service: Service) -> dict[Workload, Any]:
-    """Return the number of pods that the revision before asked for, of each workload; empty when there was none."""
+    """Return each workload's replicas in the previous revision; empty when there is no such revision."""
     before = Revision.objects.select_related("version").filter(service=service, status="current").first()
     if before is None:
         return {}
@@ -128,7 +128,7 @@ def _previous_replicas(gateways: Gateways, service: Service) -> dict[Workload, A
 
 
 def _take_ownership(gateways: Gateways, live: Object) -> None:
-    """Keep the number of pods where Helm, which set it, is about to leave it out."""
+    """Apply the current replicas under our field manager, so that they survive when Helm omits the field."""
     for _ in range(MAX_ATTEMPTS):
         if HELM_FIELD_MANAGER not in {manager for manager, _ in _replicas_managers(live)}:
             return
@@ -140,5 +140,5 @@ def _take_ownership(gateways: Gateways, live: Object) -> None:
         try:
             gateways.kubernetes.apply(held)
             return
-        except Conflict:  # it was scaled this very moment
+        except Conflict:  # scaled concurrently
             live = gateways.kubernetes.get(ref)

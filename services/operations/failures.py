@@ -60,7 +60,7 @@ def _retry(detail: str) -> Action:
     return {**ACTIONS["retry"], "detail": detail}
 
 
-# what a cancelled operation leaves
+# messages about what a cancelled operation leaves behind
 
 
 def revision_kept(revision: int, status: str) -> str:
@@ -91,7 +91,7 @@ def preflight_failed(errors: Sequence[Finding], kind: str) -> OperationFailed:
 
 
 def findings_failure(errors: Sequence[Finding], kept: str, actions: Sequence[Action]) -> OperationFailed:
-    """Return the failure that the first of some findings explains."""
+    """Return a failure that is described by the first of the findings."""
     first = errors[0]
     others = f" And {len(errors) - 1} more." if len(errors) > 1 else ""
     manifest = next((one.manifest for one in errors if one.manifest), None)
@@ -166,7 +166,7 @@ def not_ready_in_time(reason: str, missing: Sequence[str], minutes: int, kind: s
 
 
 def nothing_to_restart(service: str) -> OperationFailed:
-    """Return the failure of a restart of a service without a workload that runs."""
+    """Return the failure of a restart of a service that has no running workload."""
     return OperationFailed(
         f"{service} has no Deployment, StatefulSet or DaemonSet that runs. Jobs and the pods of operators are not "
         "restarted.",
@@ -264,7 +264,7 @@ def no_pod_ready(workload: str, command: str) -> OperationFailed:
 
 
 def pod_not_running(pod: str, command: str) -> OperationFailed:
-    """Return the failure of a command that waited for one certain pod."""
+    """Return the failure of a command that waited for a specific pod."""
     return OperationFailed(
         f"{pod} is not running, so “{command}” cannot run in it.",
         code="command.pod_away",
@@ -315,7 +315,7 @@ def cluster_restarting(why: str) -> RetryLater:
 
 
 def foreign_helm_working(seconds: float) -> RetryLater:
-    """Return the reason to requeue while a revision of somebody else is pending."""
+    """Return the reason to requeue while another Helm client's revision is pending."""
     return RetryLater("Another Helm client is working on this release.", seconds)
 
 
@@ -330,22 +330,22 @@ def stateful_set_terminating(name: str) -> RetryLater:
 
 
 def newer_revision() -> Cancelled:
-    """Return the end of a `finish` whose revision is not the newest any more."""
+    """Return the cancellation of a `finish` whose revision is no longer the newest."""
     return Cancelled(left_behind="Another client has applied a newer revision.")
 
 
 def stopped_working(reason: str) -> Cancelled:
-    """Return the end of a `finish` whose service is not healthy any more."""
+    """Return the cancellation of a `finish` whose service is no longer healthy."""
     return Cancelled(left_behind=f"The service is no longer healthy. {reason}".strip())
 
 
 def newer_request() -> Cancelled:
-    """Return the end of a `finish` that a later operation has replaced."""
+    """Return the cancellation of a `finish` that a later operation has replaced."""
     return Cancelled(left_behind="There is a newer request.")
 
 
 class LookupForbidden(InvalidChart):
-    """The chart looks up what the credential may not read."""
+    """The chart looks up an object that the credential may not read."""
 
     code = "chart.lookup_forbidden"
     title = "The chart needs a permission that is missing"

@@ -20,7 +20,7 @@ STEPS = (("settle", "Check readiness"), ("binding", "Publish connection details"
 def finish(run: Run) -> None:
     """Publish the binding of a healthy service; end as cancelled when it is unhealthy or a newer request exists.
 
-    Only then does it take the place of the operation that had failed.
+    This operation replaces the failed one as the service's latest operation only on success.
     """
     service = Service.objects.select_related("cluster", "version", "organization").get(pk=str(run.operation.subject_id))
     run.secrets |= {str(secret) for secret in (service.secrets or {}).values() if secret}

@@ -23,7 +23,7 @@ logger = logging.getLogger(__name__)
 def assess(
     cluster: Cluster, kubernetes: KubernetesGateway, facts: Facts, rule: Callable[[Facts], list[Finding]]
 ) -> list[Finding]:
-    """Return what the rule finds; where the reason is what the cluster lacks, by an inventory that is read now."""
+    """Return the rule's findings; if any of them depends on a stale inventory, refresh it and run the rule again."""
     found = rule(facts)
     if all(finding.code not in BY_INVENTORY for finding in found):
         return found

@@ -1,7 +1,7 @@
-"""Guided changes of size: the package's own commands before nodes leave and after they came or went, round by round.
+"""Guided scaling: runs the package's commands before pods are removed and after they are added or removed, in rounds.
 
-Nothing is removed before its commands have succeeded. What is done is kept as the steps of the operation, so that
-another worker continues where a lost one was, and another operation does what a failed one left undone.
+Nothing is removed before its commands have succeeded. Progress is stored as the operation's steps, so that another
+worker resumes where a lost worker stopped, and a later operation finishes what a failed operation left undone.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ from services.rules.commands import CommandContext, tasks, workloads
 from services.rules.rounds import LiveWorkload, Round
 from services.selectors import effective_values
 
-POD_DELETION_SECONDS = 120.0  # beyond the grace that pods have
+POD_DELETION_SECONDS = 120.0  # in addition to the pods' termination grace period
 CLAIM_DELETION_SECONDS = 60.0
 RETRY = {"action": "retry", "title": "Retry", "detail": "Runs the command again and continues from there."}
 POD_DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
@@ -71,7 +71,7 @@ def claims_to_delete(
 
 
 def rounds_before_apply(run: Run) -> list[Round]:
-    """Return the rounds before the operation's own apply, their steps shown and their time allowed."""
+    """Add the steps of all rounds and extend the deadline; return the rounds that precede the main apply."""
     everything = _saved_rounds(run)
     if everything:
         run.extend_deadline(sum(one.seconds for one in everything), "rounds")
@@ -81,7 +81,7 @@ def rounds_before_apply(run: Run) -> list[Round]:
 
 
 def rounds_after_settle(run: Run) -> list[Round]:
-    """Return the rounds whose commands follow when everything works."""
+    """Return the rounds whose commands run after the service is ready."""
     return [one for one in _saved_rounds(run) if one.late]
 
 
@@ -96,7 +96,7 @@ def _scaling_rules(wanted: DesiredRelease) -> list[Mapping[str, Any]]:
 def _current_and_desired_sizes(
     service: Service, wanted: DesiredRelease, gateways: Gateways, rendered: Sequence[Object] | None
 ) -> tuple[dict[str, LiveWorkload], dict[str, int]]:
-    """Return the workloads that a guided scaling counts as they are now, and the numbers of pods they should have."""
+    """Return the live workloads that guided scaling manages, and the desired replica counts."""
     definition, scaling = wanted.version.definition, _scaling_rules(wanted)
     if not rules.is_guided(scaling):
         return {}, {}
@@ -133,7 +133,7 @@ def _rounds_for_sizes(
 
 
 def _last_working_sizes(service: Service, wanted: DesiredRelease) -> dict[str, int]:
-    """Return the numbers of the last revision that worked, by path: nodes beyond them have nothing to move."""
+    """Return the replica counts of the last working revision, by path: pods beyond them have no data to move."""
     values = effective_values.last_working_values(service)
     found = {entry["path"]: find(values, entry["path"]) for entry in _scaling_rules(wanted)}
     return {path: number for path, number in found.items() if isinstance(number, int)}
@@ -156,7 +156,7 @@ def _upgrade_rounds(service: Service, wanted: DesiredRelease, gateways: Gateways
         return []
     old = effective_values.last_working_values(service)
     following = upgrades.commands_after(entries, old, wanted.merged)
-    if changes_size:  # then the pods are found when their turn comes
+    if changes_size:  # the pods are then selected when each task starts
         place = CommandContext(service.name, service.namespace, workloads(service.version.definition, service.name))
         found = tasks("u", following, place)
     else:
@@ -164,11 +164,11 @@ def _upgrade_rounds(service: Service, wanted: DesiredRelease, gateways: Gateways
     return [rules.after_upgrade(found)] if found else []
 
 
-# carrying out
+# running the rounds
 
 
 def release_for_round(wanted: DesiredRelease, one: Round) -> DesiredRelease:
-    """Return the release as a round applies it: its numbers, and the confirmation for this one time."""
+    """Return the release that a round applies: with its replica counts and the one-time confirmation."""
     values: dict[str, Any] = wanted.values
     for path, value in one.numbers.items():
         values = put(values, path, value)
@@ -176,13 +176,13 @@ def release_for_round(wanted: DesiredRelease, one: Round) -> DesiredRelease:
 
 
 def run_commands_before(run: Run, gateways: Gateways, namespace: str, one: Round) -> None:
-    """Run what has to succeed before nodes leave."""
+    """Run the commands that must succeed before pods are removed."""
     kept = f"No pod was removed: {_size_text(one.before, one)}."
     run.left_behind = kept
     back = {"action": "change", "title": f"Stay at {one.before}", "detail": f"Set {one.title} back to {one.before}."}
     commands.run_tasks(run, gateways, namespace, one.first, kept, _next_actions(run, back))
     if one.kind == "Deployment" and not run.is_done(f"{one.name}-apply"):
-        for pod in one.leaving:  # so that these are the ones that go
+        for pod in one.leaving:  # so that the controller deletes these pods
             with suppress(NotFound):
                 patch = {"metadata": {"annotations": {POD_DELETION_COST: "-1000"}}}
                 gateways.kubernetes.patch(Ref.named("Pod", pod, namespace), patch)

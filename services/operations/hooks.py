@@ -27,12 +27,12 @@ from services.rules.refused_apply import hook_failed, hook_timed_out
 DEFAULT_SECONDS = 30 * 60
 FIRST_POLL_SECONDS, POLL_SECONDS = 1.0, 2.0
 AWAITED_KINDS = ("Job", "Pod")  # the kinds of hook that Helm waits for
-RETRIED_BY_JOB = {"container.exited", "container.out_of_memory"}  # the Job counts its tries
+RETRIED_BY_JOB = {"container.exited", "container.out_of_memory"}  # the Job has its own retry limit
 INSTALL_AND_UPGRADE_EVENTS = {"pre-install", "post-install", "pre-upgrade", "post-upgrade"}
 
 
 def timeout_for(service: Service) -> int:
-    """Return how long one hook may run: as set for the service, else by its package, else half an hour."""
+    """Return the timeout of one hook: the service's setting, else the package's, else half an hour."""
     of_package = (service.version.definition.get("hooks") or {}).get("timeoutSeconds")
     return int(service.hook_seconds or of_package or DEFAULT_SECONDS)
 
@@ -52,7 +52,7 @@ class HookWatcher(threading.Thread):
     def __init__(self, gateways: Gateways, hooks: Sequence[Object], namespace: str) -> None:
         super().__init__(name="hooks", daemon=True)
         self.gateways, self.hooks, self.namespace = gateways, hooks, namespace
-        self.doing = ""  # what to show meanwhile
+        self.doing = ""  # progress text to show
         self.hopeless: Cause | None = None  # why waiting longer does not help
         self.last: tuple[str, str, list[str]] = ("", "", [])  # hook, pod, its last output
         self._done = threading.Event()
@@ -72,7 +72,7 @@ class HookWatcher(threading.Thread):
                 self.hopeless = why
 
     def check(self) -> Cause | None:
-        """Return why a hook cannot even begin, None while it runs or there is none; its output is kept."""
+        """Return why a hook cannot start, None while it runs or if there is no hook; also record its output."""
         for hook in self.hooks:
             seen = read_live_objects(self.gateways.kubernetes, [hook], self.namespace)
             if not seen.pods or _has_status(seen, "Complete", "Succeeded"):

@@ -19,7 +19,7 @@ ROUTES = kinds.collection("HTTPRoute")
 def findings(kubernetes: KubernetesGateway, objects: Sequence[Object], namespace: str) -> list[Finding]:
     """Return the findings for the Ingresses and HTTPRoutes among the objects; no request is made without any.
 
-    What one that is there names already is no finding.
+    Anything that an existing Ingress or HTTPRoute of the release already references is not reported.
     """
     routes = [obj for obj in objects if obj.get("kind") == "HTTPRoute"]
     found = _route_findings(kubernetes, routes, namespace) if routes else []
@@ -50,7 +50,7 @@ def _namespace_of(kind: str, namespace: str) -> str:
 
 
 def _made_certificates(objects: Sequence[Object]) -> set[str]:
-    """Return the Secrets that the release makes itself, or has made by cert-manager."""
+    """Return the Secrets that the release creates, directly or through cert-manager."""
     made = {str(obj["metadata"].get("name")) for obj in objects if obj.get("kind") == "Secret"}
     return made | {
         str((obj.get("spec") or {}).get("secretName")) for obj in objects if obj.get("kind") == "Certificate"
@@ -77,13 +77,13 @@ def _route_findings(kubernetes: KubernetesGateway, wanted: Sequence[Object], nam
 
 
 def _own(there: Sequence[Object], wanted: Sequence[Object], namespace: str) -> list[Object]:
-    """Return those of the wanted objects that are there, as they are."""
+    """Return the live versions of the desired objects that already exist."""
     names = {obj["metadata"]["name"] for obj in wanted}
     return [o for o in there if o["metadata"]["name"] in names and o["metadata"].get("namespace") == namespace]
 
 
 def list_seen(kubernetes: KubernetesGateway, resource: str, namespace: str) -> Sequence[Object]:
-    """Return the objects of the cluster, or of the namespace where no others may be seen; none of an unknown kind."""
+    """List objects cluster-wide, or in the namespace if that is forbidden; return an empty list for an unknown kind."""
     for place in (None, namespace):
         try:
             return kubernetes.list(resource, place)
@@ -103,7 +103,7 @@ def find_namespace(kubernetes: KubernetesGateway, name: str) -> Object | str:
 
 
 def _exists(kubernetes: KubernetesGateway, ref: Ref) -> bool:
-    """Return whether the object is there; one that may not be read counts as there."""
+    """Return whether the object exists; an object that may not be read is assumed to exist."""
     try:
         return kubernetes.find(ref) is not None
     except Forbidden:

@@ -15,7 +15,7 @@ from anywhere.kubernetes.release_health.workload_pods import mounted_claims
 
 @dataclass
 class LiveObjects:
-    """What was read just now. `missing` are objects of the manifest that are not there."""
+    """The live objects of a release. `missing` are objects of the manifest that do not exist."""
 
     objects: list[Object] = field(default_factory=list)
     pods: list[Object] = field(default_factory=list)
@@ -61,9 +61,9 @@ def read_live_objects(
 
 
 def _is_awaited(obj: Mapping[str, Any]) -> bool:
-    """Return whether the state of an object says if its release works; for others it is enough that Helm applied them.
+    """Return whether an object's status counts toward its release's health; other objects only need to be applied.
 
-    Objects of operators are awaited, and Services that get an address from outside.
+    Objects of operators and LoadBalancer Services are awaited too.
     """
     row = kinds.find(str(obj.get("apiVersion")), str(obj.get("kind")))
     is_load_balancer = obj.get("kind") == "Service" and (obj.get("spec") or {}).get("type") == "LoadBalancer"

@@ -17,10 +17,10 @@ from services.operations.dry_run import DryRunNamespace
 
 @dataclass(frozen=True)
 class NamespaceState:
-    """What is known of it now. `place` is where dry runs are sent.
+    """The current state of a namespace. `place` is where dry runs are sent.
 
-    `refusal` says why a missing one cannot be made. `pod_security` is the level a new one will enforce when that is
-    not the level of the namespace that stands in for it: then what dry runs say of Pod Security does not hold for it.
+    `refusal` says why a missing namespace cannot be created. `pod_security` is the level that a new namespace will
+    enforce if it differs from the substitute's level: the Pod Security results of dry runs then do not apply.
     """
 
     place: DryRunNamespace
@@ -39,14 +39,14 @@ def new_namespace(name: str) -> Object:
 
 
 def find(cluster: Cluster, kubernetes: KubernetesGateway, name: str) -> Object | None:
-    """Return the namespace, None when it is not there; one that our account lives in and may not read is empty."""
+    """Return the namespace, None if it is missing; {} for our account's own namespace, which it may not read."""
     if cluster.access_mode == "namespace":
         return {} if name == cluster.namespace else None
     return _find(kubernetes, name)
 
 
 def inspect(cluster: Cluster, kubernetes: KubernetesGateway, name: str, there: Object | None) -> NamespaceState:
-    """Return what is known of a namespace that was just looked for, with few calls at once."""
+    """Return the state of a namespace that was just looked up, using a few concurrent calls."""
     with ContextPool(2, "namespace") as pool:
         quotas = pool.submit(_quotas, kubernetes, name)
         pods = pool.submit(kubernetes.can_i, "list", "", "pods", name)
@@ -68,17 +68,17 @@ def _quotas(kubernetes: KubernetesGateway, name: str) -> list[Object]:
 
 
 def _inspect_missing(kubernetes: KubernetesGateway, name: str) -> NamespaceState:
-    """Return what a new namespace will be like, and which one stands in for it in dry runs.
+    """Return the expected state of a new namespace, and its substitute for dry runs.
 
-    That is the portal's own: it was made in the same way, so the cluster's defaults hold for both. Its quotas and
-    limits do not count, since a new namespace has none.
+    The substitute is the portal's own namespace: it was created in the same way, so the cluster's defaults apply to
+    both. Its quotas and limits are ignored, since a new namespace has none.
     """
     instead = _find(kubernetes, SYSTEM_NAMESPACE) or _find(kubernetes, "default")
     place = DryRunNamespace(name, str((instead or {}).get("metadata", {}).get("name") or "default"))
     try:
         made = kubernetes.create(new_namespace(name), dry_run=True)
     except GatewayError as error:
-        if error.code == "cluster.already_exists":  # it may only not be read
+        if error.code == "cluster.already_exists":  # it exists, but we may not read it
             return NamespaceState(DryRunNamespace(name))
         if error.retryable:
             raise

@@ -29,21 +29,21 @@ def operation_id_of(release: Release) -> str | None:
 
 
 def operation_of(release: Release) -> Operation | None:
-    """Return the operation of this portal that made a revision; None for one of a person or of another portal."""
+    """Return the operation of this portal that made a revision; None if a person or another portal made it."""
     id_ = uuid_of(operation_id_of(release) or "")
     return Operation.objects.filter(pk=id_).first() if id_ else None
 
 
 def owns(helm: HelmGateway, service: Service, owner: str | None = None) -> bool:
-    """Return whether the release of the service's name is its own; `owner` is what its record says, where known.
+    """Return whether the service owns the release with its name; `owner` is the recorded owner, if already known.
 
-    A release of an earlier portal does not name its service: then the operations that made its revisions identify it.
+    A release from an earlier portal version records no owner: the operations that made its revisions identify it.
     """
     owner = helm.owner(service.name, service.namespace) if owner is None else owner
     if owner:
         return owner == str(service.pk)
     if owner is None or service.release == ReleaseState.MARKED:
-        return False  # there is none, or one that took the place of ours under the same name
+        return False  # there is no release, or another release with the same name replaced ours
     makers = _services_of_revisions(helm, service)
     if not makers:  # Helm forgets the operation when an upgrade fails
         return service.is_installed and _runs_chart_of_package(helm, service)
@@ -58,9 +58,9 @@ def _runs_chart_of_package(helm: HelmGateway, service: Service) -> bool:
 
 
 def may_install(helm: HelmGateway, service: Service, owner: str | None = None) -> bool:
-    """Return whether the service may be applied over the release of its name: its own, or one that was left to it.
+    """Return whether the service may be applied over the release with its name: its own, or one that it inherits.
 
-    That is a release of the same package whose service the organization let go when it removed the cluster.
+    It inherits a release of the same package that its organization left running when it removed the cluster.
     """
     if owns(helm, service, owner):
         return True
@@ -74,7 +74,7 @@ def may_install(helm: HelmGateway, service: Service, owner: str | None = None) -
 
 
 def unmanaged_owners(owners: Collection[str], organization_id: UUID) -> set[str]:
-    """Return those owners of releases that are services which the organization took off its list and left running."""
+    """Return the release owners that are services which the organization removed from its list and left running."""
     ids = [id_ for owner in owners if (id_ := uuid_of(owner))]
     gone = Service.objects.filter(pk__in=ids, organization=organization_id, state=ServiceState.UNINSTALLED)
     return {str(id_) for id_ in gone.values_list("pk", flat=True)}
@@ -90,7 +90,7 @@ def infer_release_state(service: Service) -> None:
 def check_owner(helm: HelmGateway, service: Service, *, installs: bool = False) -> bool:
     """Return whether there is a release of the service's name; raise ReleaseNotOwned when it has another owner.
 
-    To be called right before each call that changes, deletes or reveals what belongs to a release.
+    Call this right before each call that changes, deletes or reveals an object of a release.
     """
     owner = helm.owner(service.name, service.namespace)
     if owner is None:
@@ -111,7 +111,7 @@ def other_release(obj: Object | None, service: Service) -> str:
 def check_object(gateways: Gateways, service: Service, obj: Object, operation_kind: str) -> None:
     """Raise unless both the release of the service's name and a live object are the service's.
 
-    To be called right before the object is changed or deleted beside Helm.
+    Call this right before the object is changed or deleted outside Helm.
     """
     if other := other_release(obj, service):
         raise failures.object_of_other_release(f"{obj['kind']} {obj['metadata']['name']}", other, operation_kind)
@@ -119,7 +119,7 @@ def check_object(gateways: Gateways, service: Service, obj: Object, operation_ki
 
 
 def delete_exactly(kubernetes: KubernetesGateway, ref: Ref, uid: str) -> bool:
-    """Return whether the object of this uid is being deleted; another one of its name is left alone."""
+    """Delete the object with this uid and return whether it is being deleted; another object of its name is kept."""
     try:
         return kubernetes.delete(ref, uid=uid)
     except Conflict:
@@ -138,7 +138,7 @@ def name_conflict(helm: HelmGateway, service: Service, *, waiting: bool = True) 
 
 
 def _services_of_revisions(helm: HelmGateway, service: Service) -> list[Service]:
-    """Return the services whose operations made the kept revisions of a release, the first one first."""
+    """Return the services whose operations made the retained revisions of a release, earliest first."""
     made = [operation_of(revision) for revision in helm.history(service.name, service.namespace)]
     ids = [one.subject_id for one in made if one is not None and one.subject_type == "service" and one.subject_id]
     rows = Service.objects.in_bulk(ids)

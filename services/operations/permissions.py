@@ -1,4 +1,4 @@
-"""Waiting for permissions: an operation that lacks only those of a manifest continues once somebody has applied it."""
+"""Waiting for permissions: an operation that lacks only permissions continues once their manifest is applied."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def wait_for(run: Run, errors: Sequence[Finding]) -> None:
     Return on other errors, after the time limit, or when the same manifest was granted and is not enough.
     """
     manifest = errors[0].manifest or ""
-    is_all = all(error.manifest == manifest for error in errors)  # members of a stack have it in common
+    is_all = all(error.manifest == manifest for error in errors)  # the members of a stack share one manifest
     if not is_all or not manifest or manifest == run.checkpoint.get("lacking") or not _is_time_left(run):
         return
     run.extend_deadline(LIMIT_SECONDS, "rights")

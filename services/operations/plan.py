@@ -1,4 +1,4 @@
-"""The plan before a change: what is live beside what would be, object by object, asked of the cluster by dry run."""
+"""The plan of a change: compares each live object with the result of a server-side dry run."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ UNKNOWN = "What changes in the cluster cannot be shown before the missing permis
 
 @dataclass(frozen=True)
 class Comparison:
-    """What a change would do to one service, what refuses it, and what will not work after it."""
+    """The changes to one service, the reasons to refuse them, and warnings about what will not work afterwards."""
 
     changes: list[changes.ObjectChange]
     refusals: list[dict[str, str]]
@@ -57,7 +57,7 @@ class Comparison:
 def plan(run: Run) -> None:
     """Set the result to {values, sizes, changes, refusals, warnings, summary} of the change, without applying it.
 
-    With `parts`, the members of a stack, the answer is about all of them; paths begin with the member.
+    With `parts`, the members of a stack, the result covers all members; paths are prefixed with the member.
     """
     parts = run.input.get("parts") or [run.input]
     with run.step("compare"):
@@ -180,7 +180,7 @@ def _rendered_again(service: Service, gateways: Gateways, after: DesiredRelease)
 def _definitions(
     service: Service, gateways: Gateways, after: DesiredRelease, refused: list[dict[str, str]]
 ) -> tuple[list[changes.ObjectChange], list[dict[str, str]]]:
-    """Return the changes of definitions in `crds/` and warnings about them; what refuses them is added to `refused`."""
+    """Return the changes of definitions in `crds/` and warnings about them; append refusals to `refused`."""
     try:
         changed = definitions.changed_definitions(service, gateways, after.request())
     except Forbidden as error:
@@ -201,7 +201,7 @@ def _definitions(
 def _network_findings(
     service: Service, gateways: Gateways, wanted: Sequence[Object], fresh: Sequence[Object]
 ) -> list[Finding]:
-    """Return what keeps the Ingresses from answering; of the cluster's controller only what is `fresh` asks."""
+    """Return the findings that keep Ingresses from serving; only `fresh` ones are checked against the controller."""
     requested = demands.from_objects([obj for obj in fresh if obj.get("kind") == "Ingress"])
     inventory = service.cluster.inventory
     lacking = preflight.network_findings(requested, inventory) if inventory else []
@@ -238,8 +238,8 @@ def _live_and_dry_run(
 ) -> tuple[Object | None, Object | GatewayError]:
     """Return the live object (None: missing or unreadable) and what it would become, or why it cannot.
 
-    The cluster is asked about a StatefulSet whose claim templates change with those it has, since it refuses other
-    ones: the portal recreates the set.
+    A StatefulSet whose claim templates change is dry-run with its live templates, since the cluster rejects changes to
+    them: the portal recreates the set instead.
     """
     try:
         there = kubernetes.find(Ref.of(obj))
@@ -249,7 +249,7 @@ def _live_and_dry_run(
         return None, obj
     other = again.get(changes.key_of(obj, namespace))
     if other is not None:
-        other = _with_namespace(kubernetes, other, namespace)  # as `obj` has it
+        other = _with_namespace(kubernetes, other, namespace)  # to match `obj`
     obj = dict(regenerated.with_live_values(obj, other, there))
     grows = bool(changes.growths({changes.key_of(obj, ""): there}, [obj], "")[0])
     requested = changes.with_claims_of(obj, there) if grows else obj

@@ -53,7 +53,7 @@ CLUSTERS_AT_ONCE = 4
 
 @dataclass(frozen=True)
 class CheckedRelease:
-    """The objects of a release as its cluster will have them, and the findings that block applying them."""
+    """The objects of a release as rendered for its cluster, and the findings that block applying them."""
 
     objects: list[Object]
     findings: list[Finding]
@@ -70,8 +70,8 @@ def check(
 ) -> CheckedRelease:
     """Render a release for its cluster and ask the cluster whether it fits; raise InvalidChart when it does not render.
 
-    This is the whole check of one release. The namespace is read while Helm renders. `install` is the request that
-    follows when it fits: then the Helm that renders waits for it.
+    This is the complete check of one release. The namespace is read while Helm renders. `install` is the request to run
+    if the check passes: the Helm process that renders then waits to carry it out.
     """
     kubernetes, namespace = gateways.kubernetes, wanted.namespace
     there = namespaces.find(cluster, kubernetes, namespace)
@@ -144,7 +144,7 @@ def _remarks(wanted: DesiredRelease, objects: Sequence[Object], upgrade: bool = 
 def _with_manifest(
     cluster: Cluster, release: str, found: Sequence[Finding], lacking: grants.MissingPermissions
 ) -> list[Finding]:
-    """Return the findings; that of missing permissions has the manifest that grants them to the portal's account."""
+    """Return the findings, adding to the missing-permissions finding a manifest that grants them to the portal."""
     if all(finding.code != "preflight.forbidden" for finding in found):
         return list(found)
     namespace, account = portal_account(cluster)
@@ -158,7 +158,7 @@ def _with_manifest(
 
 
 def _record_size_findings(wanted: DesiredRelease, objects: Sequence[Object]) -> list[Finding]:
-    """Return the finding of a release that Helm could not keep in the cluster."""
+    """Return a finding if the release is too large for Helm to store in the cluster."""
     why = release_size.too_large(wanted.chart, wanted.values, objects)
     return [preflight_findings.release_too_large(why)] if why else []
 
@@ -199,7 +199,7 @@ def findings_for_stack(
 
 
 def _published_secrets(releases: Iterable[DesiredRelease]) -> set[str]:
-    """Return the names of the Secrets with which these releases can be bound to, once they are there."""
+    """Return the names of the binding Secrets that these releases will publish once installed."""
     names = (binding_secret(wanted.version.definition, wanted.release) for wanted in releases)
     return {name for name in names if name}
 
@@ -261,10 +261,10 @@ Parts = Sequence[tuple[str, DesiredRelease]]
 
 @handler("preflight", steps=(("check", "Check each cluster"),), deadline_seconds=60, is_question=True)
 def preflight(run: Run) -> None:
-    """Answer for every cluster asked about: {clusters: [{cluster, verdict, findings, requests}]}.
+    """Set the result for every requested cluster: {clusters: [{cluster, verdict, findings, requests}]}.
 
-    With `any_namespace`, a cluster of which one namespace may be used is asked about that one.
-    With `parts`, the members of a stack, the answer is about all of them together.
+    With `any_namespace`, a cluster that is restricted to one namespace is checked for that namespace.
+    With `parts`, the members of a stack, the result covers all members together.
     """
     requested = run.input
     parts = [
@@ -343,7 +343,7 @@ def _check_cluster(run: Run, cluster: Cluster, parts: Parts) -> tuple[list[Findi
 def render_parts(
     cluster: Cluster, gateways: Gateways, parts: Parts
 ) -> list[tuple[str, DesiredRelease, Sequence[Object]]]:
-    """Return each part with the objects it would be on the cluster; a chart that does not render says which it is."""
+    """Return each part with its objects as rendered for the cluster; a rendering error names the part."""
     found: list[tuple[str, DesiredRelease, Sequence[Object]]] = []
     promised = _published_secrets(wanted for _, wanted in parts)
     is_new = namespaces.find(cluster, gateways.kubernetes, parts[0][1].namespace) is None

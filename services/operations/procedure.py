@@ -17,7 +17,7 @@ AGAIN = "Correct what the output names, then run it again from its first command
 
 @handler("procedure", steps=(("look", "Find the pods"),), deadline_seconds=15 * 60, verifies=True)
 def procedure(run: Run) -> None:
-    """Run each command of the procedure in its pods; one that fails ends it with its last output."""
+    """Run each command of the procedure in its pods; a failed command ends the procedure with its last output."""
     service = Service.objects.select_related("cluster", "version").get(pk=str(run.operation.subject_id))
     if service.state != ServiceState.PRESENT:
         raise service_uninstalled(service.name)

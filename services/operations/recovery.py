@@ -31,16 +31,16 @@ FOREIGN_HELM_SECONDS = 10 * 60.0  # another user's Helm may wait this long for i
 
 
 def revision_description(run: Run, part: str = "") -> str:
-    """Return the description that identifies a revision: product, operation, its epoch, and the part of it."""
+    """Return the description that identifies a revision: product, operation id, epoch and part of the operation."""
     return f"{ownership.DESCRIPTION_PREFIX} {run.operation.pk} {run.operation.epoch} {part}".rstrip()
 
 
 def recover_release(run: Run, gateways: Gateways, service: Service) -> Release | None:
     """Return the newest revision once Helm may run again; a revision left pending by a lost worker is marked failed.
 
-    None also stands for a release of the service's name with another owner: it is not touched. A revision that a live
-    operation or another user's Helm is applying is waited for. When the other user's does not end, the operation fails
-    and a person has to choose a retry.
+    None is also returned when the release with the service's name has another owner; that release is not touched. A
+    revision that a live operation or another user's Helm is applying is waited for. If the other user's revision stays
+    pending, the operation fails and a person has to choose a retry.
     """
     newest = gateways.helm.status(service.name, service.namespace)
     usable = ownership.owns if run.operation.kind == "uninstall" else ownership.may_install
@@ -57,7 +57,7 @@ def recover_release(run: Run, gateways: Gateways, service: Service) -> Release |
 def requeued_after_outage(run: Run, cluster: Cluster) -> Iterator[None]:
     """Treat a refusal as transient, a few times, when the cluster was recently unreachable.
 
-    An API server that starts answers before it knows its own rules: for some seconds it forbids what it allows.
+    A starting API server responds before it has loaded its rules, so for a few seconds it forbids allowed requests.
     """
     try:
         yield
@@ -78,19 +78,19 @@ def _was_unreachable(run: Run, cluster: Cluster) -> bool:
     since = cluster.reachable_since
     if since is None or datetime.now(UTC) - since >= OUTAGE_GRACE:
         return False
-    # A registration, which makes the credential, ends with the cluster reachable too: that was no outage.
+    # Registration, which creates the credential, also marks the cluster reachable: that is not an outage.
     return Credential.objects.filter(cluster=cluster, purpose="portal", created_at__lt=since).exists()
 
 
 @contextmanager
 def recorded_revision(run: Run, gateways: Gateways, service: Service, newest: Release | None) -> Iterator[None]:
-    """Note which revision Helm is about to make: until it is done, Helm's own record does not say by which operation.
+    """Record the revision that Helm is about to create: Helm's own record names the operation only once it is done.
 
-    Only one operation of a service runs at a time, so a pending revision that was noted belongs to a lost worker.
+    Only one operation of a service runs at a time, so a recorded revision that is pending belongs to a lost worker.
     """
     ownership.check_owner(gateways.helm, service, installs=True)
     with desired_release.locked(service):
-        run.save_checkpoint(checked=True, applying=newest.revision + 1 if newest else 1)  # which fences the transaction
+        run.save_checkpoint(checked=True, applying=newest.revision + 1 if newest else 1)  # also fences the transaction
         if not service.is_installed:
             _set_release_marked(service)
     try:
@@ -106,7 +106,7 @@ def recorded_revision(run: Run, gateways: Gateways, service: Service, newest: Re
 
 
 def _set_release_marked(service: Service) -> None:
-    """Note that the release names its service; one of an earlier portal does so once it was applied again."""
+    """Record that the release names its service as owner; one from an earlier portal version does after an apply."""
     service_row(service.pk).update(release=ReleaseState.MARKED)
     service.release = ReleaseState.MARKED
 
@@ -129,9 +129,9 @@ def _fail_pending_revision(run: Run, gateways: Gateways, newest: Release) -> Rel
 
 
 def _delete_install_without_objects(run: Run, gateways: Gateways, service: Service, first: Release) -> Release | None:
-    """Return None when a first install came no further than its hooks: forgotten, so that Helm runs them again.
+    """Delete the record of a first install that only ran hooks and return None, so that Helm runs the hooks again.
 
-    After a failed install Helm upgrades, and then runs the hooks of an upgrade only.
+    Otherwise Helm upgrades the failed install and runs only the upgrade hooks.
     """
     name, namespace = first.name, first.namespace
     if not service.is_installed:
@@ -160,7 +160,7 @@ def _wait_for_foreign_helm(run: Run, release: Release) -> None:
     """Raise RetryLater until another user's pending revision has been unchanged for FOREIGN_HELM_SECONDS."""
     seen = run.checkpoint.get("foreign") or {}
     if seen.get("revision") != release.revision or seen.get("updated") != release.updated:
-        now = datetime.now(UTC)  # only its age at first sight goes by the time of day
+        now = datetime.now(UTC)  # the wall clock is used only for its age when first seen
         age = max(0.0, (now - (parse_time(release.updated) or now)).total_seconds())
         seen = {"revision": release.revision, "updated": release.updated, "since": run.seconds_spent() - age}
         run.save_checkpoint(foreign=seen)

@@ -1,4 +1,4 @@
-"""Rendering a release as its cluster would have it: with its version, its kinds and what `lookup` finds there."""
+"""Renders a release for its cluster: with the cluster's version, its API kinds and the results of `lookup`."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from services.operations import binding_copies, failures
 from services.operations.desired_release import DesiredRelease
 from services.rules import admission, changes, conditions
 
-_BY_CHANCE = re.compile(  # in a template, or a chart in the chart, which is packed once more
+_BY_CHANCE = re.compile(  # matches in a template, or a subchart that is packed as its own archive
     rb"\{\{[^}]*\b(rand[A-Z]\w+|gen(PrivateKey|CA|SelfSigned|Signed)\w*|uuidv4|now|htpasswd|bcrypt|shuffle|encryptAES)\b"
     rb"|\.tgz\x00"
 )
@@ -72,24 +72,24 @@ def may_differ_each_time(chart: Path) -> bool:
 
 @dataclass(frozen=True)
 class RenderedRelease:
-    """The objects of a release, and why its chart refuses them in view of what is on the cluster, if it does."""
+    """The objects of a release, and the chart's error if it refuses the current state of the cluster."""
 
     objects: list[Object]
     refusal: InvalidChart | None = None
-    denied: tuple[Permission, ...] = ()  # what a `lookup` needs and does not get
+    denied: tuple[Permission, ...] = ()  # permissions that a `lookup` lacks
 
 
 def render(
     cluster: Cluster, gateways: Gateways, wanted: DesiredRelease, *, upgrade: bool = False, is_new: bool = False
 ) -> RenderedRelease:
-    """Return the objects of a release as they would be on its cluster; raise InvalidChart when there are none.
+    """Return the objects of a release as rendered for its cluster; raise InvalidChart when it cannot be rendered.
 
     With `is_new` the namespace does not exist yet, so `lookup` would find nothing of the release; the cluster is only
     queried if the chart does not render without it. An install also has the definitions in `crds/`.
 
     A chart may refuse what `lookup` finds. Then the objects are rendered offline, so that all else can be checked too.
-    That volumes are still smaller, or that a binding of another namespace is not copied yet, is no reason to refuse:
-    the portal takes care of it before it applies.
+    A refusal is ignored if volumes are not yet expanded or a binding from another namespace is not yet copied: the
+    portal does both before it applies.
     """
     request = _with_scaling_confirmed(wanted).request()
     if is_new:
@@ -112,7 +112,7 @@ def render(
 def render_with_permissions(
     cluster: Cluster, gateways: Gateways, wanted: DesiredRelease, *, upgrade: bool, is_new: bool
 ) -> RenderedRelease:
-    """Return what `render` does; for a forbidden `lookup`, its permission and the objects that render without it.
+    """Like `render`, but for a forbidden `lookup` return the missing permission and the objects rendered offline.
 
     Lookups are tried for a new namespace, too, since the install will make them. Those of the portal's own charts need
     no further permissions.
@@ -138,7 +138,7 @@ def render_with_permissions(
 
 
 def _with_scaling_confirmed(wanted: DesiredRelease) -> DesiredRelease:
-    """Return the release with what charts want confirmed before nodes leave: the portal moves their data first."""
+    """Return the release with the confirmations that charts require to scale in: the portal moves the data first."""
     values: Mapping[str, Any] = wanted.values
     for entry in conditions.scaling(wanted.version.definition, wanted.merged):
         if entry.get("confirm"):

@@ -78,7 +78,7 @@ def _plan(run: Run, gateways: Gateways, service: Service, manifest: list[Object]
 
 
 def _restart_workload(run: Run, gateways: Gateways, service: Service, planned: dict[str, Any]) -> None:
-    """Return when all pods of a workload are new and ready. Repeatable: the annotation is the operation's time."""
+    """Restart a workload and wait for its new pods to be ready. Idempotent: the annotation is the operation's time."""
     ref, step = Ref(planned["api_version"], planned["kind"], planned["name"], planned["namespace"]), planned["step"]
     live = gateways.kubernetes.get(ref)
     ownership.check_object(gateways, service, live, run.operation.kind)
@@ -90,7 +90,7 @@ def _restart_workload(run: Run, gateways: Gateways, service: Service, planned: d
     if pod_owner(ref.kind).name != ref.kind:  # a new ReplicaSet replaces all pods, whatever the strategy
         settle(run, gateways, service, [live], step, seconds=seconds)
         return
-    due = _broken_pods(gateways, live, planned)  # they serve nobody, and a rollout would wait for them for ever
+    due = _broken_pods(gateways, live, planned)  # they serve no traffic, and would block a rollout for ever
     while True:
         seen = _replace(run, gateways, service, live, due, step, seconds)
         if not (due := restarts.remaining_pods(seen.pods, planned["pods"])[:1]):

@@ -1,4 +1,4 @@
-"""How long history is kept: finished operations with events, what was seen of services, alerts, the audit trail."""
+"""Retention of history: finished operations with their events, observations of services, alerts, the audit trail."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from anywhere.alerts.received import UNHEARD
 from anywhere.operations.models import FINAL, Operation
 from services.models import Revision, Service, Sighting, Stack
 
-BATCH_SIZE, MAX_BATCHES = 1000, 200  # rows of one statement, and statements of one run a table: the next run continues
+BATCH_SIZE, MAX_BATCHES = 1000, 200  # rows per statement, and statements per table and run; the next run continues
 
 
 def delete_old_history(now: datetime | None = None) -> dict[str, int]:
-    """Return how many rows of each table were deleted.
+    """Delete expired history; return the number of deleted rows by table.
 
     An operation stays while a revision or a service refers to it: it identifies the owner of the revision. 0 days keep
     everything.
@@ -46,7 +46,7 @@ def _expired_rows(now: datetime) -> Iterator[tuple[str, QuerySet[Any]]]:
 
 
 def delete_in_batches(rows: QuerySet[Any]) -> Iterator[int]:
-    """Yield the number of rows of each batch until none is left or the run reaches its limit."""
+    """Delete rows in batches and yield each batch's size, until none is left or the run reaches its limit."""
     for _ in range(MAX_BATCHES):
         keys = list(rows.order_by("pk").values_list("pk", flat=True)[:BATCH_SIZE])
         if not keys:

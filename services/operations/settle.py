@@ -22,7 +22,7 @@ MIN_POLL_SECONDS, MAX_POLL_SECONDS, BACKOFF_FACTOR = 0.05, 1.5, 1.5
 CONFIRM_SECONDS = 3.0  # `cause` returns only what waiting does not fix; it must persist this long
 CONFIRM_SECONDS_BY_CAUSE = {
     "workload.no_service_account": 30.0
-}  # a new namespace gets its own a moment later, or after an outage
+}  # a new namespace gets its service account a moment later, or after an outage
 LOG_LINES = 20
 
 
@@ -36,10 +36,10 @@ def settle(
     until: Callable[[LiveObjects], bool] = lambda seen: True,
     seconds: int = TIMEOUT_SECONDS,
 ) -> LiveObjects:
-    """Return what is seen once everything works; raise OperationFailed with the one cause when it will not.
+    """Return the live objects once all are ready; raise OperationFailed with the cause when they will not be.
 
-    Jobs are waited for as long as others; one that still works then has begun well, and may take hours. `until` is
-    what has to hold beside their health.
+    Jobs get the same timeout as other objects; a Job that is still running then has started successfully and may take
+    hours. `until` is an additional condition that must be true besides health.
     """
     namespace, end = service.namespace, run.clock.now() + seconds
     pause, blamed, blamed_since = MIN_POLL_SECONDS, "", 0.0

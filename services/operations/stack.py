@@ -1,7 +1,7 @@
-"""Install, change and uninstall a stack: each member by its own operation, one after the other, none held by a worker.
+"""Install, change and uninstall a stack: one operation per member, in sequence, without occupying a worker to wait.
 
-This operation only starts the next one and is suspended until its end. Its progress is read from the rows, so it may be
-killed at any moment; what one member leaves behind is reported by that member's own operation.
+The stack's operation only starts the next member's operation and is suspended until that ends. Its progress is read
+from the database, so it may be killed at any moment; each member's own operation reports what it leaves behind.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ UNINSTALL = {
 
 @handler("install_stack", steps=(), deadline_seconds=DEADLINE_SECONDS, verifies=True, stops_itself=True)
 def install_stack(run: Run) -> None:
-    """Find out whether all members fit together, then install what is not installed, in order."""
+    """Check that all members fit together, then install the remaining members in order."""
     _apply_members(run, "installed")
 
 
@@ -72,7 +72,7 @@ def _load_stack(run: Run) -> Stack:
 
 @contextmanager
 def _locked(stack: Stack) -> Iterator[None]:
-    """Open a transaction that holds the stack's row: always before those of services and operations, as requests do."""
+    """Open a transaction that locks the stack's row; always before service and operation rows, as requests do."""
     with transaction.atomic():
         Stack.objects.select_for_update(of=("self",)).only("pk").get(pk=stack.pk)
         yield
@@ -123,7 +123,7 @@ def _preflight(run: Run, stack: Stack) -> None:
         if not run.is_done("preflight"):
             run.skip("preflight", "already done")
         return
-    if "lacking" in run.checkpoint:  # the step has what is waited for, so it is not begun again
+    if "lacking" in run.checkpoint:  # the step shows the awaited permissions, so it is not restarted
         with recovery.requeued_after_outage(run, stack.cluster), run.connect(access_of(stack.cluster)) as gateways:
             permissions.keep_waiting(run, gateways.kubernetes)
     with run.step("preflight"):
@@ -154,7 +154,7 @@ def _does_not_fit(*errors: Finding) -> OperationFailed:
 
 
 def _activate_members(run: Run, stack: Stack, planned: Sequence[Service]) -> None:
-    """Make all members services, or none: their names may have been taken meanwhile."""
+    """Mark all planned members as present, or none of them: their names may have been taken meanwhile."""
     cluster, namespace = planned[0].cluster, planned[0].namespace
     try:
         with transaction.atomic():
@@ -213,7 +213,7 @@ def _start_member_operation(run: Run, stack: Stack, service: Service, verb: str)
 
 
 def _current_operation(run: Run, service: Service) -> Operation | None:
-    """Return the operation that decides about the member: the newest, when it is active or newer than this one."""
+    """Return the member's latest operation if it is active or newer than the stack's operation, else None."""
     newest = service.operation
     if newest is None or (newest.state not in ACTIVE and newest.created_at < run.operation.created_at):
         return None
@@ -279,7 +279,7 @@ def uninstall_stack(run: Run) -> None:
 
 
 def _drop_planned(stack: Stack, service: Service) -> None:
-    """Delete a member that was never installed; the stack keeps its generation, which must never fall."""
+    """Delete a member that was never installed; the stack keeps its generation, which must never decrease."""
     planned = Service.objects.select_for_update(of=("self",)).filter(pk=service.pk, state=ServiceState.PLANNED)
     if row := planned.only("pk", "generation").first():
         Stack.objects.filter(pk=stack.pk).update(dropped_generations=F("dropped_generations") + row.generation)

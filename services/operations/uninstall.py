@@ -1,4 +1,4 @@
-"""Uninstall: the service's own release goes, its volumes stay unless the person typed the name to delete them too."""
+"""Uninstalls the service's own release; its volumes are kept unless the user confirmed their deletion by name."""
 
 from __future__ import annotations
 
@@ -27,9 +27,9 @@ STEPS = (("remove", "Uninstall the release"), ("gone", "Wait for deletion"), ("d
 
 @handler("uninstall", steps=STEPS, deadline_seconds=20 * 60, verifies=True)
 def uninstall(run: Run) -> None:
-    """Remove the release; keep and name its volumes, or delete them when the input says so.
+    """Remove the release; keep and list its volumes, or delete them when the input says so.
 
-    A service that was never installed, or that is only to be forgotten, is removed from the list without its cluster.
+    A service that was never installed, or with `forget`, is removed from the list without contacting its cluster.
     """
     service = Service.objects.select_related("cluster", "version").get(pk=str(run.operation.subject_id))
     run.secrets |= _secrets(service)
@@ -62,7 +62,7 @@ def uninstall(run: Run) -> None:
 
 
 def _secrets(service: Service) -> set[str]:
-    """Return what is to be redacted; nothing else here needs the secrets, so a lost key does not stop an uninstall."""
+    """Return the secrets to redact; nothing else here needs them, so a lost key does not stop an uninstall."""
     try:
         return {str(secret) for secret in (service.secrets or {}).values() if secret}
     except CannotDecrypt:
@@ -102,7 +102,7 @@ def _save_uninstalled(
 
 @contextmanager
 def _locked(service: Service) -> Iterator[None]:
-    """Open a transaction that holds the rows of a service and, before it, of its stack, as requests do it too."""
+    """Open a transaction that locks the stack's row and then the service's, in the same order as requests."""
     with transaction.atomic():
         if service.stack_id:
             Stack.objects.select_for_update(of=("self",)).only("pk").get(pk=service.stack_id)
@@ -141,7 +141,7 @@ def _save_scope(run: Run, gateways: Gateways, service: Service) -> None:
 def _save_earlier_scope(run: Run, gateways: Gateways, service: Service) -> None:
     """Record the scope of a deleted release from an earlier uninstall, or else from its last observed state.
 
-    Where a release of another owner has the name by now, none of its objects counts as the service's.
+    If a release of another owner now has the name, none of its objects counts as the service's.
     """
     if gateways.helm.owner(service.name, service.namespace) is not None:
         run.log(f"The release {service.name} in {service.namespace} has another owner and was not changed.")
@@ -175,7 +175,7 @@ def _saved_workloads(run: Run, service: Service) -> list[Ref]:
 
 
 def _wait_until_deleted(run: Run, gateways: Gateways, refs: Sequence[Ref], step: str) -> None:
-    """Return when the objects are gone, or after a timeout, while the cluster continues deleting."""
+    """Wait until the objects are deleted; after a timeout, return while the cluster continues deleting."""
     waited = 0.0
     while waited < DELETION_SECONDS:
         left = [f"{ref.kind} {ref.name}" for ref in refs if gateways.kubernetes.find(ref) is not None]
@@ -187,13 +187,13 @@ def _wait_until_deleted(run: Run, gateways: Gateways, refs: Sequence[Ref], step:
     run.log("The cluster is still deleting some objects.", level="warning", step=step)
 
 
-# its data
+# the service's data
 
 
 def _keep_or_delete_volumes(
     run: Run, gateways: Gateways, service: Service, delete: bool
 ) -> tuple[list[ReleaseObject], bool]:
-    """Return the volumes that are there in the end, and whether one was lost that should have been kept."""
+    """Keep or delete the volumes; return those that remain, and whether a volume that should be kept was lost."""
     noted = _saved_volumes(run)
     if delete:
         return _delete_data(run, gateways, service, noted), False
@@ -207,7 +207,7 @@ def _keep_or_delete_volumes(
 
 
 def _delete_data(run: Run, gateways: Gateways, service: Service, noted: Sequence[ReleaseObject]) -> list[ReleaseObject]:
-    """Return the volumes that are still there in the end, and still the service's."""
+    """Delete the data; return the volumes that still exist afterwards and still belong to the service."""
     data = (*noted, *_saved_kept_objects(run))
     deleted = [item for item in data if _delete_unless_taken(run, gateways, service, item)]
     claims = [item for item in deleted if item.kind == CLAIM]
@@ -217,7 +217,7 @@ def _delete_data(run: Run, gateways: Gateways, service: Service, noted: Sequence
 
 
 def _delete_unless_taken(run: Run, gateways: Gateways, service: Service, item: ReleaseObject) -> bool:
-    """Return whether an object is being deleted. One that was recreated, or that another release has now, stays."""
+    """Delete an object unless it was recreated or belongs to another release; return whether it is being deleted."""
     ref = item.ref(service.namespace)
     live = gateways.kubernetes.find(ref)
     if live is None or item.uid not in ("", live["metadata"]["uid"]):

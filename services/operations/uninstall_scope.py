@@ -16,7 +16,7 @@ from services.operations import live_objects
 
 RELEASE_NAME_ANNOTATION = "meta.helm.sh/release-name"
 CLAIM_RETENTION_POLICY = "persistentVolumeClaimRetentionPolicy"
-ABSENT = "absent"  # the uid of an object that was not there: none that is created later has it
+ABSENT = "absent"  # placeholder uid of a missing object: it never matches an object created later
 CUSTOM_KIND_NOTE = "With every object of this kind in the whole cluster."
 SHARED_OBJECT_NOTE = "It is not in the service's namespace, so others may use it."
 
@@ -45,10 +45,10 @@ class ReleaseObject:
 
 @dataclass
 class UninstallScope:
-    """The objects of a release: `deleted` and `kept` in any case, `data` kept unless asked otherwise.
+    """The objects of a release: always `deleted`, always `kept`, and `data`, kept unless deletion is requested.
 
-    `data` are its volumes and what its package keeps with them, such as the passwords that open them. What a package
-    keeps outside of the namespace, as the definitions of its kinds, is not the service's alone and stays.
+    `data` are its volumes and the objects that its package keeps with them, such as their passwords. Objects that a
+    package keeps outside the namespace, such as its CRDs, are shared and always stay.
     """
 
     deleted: list[ReleaseObject] = field(default_factory=list)
@@ -62,7 +62,7 @@ class UninstallScope:
 
 
 def read(gateways: Gateways, name: str, namespace: str) -> UninstallScope:
-    """Return what the newest revision of a release consists of, as it is in the cluster now."""
+    """Return the uninstall scope of a release's newest revision, from the current state of the cluster."""
     try:
         manifest = gateways.helm.manifest(name, namespace)
         hooks = gateways.helm.hooks(name, namespace)
@@ -129,7 +129,7 @@ def _belongs_to_release(claim: Object, name: str, own: set[str], manifest: Seque
 
 
 def _claim_name_prefixes(manifest: Iterable[Object]) -> list[str]:
-    """Return how the claims of a manifest's StatefulSets begin; no pod need mount them at the moment."""
+    """Return the claim name prefixes of a manifest's StatefulSets; the claims need not be mounted at the moment."""
     return [
         f"{template['metadata']['name']}-{obj['metadata']['name']}-"
         for obj in manifest
@@ -139,7 +139,7 @@ def _claim_name_prefixes(manifest: Iterable[Object]) -> list[str]:
 
 
 def _has_ordinal(name: str, prefix: str) -> bool:
-    """Return whether only a pod's number follows: the volumes of "db-2" begin like those of "db"."""
+    """Return whether only a pod ordinal follows the prefix: the claims of "db-2" also start with the prefix of "db"."""
     return name.startswith(prefix) and name.removeprefix(prefix).isdigit()
 
 
@@ -179,8 +179,8 @@ def applied_objects(gateways: Gateways, name: str, namespace: str, revision: int
 def retain_volumes(gateways: Gateways, name: str, namespace: str, volumes: Sequence[ReleaseObject]) -> None:
     """Make sure that the volumes of a release outlive it.
 
-    Helm deletes claims that are plain objects of the chart, a StatefulSet may delete those it made, and the cluster
-    deletes what is owned by an object that is gone.
+    Helm deletes claims that are plain objects of the chart, a StatefulSet may delete the claims it created, and the
+    garbage collector deletes objects whose owner is gone.
     """
     gateways.helm.keep_claims(name, namespace)
     for obj in gateways.helm.manifest(name, namespace):

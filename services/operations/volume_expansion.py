@@ -20,7 +20,7 @@ from services.operations import failures
 from services.rules import changes, restarts
 from services.rules.changes import Growth
 
-HELM_FIELD_MANAGER = "helm"  # what Helm calls itself: so that it owns what is made here, and may take it away again
+HELM_FIELD_MANAGER = "helm"  # Helm's field manager, so that Helm owns the fields set here and may remove them
 RESTART_FIELD_MANAGER = "anywhere-restart"
 DELETION_SECONDS = 30.0
 POLL_SECONDS = 0.2
@@ -64,7 +64,7 @@ def expand_volumes(
 
 
 def _recreate_stateful_set(gateways: Gateways, old: Object, new: Object) -> None:
-    """Return when the new set has taken the place of the old one, whose pods run on and become the new one's."""
+    """Replace the StatefulSet with a new one; the old set's pods keep running and are adopted by the new set."""
     ref, uid = Ref.of(old), old["metadata"]["uid"]
     gateways.kubernetes.delete(ref, propagation="Orphan", uid=uid)
     ends = time.monotonic() + DELETION_SECONDS
@@ -77,7 +77,7 @@ def _recreate_stateful_set(gateways: Gateways, old: Object, new: Object) -> None
 
 
 def _share_restart_annotations(gateways: Gateways, old: Object, rendered: Object) -> None:
-    """Add a second owner to the annotations of restarts: Helm owns all of the new set, and would remove them."""
+    """Add a second field manager to the restart annotations: Helm owns all of the new set, and would remove them."""
     if annotations := restarts.annotations_to_keep(old, rendered):
         ref = Ref.of(old)
         metadata = {"name": ref.name, "namespace": ref.namespace}

@@ -45,20 +45,20 @@ def save(service: Service, kept: Sequence[ReleaseObject]) -> None:
 
 
 def _volume_rows(service: Service, names: Collection[str]) -> QuerySet[Volume]:
-    """Return the volumes of these names on the organization's list, whichever service had left them there."""
+    """Return the organization's kept volumes with these names, whichever service left them."""
     everywhere = clusters.registrations(service.cluster, removed=True)
     rows = Volume.objects.filter(cluster__in=everywhere, namespace=service.namespace, name__in=names)
     return rows.filter(organization=service.organization_id)
 
 
 def remove(service: Service, names: Collection[str]) -> None:
-    """Take volumes off the list that are gone with a service; to be called in a transaction."""
+    """Remove the rows of volumes that were deleted with a service; to be called in a transaction."""
     for volume in _volume_rows(service, names):
         _remove_row(volume)
 
 
 def remove_reused(service: Service, rendered: Sequence[Object]) -> None:
-    """Take the volumes off the list that a service had left and uses again."""
+    """Remove the rows of kept volumes that the service uses again."""
     service.volumes.filter(name__in=_claim_names(rendered)).delete()
 
 
@@ -85,7 +85,7 @@ def retain_dropped_claims(gateways: Gateways, service: Service, rendered: Sequen
 
 
 def last_seen(service: Service) -> list[ReleaseObject]:
-    """Return the volumes that the pods of a service were seen with last."""
+    """Return the volumes that the service's pods mounted when last observed."""
     return [
         ReleaseObject(
             CLAIM, claim["name"], size=claim.get("size") or None, storage_class=claim.get("storage_class") or None
@@ -95,7 +95,7 @@ def last_seen(service: Service) -> list[ReleaseObject]:
 
 
 def find_remaining(gateways: Gateways, service: Service) -> list[ReleaseObject]:
-    """Return the volumes of a service whose release is gone: those its pods were seen with that were made for it."""
+    """Return the volumes of a service whose release is gone: last observed in its pods, and created for it."""
     items = last_seen(service)
     known = set(_volume_rows(service, [item.name for item in items]).values_list("name", flat=True))
     found = []
@@ -109,15 +109,15 @@ def find_remaining(gateways: Gateways, service: Service) -> list[ReleaseObject]:
 
 
 def _was_created_for(service: Service, claim: Object, *, is_known: bool) -> bool:
-    """Return whether a claim is younger than the service that mounted it, or was left by a former one of its name."""
+    """Return whether a claim is newer than the service that mounted it, or was left by an earlier one of its name."""
     meta = claim["metadata"]
     maker = (meta.get("annotations") or {}).get(RELEASE_NAME_ANNOTATION)
-    made_at = require_time(meta["creationTimestamp"]) + timedelta(seconds=1)  # it has whole seconds only
+    made_at = require_time(meta["creationTimestamp"]) + timedelta(seconds=1)  # the timestamp has whole seconds only
     return maker in (None, service.name) and (is_known or made_at > service.created_at)
 
 
 def exists(gateways: Gateways, volume: ReleaseObject, namespace: str, *, stays: bool = False) -> bool:
-    """Return whether the claim is in the cluster, and not another one of its name; with `stays`, not being deleted."""
+    """Return whether the claim exists with the same uid; with `stays`, it must also not be terminating."""
     claim = gateways.kubernetes.find(volume.ref(namespace))
     if claim is None or (stays and claim["metadata"].get("deletionTimestamp")):
         return False
@@ -125,9 +125,9 @@ def exists(gateways: Gateways, volume: ReleaseObject, namespace: str, *, stays: 
 
 
 def _find_claim(gateways: Gateways, volume: Volume) -> Object | None:
-    """Return the claim of a kept volume, never a later one of its name.
+    """Return the claim of a kept volume, never a later claim with the same name.
 
-    A row of an earlier portal has no uid: its claim is the one that was there when the volume was left.
+    A row from an earlier portal version has no uid: its claim is the one that existed when the volume was kept.
     """
     claim = gateways.kubernetes.find(Ref.named(CLAIM, volume.name, volume.namespace))
     if claim is None:
@@ -138,7 +138,7 @@ def _find_claim(gateways: Gateways, volume: Volume) -> Object | None:
 
 
 def _find_user(gateways: Gateways, volume: Volume, claim: Object | None) -> str:
-    """Return what uses a volume or is about to, "" for nothing: a pod, a release that adopted it or has the old name.
+    """Return the volume's current or imminent user: a pod, a release that adopted it or has the old name, or "".
 
     Pods being removed do not count: the cluster deletes a claim only once none of them mounts it.
     """
@@ -162,9 +162,9 @@ def _find_user(gateways: Gateways, volume: Volume, claim: Object | None) -> str:
     verifies=True,
 )
 def delete_volume(run: Run) -> None:
-    """Delete the claim with its data, unless a pod uses it; one that is gone already is removed from the list."""
+    """Delete the claim with its data, unless a pod uses it; if the claim is already gone, only remove its row."""
     volume = Volume.objects.select_related("cluster", "service").filter(pk=str(run.operation.subject_id)).first()
-    if volume is None:  # taken off the list by a worker that was lost right after
+    if volume is None:  # a worker removed the row and was lost right after
         run.confirm()
         return
     with run.connect(access_of(registration_for(volume))) as gateways:
@@ -187,7 +187,7 @@ def delete_volume(run: Run) -> None:
 
 
 def _remove_row(volume: Volume) -> None:
-    """Take a volume off the list; with the last one of a service go the secrets that were kept to open it."""
+    """Delete a volume's row; with a service's last volume, also delete the secrets kept to access its data."""
     service = Service.objects.select_for_update().get(pk=volume.service_id)
     service.data_kept = [claim for claim in service.data_kept if claim["name"] != volume.name]
     fields = ["data_kept"]

@@ -1,4 +1,4 @@
-"""The alert rules of services, as their packages and releases bring them."""
+"""The alert rules of services, as defined by their packages and releases."""
 
 from __future__ import annotations
 
@@ -39,13 +39,13 @@ def others_by_namespace(cluster: Cluster) -> Mapping[str, Collection[str]]:
 
 
 def rules_of(service: Service, others: Collection[str], objects: Sequence[Mapping[str, Any]]) -> list[Rule]:
-    """Return the rules of a service: those that its package brings as data, else those of its objects."""
+    """Return the rules of a service: those declared by its package, else those in its release's objects."""
     place = ServiceScope(service.namespace, service.name, frozenset(others))
     return of_package(alerts_of(service.version), place) or of_objects(objects, place)
 
 
 def offers_metrics(service: Service) -> bool:
-    """Return whether the service offers numbers of its own: not where `metrics.enabled` is off in its values."""
+    """Return whether the service exposes its own metrics: true unless `metrics.enabled` is false in its values."""
     for values in (service.values, plan_values(service.version, service.plan), service.version.values):
         metrics = values.get("metrics")
         if isinstance(metrics, Mapping) and isinstance(metrics.get("enabled"), bool):

@@ -13,15 +13,15 @@ from anywhere.kubernetes.health.sentences import shorten
 from anywhere.operations.models import Operation
 from services.models import Service, Stack, Verdict
 
-MAX_REASON = 300  # characters of an error where many are listed
-REPEATED_TAIL = 40  # characters at the end of a title that stand in the detail, too, when one repeats the other
+MAX_REASON = 300  # characters of an error message in a list
+REPEATED_TAIL = 40  # if this many trailing characters of a title appear in the detail, the detail repeats the title
 NOT_INSTALLED = "release.install_failed"
 _BAD = (Verdict.FAILED, Verdict.DEGRADED)
 _VERDICT_TEXTS = {Verdict.FAILED: "does not work", Verdict.DEGRADED: "is degraded"}
 
 
 def needs_attention(organization: Organization, limit: int = 50) -> list[dict[str, Any]]:
-    """Return what a person should look at, worst first: silent clusters, failed services, failed operations."""
+    """Return the items that need attention, worst first: unreachable clusters, failed services, failed operations."""
     slug = organization.slug
     found: list[dict[str, Any]] = []
     for cluster in Cluster.objects.filter(organization=organization, reachable=False).exclude(
@@ -101,7 +101,7 @@ def _operation_failed(slug: str, noun: str, row: Service | Stack) -> dict[str, A
 
 
 def failure_reason(operation: Operation) -> str:
-    """Return why an operation failed: what went wrong, and the words of what refused it unless the title has them."""
+    """Return why an operation failed: the error's title, plus its detail unless one repeats the other."""
     error = operation.error or {}
     title, detail = str(error.get("title") or ""), str(error.get("detail") or "")
     repeated = detail.rstrip(".…") in title or title[-REPEATED_TAIL:] in detail

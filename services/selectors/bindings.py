@@ -38,7 +38,7 @@ def secret_of(service: Service) -> str:
 
 
 def bound_to(service: Service) -> list[Service]:
-    """Return the services whose Secret it takes address and credentials from, in whatever namespace."""
+    """Return the services whose binding Secret this service uses, in any namespace."""
     named = qualified_names(service.values)
     near = bound_names(effective_values.merged_values(service), _paths(service))
     rows = _others(service).filter(namespace__in={service.namespace, *named.values()}) if near or named else []
@@ -46,7 +46,7 @@ def bound_to(service: Service) -> list[Service]:
 
 
 def bound_by(service: Service) -> list[Service]:
-    """Return the services that take address and credentials from its Secret, in whatever namespace."""
+    """Return the services that use this service's binding Secret, in any namespace."""
     secret = secret_of(service)
     if not secret:
         return []
@@ -78,7 +78,7 @@ def _present_services(organization: Organization, cluster: Cluster) -> QuerySet[
 
 
 def _paths(service: Service) -> list[list[str]]:
-    """Return the places in the values of a stack's member that bind it to others."""
+    """Return the values paths that bind a stack member to other members."""
     members = service.stack.version.definition["members"] if service.stack else []
     bindings = next((list(m.get("bindings") or []) for m in members if m["name"] == service.member), [])
     return [keys_of(binding["path"]) for binding in bindings]
@@ -88,9 +88,9 @@ def _paths(service: Service) -> list[list[str]]:
 
 
 def services_by_secret(cluster: Cluster, named: Mapping[str, str]) -> dict[str, Service]:
-    """Return {name: service} of the Secrets that are named with their namespace, as `qualified_names` gives them.
+    """Return {name: service} for namespace-qualified Secret names, as `qualified_names` returns them.
 
-    Only services of the organization whose registration this is: nobody is bound to a service of another one.
+    Only services of the registration's organization are returned: bindings never cross organizations.
     """
     if not named:
         return {}
@@ -104,7 +104,7 @@ def services_by_secret(cluster: Cluster, named: Mapping[str, str]) -> dict[str, 
 
 
 def namespaces_with_copies(service: Service) -> set[str]:
-    """Return the namespaces of the installed services that name its Secret with its namespace."""
+    """Return the namespaces of the installed services that reference this service's Secret by its qualified name."""
     secret = secret_of(service)
     if not secret:
         return set()
@@ -120,7 +120,7 @@ def _mentioning(organization: Parameter, cluster: Parameter, text: Parameter) ->
 
 
 def qualified_names_in(cluster: Cluster, namespace: str, without: Service | None = None) -> set[str]:
-    """Return what the services of a namespace name with another one, whichever registration they are of."""
+    """Return the qualified Secret names that the services of a namespace reference, across all registrations."""
     rows = Service.objects.filter(
         cluster__in=clusters.registrations(cluster), namespace=namespace, state=ServiceState.PRESENT
     )
@@ -129,7 +129,7 @@ def qualified_names_in(cluster: Cluster, namespace: str, without: Service | None
 
 
 def services_with_copies() -> dict[Cluster, list[Service]]:
-    """Return the services, by cluster, that others in other namespaces are bound to; of clusters that answer."""
+    """Return the services that others in other namespaces are bound to, by cluster; skip unreachable clusters."""
     users = (
         Service.objects.filter(state=ServiceState.PRESENT, cluster__state=ClusterState.REGISTERED)
         .exclude(cluster__reachable=False)
@@ -145,7 +145,7 @@ def services_with_copies() -> dict[Cluster, list[Service]]:
     return {row: services for row, services in found.items() if services}
 
 
-# what can be chosen
+# services that can be bound to
 
 
 def bindable(organization: Organization, cluster: str, namespace: str) -> list[dict[str, str]]:
@@ -155,7 +155,7 @@ def bindable(organization: Organization, cluster: str, namespace: str) -> list[d
 
 
 def bindable_on_cluster(organization: Organization, cluster: str, namespace: str) -> list[dict[str, str]]:
-    """Return the same of all namespaces of the cluster, with `namespace`, those beside the asking service first.
+    """Like `bindable`, for the whole cluster and with `namespace`; services in the given namespace come first.
 
     `secret` is the name under which a service in the given namespace finds it.
     """

@@ -12,7 +12,7 @@ from catalog.rules.values import MASK, merge, put
 from services.models import Revision, Service, Verdict
 from services.rules import server
 
-APPLYING_KINDS = ("install", "change", "scale", "rollback", "retry")  # the operations that apply what is asked for
+APPLYING_KINDS = ("install", "change", "scale", "rollback", "retry")  # the operations that apply the desired state
 
 
 def plan_values(version: Version, plan: str) -> dict[str, Any]:
@@ -31,10 +31,10 @@ def merged_values(service: Service) -> dict[str, Any]:
 
 
 def applied_values(service: Service) -> dict[str, Any]:
-    """Return chart, plan and values that Helm was given last, {} when it was given none.
+    """Return the merged values that were last passed to Helm, {} if there were none.
 
-    What was asked for since and refused before Helm began is not in the cluster, so it binds nobody. While an operation
-    may still apply what is asked for, that counts.
+    A later request that was refused before Helm started never reached the cluster, so it is ignored. While an operation
+    may still apply the desired state, the desired values are returned.
     """
     last = service.revisions.select_related("version", "operation").order_by("-number").first()
     since = Operation.objects.filter(subject_type="service", subject_id=service.pk, kind__in=APPLYING_KINDS)
@@ -47,15 +47,15 @@ def applied_values(service: Service) -> dict[str, Any]:
 
 
 def last_working_values(service: Service) -> dict[str, Any]:
-    """Return chart, plan and values of the last revision whose operation came to its end, {} when none did."""
+    """Return the merged values of the last revision whose operation completed, {} if there is none."""
     last = service.revisions.exclude(status="failed").select_related("version").order_by("-number").first()
     return merged(last.version, last.plan, last.values) if last else {}
 
 
 def last_running_values(service: Service) -> dict[str, Any]:
-    """Return chart, plan and values of the last revision that came to run, {} when none did.
+    """Return the merged values of the last revision that became ready, {} if there is none.
 
-    One whose operation failed counts when all of it was ready once: before a later step failed, or seen since.
+    A failed revision counts if it was fully ready at some point: before a later step failed, or as observed since.
     """
     until = None
     for row in service.revisions.select_related("version", "operation").order_by("-number"):

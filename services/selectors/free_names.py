@@ -16,7 +16,7 @@ from anywhere.operations.models import ACTIVE
 from services import errors
 from services.models import ReleaseState, Service, ServiceState, Volume
 
-_HOLDS = ("release", "applied_generation", "operation__state")  # what says whether a service holds its name
+_HOLDS = ("release", "applied_generation", "operation__state")  # these determine whether a service holds its name
 
 
 def lock_namespace(cluster: Cluster, namespace: str) -> None:
@@ -32,8 +32,8 @@ def name_conflict(
 ) -> errors.ServiceNameTaken | None:
     """Return why one of the names cannot be used, None when all are free; no other organization's data is named.
 
-    By another registration a name is taken once it has a release and, with `waiting`, while an operation on it is
-    under way: an install that was refused holds it only among the services of its own registration.
+    A service of another registration holds its name once it has a release and, with `waiting`, while it has an active
+    operation. A refused install holds its name only within its own registration.
     """
     everywhere = clusters.registration_states(cluster)
     present = [pk for pk, _, state in everywhere if state != ClusterState.REMOVED]
@@ -69,16 +69,16 @@ def _holds_name(service: Mapping[str, Any], *, waiting: bool) -> bool:
 
 
 def claim_conflict(cluster: Cluster, namespace: str, claims: Collection[str]) -> errors.ServiceNameTaken | None:
-    """Return why volume claims that are there cannot be used by a new release, None when they can.
+    """Return why a new release cannot use existing volume claims, None when it can.
 
-    Releases of different names may come to the same claims.
+    Releases with different names may produce the same claim names.
     """
     found = claims and _volumes_of_others(cluster, namespace).filter(name__in=claims).exists()
     return errors.claims_of_other_organization() if found else None
 
 
 def _volumes_of_others(cluster: Cluster, namespace: str) -> QuerySet[Volume]:
-    """Return the volumes that other organizations keep there; they stay theirs when they remove the cluster."""
+    """Return the volumes that other organizations keep in the namespace, even after they removed the cluster."""
     everywhere = clusters.registrations(cluster, removed=True)
     rows = Volume.objects.filter(cluster__in=everywhere, namespace=namespace)
     return rows.exclude(organization=cluster.organization_id)

@@ -1,4 +1,4 @@
-"""What alerts hear of services: the verdicts that the watcher wrote."""
+"""Alert observations from the health verdicts that the watcher wrote for services."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ Row = Mapping[str, Any]
 
 @source
 def services(known: Known, now: datetime) -> Iterator[Observation]:
-    """Return the services that fail, those with an alert that are well again, and those on clusters that are away."""
+    """Yield observations of failing services, recovered services with an alert, and those on unreachable clusters."""
     present = Service.objects.filter(state=ServiceState.PRESENT)
     bad = list(present.filter(verdict__in=BAD).exclude(health_code=NOT_INSTALLED).values(*COLUMNS))
     away = present.filter(cluster__reachable=False, cluster__state="registered")
@@ -82,7 +82,7 @@ def _failing(row: Row, covered_by: tuple[str, ...]) -> Observation:
 
 
 def _well(known: Known, now: datetime) -> Iterator[Observation]:
-    """Return the services with an alert that are seen well, or are not wanted any more."""
+    """Yield observations of the services with an alert that have recovered or are no longer present."""
     ids = {key.removeprefix(PREFIX): organization for organization, key in known if key.startswith(PREFIX)}
     found = {str(row["id"]): row for row in Service.objects.filter(pk__in=list(ids)).values(*COLUMNS)}
     for id_, organization in ids.items():

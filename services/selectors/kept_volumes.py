@@ -16,7 +16,7 @@ from services.models import ReleaseState, Service, ServiceState, Volume
 def list_volumes(organization: Organization, **filters: str) -> QuerySet[Volume]:
     """Return the volumes an organization keeps, newest first; filters: cluster (name or id), q.
 
-    Those that a new service of the old name has found again are that service's.
+    Volumes that a new service with the old name has reused belong to that service and are excluded.
     """
     rows = unused_volumes().filter(organization=organization)
     if cluster := filters.get("cluster"):
@@ -36,19 +36,19 @@ def unused_volumes() -> QuerySet[Volume]:
         Service.objects.filter(same_cluster, namespace=OuterRef("namespace"), name=OuterRef("service__name"))
         .filter(state=ServiceState.PRESENT)
         .exclude(release=ReleaseState.NONE)
-        .exclude(pk=OuterRef("service"))  # which left it behind in a change
+        .exclude(pk=OuterRef("service"))  # the service that dropped the volume in a change
     )
     rows = Volume.objects.select_related("organization", "cluster", "service__package", "operation")
     return rows.filter(~Exists(found_again))
 
 
 def get_volume(user: User | None, volume_id: Any, *, to: access.To = "view") -> Volume:
-    """Return the volume if the user may do this in its organization; else it looks as if it were not there."""
+    """Return the volume if the user has this permission in its organization; otherwise it appears not to exist."""
     return access.get_row(unused_volumes(), user, volume_id, to=to)
 
 
 def registration_for(volume: Volume) -> Cluster:
-    """Return the cluster to reach a volume by: its own, or the one its organization registered again since."""
+    """Return the registration to reach a volume through: its own, or its organization's newer one of that cluster."""
     if volume.cluster.state != ClusterState.REMOVED:
         return volume.cluster
     again = clusters.registrations(volume.cluster).filter(organization=volume.organization_id)

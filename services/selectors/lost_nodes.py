@@ -13,7 +13,7 @@ from anywhere.clusters.observations import FRESH, NODE_PREFIX, cluster_key, node
 from services.models import Service
 
 NODE_LOST = "pod.node_lost"
-NODE_KNOWN_AFTER = timedelta(minutes=2)  # until then an inventory that names the lost node is waited for
+NODE_KNOWN_AFTER = timedelta(minutes=2)  # how long to wait for an inventory that names the lost node
 COLUMNS = ("id", "cluster_id", "health_code", "health_since")
 Row = Mapping[str, Any]
 
@@ -21,7 +21,7 @@ Row = Mapping[str, Any]
 def wider_causes(services: Collection[Row], now: datetime) -> dict[UUID, tuple[str, ...]]:
     """Return the keys of the causes that may cover each service; the rows have the COLUMNS.
 
-    A service that waits for the inventory to name its lost node is left out. Nodes that are back count, too: their
+    A service that waits for the inventory to name its lost node is left out. Recovered nodes count too, since their
     pods recover later.
     """
     if not services:
@@ -46,7 +46,7 @@ def wider_causes(services: Collection[Row], now: datetime) -> dict[UUID, tuple[s
 
 
 def _keys(cluster: UUID, used: set[str], away: set[str]) -> tuple[str, ...]:
-    """Return the keys of the cluster and of the nodes in use, those that are away first."""
+    """Return the alert keys of the cluster and of the nodes in use, nodes that are not ready first."""
     return cluster_key(cluster), *(node_key(cluster, name) for name in [*sorted(used & away), *sorted(used - away)])
 
 

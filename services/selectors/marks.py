@@ -1,4 +1,4 @@
-"""What happened to a service while its metrics ran: operations and changes of its health."""
+"""Marks on a service's metrics plots: operations and changes of its health."""
 
 from __future__ import annotations
 

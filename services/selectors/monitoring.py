@@ -1,4 +1,4 @@
-"""Which Prometheus has the series of a cluster, and who else has services in a namespace."""
+"""Which Prometheus has a cluster's metrics, and which other organizations' services share a namespace."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ PORT = 9090
 
 @dataclass(frozen=True)
 class Endpoint:
-    """A Prometheus by its Service in the cluster."""
+    """A Prometheus, identified by its Service in the cluster."""
 
     namespace: str
     service: str
@@ -27,11 +27,11 @@ class Endpoint:
 
     @property
     def proxied(self) -> str:
-        """Return its name for the service proxy, exactly as the right to ask it has it."""
+        """Return the name for the service proxy, exactly as it appears in the permission to query it."""
         return f"http:{self.service}:{self.port}"
 
     def as_dict(self) -> dict[str, Any]:
-        """Return it in the shape of the API."""
+        """Return the endpoint as the API represents it."""
         return asdict(self)
 
 
@@ -53,7 +53,7 @@ def _installed(organization: Parameter, registrations: Parameter, *, is_whole: b
 
 
 def endpoint_of(cluster: Cluster) -> Endpoint | None:
-    """Return the Prometheus to ask: a named one, else the installed package; None when there is neither."""
+    """Return the Prometheus to query: the configured one, else the installed package; None when there is neither."""
     if cluster.is_practice:
         return OWN_PROMETHEUS
     if cluster.prometheus:

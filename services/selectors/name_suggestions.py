@@ -62,9 +62,9 @@ def suggest_names(
 def _kept_data(
     organization: Organization, former: Q, plan_field: str, where: Cluster | None, namespace: str
 ) -> KeptData | None:
-    """Return where the volumes of such former services can be used again: on the chosen cluster, else the newest.
+    """Return where these former services' volumes can be reused: on the chosen cluster, else the newest location.
 
-    They outlive the connection by which they were left, and are found by any other one of the same cluster.
+    Volumes outlive the connection that left them, and are found through any other connection to the same cluster.
     """
     volumes = Volume.objects.filter(former, organization=organization, service__state=ServiceState.UNINSTALLED)
     if namespace:
@@ -102,7 +102,7 @@ def _document(
 def _suggest_stack_names(
     organization: Organization, version: Version, where: Cluster | None, name: str, namespace: str
 ) -> dict[str, Any]:
-    """Return the same for a stack, whose name its services are called after."""
+    """Like `suggest_names`, for a stack, whose services are named after it."""
     members = [member["name"] for member in version.definition["members"]]
     known = Stack.objects.filter(organization=organization, state="present")
     suggested = rules.suggest(version.package.name, set(known.values_list("name", flat=True)))

@@ -1,4 +1,4 @@
-"""Where the web pages of services are, and whether browsers can open them there."""
+"""URLs of the web pages of services, and whether browsers can open them."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.selectors import service_details
 
 
 def check_available() -> None:
-    """Return when pages can be opened; PagesOff when they are switched off, or browsers would keep no cookie there."""
+    """Raise PagesOff when pages are switched off, or when browsers would not store a cookie for their host."""
     url = urlsplit(settings.PAGES_URL)
     if not url.hostname:
         raise errors.pages_off()
@@ -29,7 +29,7 @@ def origin(label: str) -> str:
 
 
 def beginning(page: ServicePage) -> str:
-    """Return the path at which a page begins."""
+    """Return the start path of a page."""
     return next((one.path for one in service_details.pages(page.service) if one.name == page.name), "/")
 
 

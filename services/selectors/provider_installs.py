@@ -1,6 +1,6 @@
-"""What a provider sees of the services that others made of its packages.
+"""What a provider sees of the services that others installed from its packages.
 
-It sees the organization, the package and version, health with the fixed words of its cause, and the kind of cluster.
+It sees the organization, the package and version, health with a predefined text for its cause, and the kind of cluster.
 It does not see names of services, namespaces, clusters and people, nor values, secrets, logs or any text of an error.
 """
 
@@ -32,7 +32,7 @@ SICK = (Verdict.FAILED, Verdict.DEGRADED)
 
 
 def installs(provider: Provider, package: str = "", version: str = "", is_affected: bool = False) -> QuerySet[Service]:
-    """Return the installed services of the provider's packages with what it may see; `is_affected`: by a withdrawal."""
+    """Return the installs of the provider's packages, visible columns only; `is_affected`: withdrawn versions only."""
     rows = Service.objects.filter(package__provider=provider, state="present")
     rows = rows.filter(package__name=package) if package else rows
     rows = rows.filter(version__version=version) if version else rows
@@ -56,7 +56,7 @@ def installs(provider: Provider, package: str = "", version: str = "", is_affect
 
 
 def cause(service: Service) -> str:
-    """Return why a service is not healthy, in fixed words; what the cluster says belongs to its organization."""
+    """Return why a service is not healthy, as a predefined text; the cluster's messages stay with its organization."""
     return title_of(service.health_code) if service.verdict in SICK and service.health_code else ""
 
 
@@ -94,9 +94,9 @@ def adoption(provider: Provider) -> list[dict[str, Any]]:
 
 
 def applied(provider: Provider, moments: Sequence[datetime]) -> QuerySet[Revision, tuple[Any, Any, str, datetime]]:
-    """Return (package, service, version, when): of each service the last change before each moment, oldest first.
+    """Return (package, service, version, when) of each service's last change before each moment, oldest first.
 
-    What was uninstalled before the first moment is left out.
+    Services uninstalled before the first moment are left out.
     """
     gone = _uninstalled(provider, at__lte=moments[0]).values("subject_id")
     week = Case(*(When(created_at__lte=moment, then=number) for number, moment in enumerate(moments)))
@@ -112,7 +112,7 @@ def applied(provider: Provider, moments: Sequence[datetime]) -> QuerySet[Revisio
 
 
 def _uninstalled(provider: Provider, **when: datetime) -> QuerySet[Operation, Any]:
-    """Return (service, at) of those that were uninstalled then, such as `at__gt=moment`."""
+    """Return (service, at) of the uninstalled services that match a time filter such as `at__gt=moment`."""
     gone = Service.objects.filter(package__provider=provider, state="uninstalled").values("pk")
     rows = Operation.objects.filter(kind="uninstall", subject_id__in=gone, state="succeeded")
     return rows.order_by().values_list("subject_id").annotate(at=Max("finished_at")).filter(**when)

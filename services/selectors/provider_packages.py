@@ -23,7 +23,7 @@ def packages(provider: Provider) -> QuerySet[Package]:
 
 
 def provider_packages(provider: Provider, shown: Iterable[Package]) -> list[dict[str, Any]]:
-    """Return these of a provider's `packages`: installs by version with their health, failed operations by cause."""
+    """Return a row for each given package: installs by version with their health, and failed operations by cause."""
     shown = list(shown)
     present = Service.objects.filter(package__in=shown, state="present")
     by_version = present.values("package_id", "version__version", "verdict").annotate(count=Count("pk"))
@@ -71,10 +71,10 @@ def _failed_operations(
 ) -> dict[Any, list[dict[str, Any]]]:
     """Return the causes of the last failed operations by package, most frequent first.
 
-    `count` is of these days, `before` of as many days before them.
+    `count` covers the last `days` days, `before` the period of the same length before that.
 
-    Only codes and fixed words: what an error says belongs to the organization whose service it is. `examples` are
-    operations of the provider's own organization, which are the ones it may open.
+    Only codes and predefined texts are returned: error messages are private to the service's organization. `examples`
+    are operations of the provider's own organization, the only ones it may open.
     """
     since = timezone.now() - timedelta(days=days)
     kinds = (Service, Stack)

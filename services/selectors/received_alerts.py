@@ -1,4 +1,4 @@
-"""What alerts hear from the Alertmanagers of an organization, each tied to the service that its labels name."""
+"""Alert observations from an organization's Alertmanagers, each matched to the service that its labels name."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ Row = Mapping[str, Any]
 
 @source
 def received_alerts(known: Known, now: datetime) -> Iterator[Observation]:
-    """Return the alerts that fire elsewhere. Those with an alert here that do not are well."""
+    """Yield an observation for each firing Alertmanager alert, and a recovery for known alerts that stopped firing."""
     firing: dict[UUID, list[ReceivedAlert]] = defaultdict(list)
     for row in ReceivedAlert.objects.filter(heard_at__gte=now - UNHEARD):
         firing[row.organization_id].append(row)
@@ -65,7 +65,7 @@ class _Places:
     """The clusters and services of an organization that labels can name."""
 
     def __init__(self, organization: UUID, labels: Sequence[Mapping[str, str]]) -> None:
-        """Read what these labels may be about."""
+        """Load the clusters and services that these labels may refer to."""
         clusters = Cluster.objects.filter(organization=organization, state=ClusterState.REGISTERED)
         self._clusters = {name: Subject(id_, name) for id_, name in clusters.values_list("pk", "name")}
         namespaces = {one["namespace"] for one in labels if "namespace" in one}
@@ -75,7 +75,7 @@ class _Places:
         self._named: dict[str, list[Row]] = defaultdict(list)
         for named in present.filter(name__in=names).values(*columns):
             self._named[named["name"]].append(named)
-        # By the namespace and the kind and name of what they have there, as an organization may have thousands.
+        # Indexed by namespace, object kind and object name, since an organization may have thousands of services.
         self._owners: dict[tuple[str, str, str], list[Row]] = defaultdict(list)
         for row in present.filter(namespace__in=namespaces).values(*columns, "objects_seen"):
             seen = row.pop("objects_seen")
@@ -99,9 +99,9 @@ class _Places:
         return next(iter(found.values())) if len(found) == 1 else None
 
     def _fitting(self, labels: Mapping[str, str]) -> list[Row]:
-        """Return the services that have the pod, the volume claim or the workload, else those of the name.
+        """Return the services that own the labelled pod, volume claim or workload, else those with the labelled name.
 
-        The label `service` comes last: beside a pod it often names what measured the pod.
+        The label `service` comes last: next to a `pod` label it often names the exporter that measured the pod.
         """
         namespace = labels.get("namespace")
         if namespace is not None and "pod" in labels:
@@ -116,7 +116,7 @@ class _Places:
         return [row for row in named if namespace in (None, row["namespace"])]
 
     def _with_pod(self, namespace: str, pod: str) -> list[Row]:
-        """Return the services that have the pod, also one that is gone: its name begins with that of its workload."""
+        """Return the services that own the pod, even a deleted pod: its name starts with its workload's name."""
         parts = pod[:LONGEST_POD].split("-")
         found = list(self._owners.get((namespace, "pod", pod), []))
         for length in range(1, len(parts)):

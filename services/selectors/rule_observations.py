@@ -1,4 +1,4 @@
-"""What alerts hear of the alert rules of services: those that fire, as the last evaluation found them."""
+"""Alert observations from the alert rules of services that fired in the last evaluation."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ NO_DATA, NO_ANSWER = "The series that it reads have been missing", "Prometheus h
 
 @source
 def alert_rules(known: Known, now: datetime) -> Iterator[Observation]:
-    """Return the rules that fire. Those with an alert that do not fire any more are well."""
+    """Yield an observation for each firing rule, and a recovery for known alerts whose rule stopped firing."""
     rows = ActiveRule.objects.filter(fires=True, service__state=ServiceState.PRESENT)
     rows = rows.select_related("service__cluster__rule_round", "service__package", "service__operation").defer(
         "service__objects_seen", "service__values", "service__secrets_blob", "service__cluster__inventory", "series"

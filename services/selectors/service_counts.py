@@ -14,7 +14,7 @@ from catalog import references
 from catalog.models import Package
 from services.models import Service, ServiceState
 
-MAX_ROWS = 100  # of each kind that are named
+MAX_ROWS = 100  # per grouping
 
 
 def totals(organization: Organization) -> dict[str, list[dict[str, Any]]]:

@@ -27,11 +27,11 @@ from services.rules.protocols import completed
 from services.selectors.attention import failure_reason
 from services.selectors.effective_values import merged_values
 
-STALE_AFTER = timedelta(seconds=90)  # the watcher writes on change, and touches what it sees each minute
+STALE_AFTER = timedelta(seconds=90)  # the watcher writes on change, and refreshes the timestamp every minute
 
 
 def with_related(rows: QuerySet[Service]) -> QuerySet[Service]:
-    """Return the rows with all that a service's document shows, in one query."""
+    """Return the rows with all related data that a service's API response needs, in one query."""
     return rows.select_related(
         "organization", "cluster", "package__provider", "package__latest", "version", "operation",
         "operation__organization", "operation__requested_by", "requested_by", "stack", "channel__version", "staged",
@@ -84,25 +84,25 @@ def objects(service: Service) -> dict[str, Any]:
 
 
 def costs(service: Service) -> list[dict[str, Any]]:
-    """Return [{unit, each, times}]: what the service asks its cluster for, as its package counts it."""
+    """Return [{unit, each, times}]: the service's resource requests, as its package calculates them."""
     definition = service.version.definition
     return requested_amounts(definition, merged_values(service)) if definition.get("costs") else []
 
 
 def procedures(service: Service) -> list[dict[str, Any]]:
-    """Return [{name, title, summary, danger}]: what can be done with the service beside changing it."""
+    """Return [{name, title, summary, danger}]: the procedures that can be run on the service."""
     return offered(service.version.definition, merged_values(service))
 
 
 def _definition_with(service: Service, part: str) -> dict[str, Any]:
-    """Return the definition of the service's version; one from before there was this part gives way to the newest."""
+    """Return the definition of the service's version, or of the latest version if the former lacks this part."""
     version, latest = service.version, service.package.latest
     found: dict[str, Any] = (latest if part not in version.definition and latest else version).definition
     return found
 
 
 def domain_paths(service: Service) -> dict[str, str]:
-    """Return where the values have the domain of a service ({host, enabled, tls, annotations}); empty without one."""
+    """Return the values paths of a service's domain ({host, enabled, tls, annotations}); empty if there are none."""
     return dict(_definition_with(service, "domain").get("domain") or {})
 
 
@@ -112,7 +112,7 @@ def consoles(service: Service) -> list[Console]:
 
 
 def binding_of(service: Service) -> dict[str, Any]:
-    """Return how the service is reached, as it was seen last, with the corrections of its publisher."""
+    """Return the service's binding as last observed, with its publisher's corrections."""
     binding, connect = service.binding or {}, service.version.definition.get("connect")
     if not connect or not binding:
         return dict(binding)
@@ -173,8 +173,8 @@ def usual_seconds(operation: Operation) -> int | None:
 def newest_version(service: Service) -> Version | None:
     """Return the version that the service is offered, when it is a newer one.
 
-    It is that of a staged rollout that has come to the service, else that of its channel, else the newest. A version
-    that is being rolled out is offered by its rollout alone.
+    Candidates are the version of a staged rollout that has reached the service, and the version of its channel or,
+    without a channel, the latest version. A staged version is offered only through its rollout.
     """
     followed = service.channel.version if service.channel else service.package.latest
     found = [service.staged, followed if followed and not followed.is_staged else None]

@@ -1,4 +1,4 @@
-"""The list of services: its filters, its orders, and rows that carry only what lists show."""
+"""The list of services: filters, sort orders, and summary rows with only the fields that lists show."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ MAX_WORDS = 8
 
 
 def order(sort: str) -> tuple[str, ...]:
-    """Return the columns of an order; "-name" is the other way round."""
+    """Return the columns of a sort order; a leading "-" reverses it."""
     columns = SORTS[sort.removeprefix("-")]
     return tuple(_reversed(name) for name in columns) if sort.startswith("-") else columns
 
@@ -45,7 +45,7 @@ def _reversed(name: str) -> str:
 
 
 def services(organization: Organization, **filters: Sequence[str]) -> QuerySet[Service]:
-    """Return the services of an organization that fit every filter, and one of the values that each filter names.
+    """Return an organization's services that match every filter; the values of one filter are alternatives.
 
     Filters: cluster (name or id), package, verdict, namespace, stack (name or id), state, label (name=value, or a name
     alone), and q, whose words are each looked for in the names of service, package, cluster, stack and namespace.
@@ -90,7 +90,7 @@ COLUMNS = (
 
 
 def summaries(rows: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Return what lists show of rows that were read with `COLUMNS`; each field means what it does in the document."""
+    """Return the summaries of rows read with `COLUMNS`; each field means the same as in the full service response."""
     now, shown = timezone.now(), _version_facts(rows)
     return [_summary(row, now, *shown[_key(row)]) for row in rows]
 
@@ -126,7 +126,7 @@ def _summary(row: Mapping[str, Any], now: datetime, server_version: str, replica
 
 
 def _offered(row: Mapping[str, Any]) -> str:
-    """Return what `service_details.newest_version` says, from the columns of a list."""
+    """Return the same version as `service_details.newest_version`, from the columns of a list row."""
     followed = "channel__version" if row["channel__version__version"] else "package__latest"
     sources = ["staged", *([] if row[f"{followed}__is_staged"] else [followed])]
     found = [(row[f"{one}__position"] or 0, row[f"{one}__version"], row[f"{one}__state"]) for one in sources]
@@ -140,7 +140,7 @@ def _operation(row: Mapping[str, Any]) -> dict[str, Any] | None:
     return {name: row[f"operation__{name}"] for name in ("id", "kind", "state", "summary")}
 
 
-# What a version's definition says of a plan and values. A version never changes, so this is worked out once.
+# Server version and replicas by version, plan and values. A version is immutable, so the result is cached.
 Key = tuple[UUID, str, str, str]
 _cache: dict[Key, tuple[str, dict[str, int]]] = {}
 MAX_CACHED = 20_000
@@ -154,7 +154,7 @@ def _key(row: Mapping[str, Any]) -> Key:
 def _version_facts(rows: Sequence[Mapping[str, Any]]) -> dict[Key, tuple[str, dict[str, int]]]:
     """Return (server version, replicas by component) by key; at most one query, whatever the number of rows."""
     wanted = {_key(row): row for row in rows}
-    found = {key: known for key in wanted if (known := _cache.get(key))}  # another thread may forget them meanwhile
+    found = {key: known for key in wanted if (known := _cache.get(key))}  # another thread may clear the cache
     missing = set(wanted) - set(found)
     if missing:
         fields = ("definition", "values", "plans", "app_version")

@@ -27,7 +27,7 @@ def stacks(organization: Organization, **filters: str) -> QuerySet[Stack]:
 
 
 def stacks_with_related(rows: QuerySet[Stack]) -> QuerySet[Stack]:
-    """Return the rows with all that a stack's document shows, its services in one query more."""
+    """Return the rows with all related data for a stack's API response; its services take one extra query."""
     members = Service.objects.select_related("package__provider", "operation", "version").defer(
         "objects_seen", "binding", "secrets_blob", "operation__input_blob", "version__readme", "version__icon",
         "version__schema", "version__values_yaml", "version__published",
@@ -58,7 +58,7 @@ def generation(stack: Stack) -> int:
 
 
 def _with_generation(rows: QuerySet[Stack]) -> QuerySet[Any]:
-    """Return the rows with `generation`: the sum of those of all services a stack ever had, which each edit raises.
+    """Annotate `generation`: the sum of the generations of all services a stack ever had; each edit increases it.
 
     It is read in one statement, so a member that is dropped meanwhile counts exactly once.
     """
@@ -67,6 +67,6 @@ def _with_generation(rows: QuerySet[Stack]) -> QuerySet[Any]:
 
 
 def member_title(stack: Stack, service: Service) -> str:
-    """Return what the stack calls a member."""
+    """Return a member's title in the stack's definition."""
     definitions = stack.version.definition["members"]
     return next((str(member["title"]) for member in definitions if member["name"] == service.member), service.name)

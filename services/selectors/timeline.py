@@ -1,4 +1,4 @@
-"""What happened to a service in a span of time, as entries on one time axis: four queries, however much there is."""
+"""The timeline of a service in a time range, read with four queries regardless of the number of entries."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from anywhere.operations.models import QUESTIONS, Operation, State
 from services.models import Service, ServiceState, Sighting
 from services.selectors.attention import failure_reason
 
-SIGHTINGS = {"event": "cluster", "restart": "restart"}  # kinds of entries, and of the rows they are made of
+SIGHTINGS = {"event": "cluster", "restart": "restart"}  # entry kind -> kind of the Sighting rows behind it
 KINDS = ("health", "operation", "alert", *SIGHTINGS)
-MOST = 300  # entries of a query, the newest ones
-PARTS = 60  # of a span: events of one reason within one part are one entry
-MOST_OBJECTS = 5  # named of a group of events
-STARTING = (  # a pod's events in their order, which their times do not tell: clusters give them in whole seconds
+MOST = 300  # maximum entries per query; the newest are kept
+PARTS = 60  # buckets per time range: events with the same reason in one bucket form one entry
+MOST_OBJECTS = 5  # objects named per group of events
+STARTING = (  # the order of a pod's startup events; their timestamps have whole seconds, too coarse to sort by
     "SuccessfulCreate", "WaitForFirstConsumer", "ExternalProvisioning", "Provisioning", "ProvisioningSucceeded",
     "Scheduled", "SuccessfulAttachVolume", "Pulling", "Pulled", "Created", "Started",
 )  # fmt: skip
@@ -44,7 +44,7 @@ def timeline(service: Service, start: datetime, end: datetime, kinds: Collection
 
 
 def in_order(one: Entry) -> tuple[datetime, int, str]:
-    """Return what entries are sorted by."""
+    """Return the sort key of an entry."""
     place = STARTING.index(one["title"]) + 1 if one["kind"] == "event" and one["title"] in STARTING else 0
     return one["at"], place, one["id"]
 
@@ -63,7 +63,7 @@ def entry(kind: str, key: Any, at: datetime, until: datetime | None, title: str,
 
 
 def _health(service: Service, start: datetime, end: datetime) -> list[Entry]:
-    """Return each verdict with its time, also the one that held at the start."""
+    """Return an entry for each verdict, including the verdict in effect at the start."""
     rows = Sighting.objects.filter(service=service, kind="health", at__lte=end)
     before = rows.filter(at__lt=start).order_by("-at").values("at")[:1]
     found = rows.filter(at__gte=Coalesce(Subquery(before), start)).order_by("-at", "-created_at")[: MOST + 1]
@@ -101,7 +101,7 @@ def _operations(service: Service, start: datetime, end: datetime) -> list[Entry]
 
 
 def _alerts(service: Service, start: datetime, end: datetime) -> list[Entry]:
-    """Return the alerts of the service, and those of its whole cluster while it was there."""
+    """Return the alerts of the service, and the cluster-wide alerts that were open while the service existed."""
     rows = Alert.objects.filter(organization=service.organization_id, started_at__lte=end)
     rows = rows.exclude(state=AlertState.PENDING).filter(Q(resolved_at=None) | Q(resolved_at__gte=start))
     there = Q(resolved_at=None) | Q(resolved_at__gte=service.created_at)
@@ -119,7 +119,7 @@ def _alerts(service: Service, start: datetime, end: datetime) -> list[Entry]:
 
 
 def _sightings(service: Service, start: datetime, end: datetime, kinds: Collection[str]) -> list[Entry]:
-    """Return the cluster's events, grouped by reason and part of the span; a group begins at its first event."""
+    """Return the cluster's events, grouped by reason and time bucket; a group begins at its first event."""
     seconds = max((end - start).total_seconds() / PARTS, 60)
     rows = Sighting.objects.filter(service=service, kind__in=kinds, at__range=(start, end))
     part = Cast(Floor(Extract("at", "epoch") / seconds), BigIntegerField())
