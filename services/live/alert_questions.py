@@ -1,4 +1,4 @@
-"""Many expressions asked of a Prometheus in few requests."""
+"""Batches many PromQL expressions into few requests to Prometheus."""
 
 from __future__ import annotations
 
@@ -14,19 +14,19 @@ from services import errors
 from services.rules.alerting.firing import Found
 from services.selectors.monitoring import Endpoint
 
-LABEL = "anywhere_rule"  # tells which expression a series is of
+LABEL = "anywhere_rule"  # identifies the expression that a series belongs to
 MOST_REQUESTS = 40
 REQUEST_SECONDS = 10.0
-SLOW = "query timed out"  # what Prometheus says of a query that takes too long, with the status of a dead service
+SLOW = "query timed out"  # Prometheus' message for a slow query; the HTTP status is that of a dead service
 Answer = list[Found] | str  # the series, or why Prometheus refuses the expression
 
 
 @dataclass
 class Questions:
-    """One Prometheus, asked until `ends`, by the monotonic clock.
+    """Queries one Prometheus until the deadline `ends`, on the monotonic clock.
 
-    Expressions are joined by `or`, each with a label of its own. Where Prometheus refuses the whole, its halves are
-    asked, down to the one expression that it does not take. `longest` becomes smaller where the length was the reason.
+    Expressions are joined by `or`, each with its own label. If Prometheus rejects a batch, the batch is bisected down
+    to the rejected expression. `longest` is reduced when the length of the query was the cause.
     """
 
     kubernetes: KubernetesGateway
@@ -36,7 +36,7 @@ class Questions:
     requests: int = field(default=0, init=False)
 
     def ask(self, expressions: Sequence[str]) -> list[Answer]:
-        """Return what each expression gives now; GatewayError when Prometheus does not answer."""
+        """Return the current result of each expression; raise GatewayError when Prometheus does not answer."""
         parts = [f'label_replace({text}, "{LABEL}", "{place}", "", "")' for place, text in enumerate(expressions)]
         answers: list[Answer] = [[] for _ in parts]
         batch: list[int] = []
@@ -52,7 +52,7 @@ class Questions:
         return answers
 
     def _ask(self, batch: Sequence[int], parts: Sequence[str], answers: list[Answer]) -> bool:
-        """Fill in the answers of a batch; return whether Prometheus took all of it, in one piece or in several."""
+        """Fill in the answers of a batch; return whether Prometheus accepted all of it, whole or split."""
         try:
             for labels, value in self._send(" or ".join(parts[place] for place in batch)):
                 found = answers[int(labels[LABEL])]

@@ -1,11 +1,11 @@
-"""Evaluates the alert rules of all services on a cluster, by a few questions to its Prometheus.
+"""Evaluates the alert rules of all services on a cluster with a few queries to its Prometheus.
 
-The portal asks for the expressions, and Prometheus does not evaluate them as rules of its own, since
-- a Prometheus that was there before takes no rules from us, or only those with labels that we do not know,
-- each expression is checked first, and its answer belongs to the service it was asked for: no organization can see
+The portal queries the expressions instead of installing them as Prometheus rules, because
+- a pre-existing Prometheus accepts no rules from us, or only rules with labels that we do not know,
+- each expression is validated first, and its result belongs to the service it was run for: no organization can see
   another one's alert, whatever the labels of the series say, and
-- Prometheus ends an alert whose data vanish. Here it continues, and says that nobody knows.
-It costs Prometheus the same, and a cluster with 200 services five or six requests a round.
+- Prometheus resolves an alert whose data disappears. Here the alert stays open and says that its state is unknown.
+The load on Prometheus is the same; a cluster with 200 services needs five or six requests per round.
 """
 
 from __future__ import annotations
@@ -39,11 +39,11 @@ from services.selectors.alert_rules import offers_metrics, others_by_namespace, 
 from services.selectors.monitoring import Endpoint, endpoint_of
 
 TOTAL_SECONDS = 25.0
-INTERVAL = timedelta(seconds=20)  # beat asks for a round more seldom
-PAUSE = timedelta(minutes=3)  # after more than this without an answer much looks worse than it is:
-START = timedelta(minutes=2)  # for this long no further alert fires
+INTERVAL = timedelta(seconds=20)  # Celery beat schedules rounds less often than this
+PAUSE = timedelta(minutes=3)  # after a longer gap in evaluation, results look worse than they are
+START = timedelta(minutes=2)  # so no new alert fires for this long after such a gap
 OBJECTS_EVERY = timedelta(minutes=5)
-FORGOTTEN = timedelta(minutes=15)  # an alert without data ends when the service has been healthy all the while
+FORGOTTEN = timedelta(minutes=15)  # an alert without data ends after this long if the service is healthy
 KIND = "monitoring.coreos.com/v1/prometheusrules"
 NO_RIGHT = "The portal may not query Prometheus for alerts. Replace the credential on the cluster's page."
 Key = tuple[Service, Rule]
@@ -86,7 +86,7 @@ class _Round:
             row.resumed_at = now
 
     def run(self) -> None:
-        """Ask, and write what holds."""
+        """Evaluate the expressions and store the active alerts."""
         services = watched(self.cluster)
         objects = self._objects(services)
         requested = [
@@ -107,7 +107,7 @@ class _Round:
         self._write(states)
 
     def _with_limits(self, requested: Sequence[Key]) -> list[str]:
-        """Return the expressions; those that read limits of containers have those of their service's pods in them."""
+        """Return the expressions, with the pods' container limits filled into those that read limits."""
         reading = {service.pk: service for service, rule in requested if memory_limits.METRIC in rule.expression}
         pods = {namespace: self._pods(namespace) for namespace in {one.namespace for one in reading.values()}}
         limits = {}
@@ -120,11 +120,11 @@ class _Round:
     def _pods(self, namespace: str) -> Objects:
         try:
             return self.kubernetes.list(kinds.collection("Pod"), namespace)
-        except GatewayError:  # then only those limits count that Prometheus has
+        except GatewayError:  # fall back to the limits that Prometheus has
             return []
 
     def _objects(self, services: Sequence[Service]) -> Mapping[str, Any]:
-        """Return the PrometheusRule objects of the services' releases; none where the cluster does not show them."""
+        """Return the PrometheusRule objects of the services' releases; none if they cannot be listed."""
         row = self.row
         if row.objects_at and self.now - row.objects_at < OBJECTS_EVERY:
             return row.objects_of
@@ -143,9 +143,9 @@ class _Round:
     def _states(
         self, requested: Sequence[Key], answers: Sequence[Answer], before: Mapping[Any, ActiveRule]
     ) -> list[tuple[Service, Rule, Active]]:
-        """Return the alerts whose expression holds, and those of which nobody knows.
+        """Return the alerts whose expression is true, and those whose state is unknown.
 
-        An expression that Prometheus refuses or has no time for tells nothing: that is no end of an alert.
+        An expression that Prometheus rejects or that times out gives no information, so its alert does not end.
         """
         states, silent = [], []
         may_fire = self.row.resumed_at is None or self.now - self.row.resumed_at >= START
@@ -167,7 +167,7 @@ class _Round:
         return states + self._without_data(silent)
 
     def _without_data(self, silent: Sequence[tuple[Service, Rule, Active]]) -> list[tuple[Service, Rule, Active]]:
-        """Return those alerts whose expression gives nothing because none of the series it reads is there."""
+        """Return the alerts whose expression is empty because none of the series it reads exists."""
         questions = [self._presence(service, rule) for service, rule, _ in silent]
         answers = self.questions.ask(questions) if questions else []
         missing = []
@@ -178,21 +178,21 @@ class _Round:
         return missing
 
     def _missing(self, state: Active) -> float:
-        """Return for how many seconds nobody has known of an alert."""
+        """Return for how many seconds an alert's data has been missing."""
         return self.now.timestamp() - state.missing_since if state.missing_since is not None else 0.0
 
     def _is_forgotten(self, service: Service, state: Active) -> bool:
-        """Return whether an alert of which nobody knows has ended; one that does not fire yet waits a short time."""
+        """Return whether an alert with missing data has expired; an alert that is not firing yet expires sooner."""
         if not state.fires:
             return self._missing(state) > PAUSE.total_seconds()
         return service.verdict == Verdict.HEALTHY and self._missing(state) > FORGOTTEN.total_seconds()
 
     def _presence(self, service: Service, rule: Rule) -> str:
-        """Return an expression that gives something when any series is there that the rule reads."""
+        """Return an expression that has a result if any series that the rule reads exists."""
         text = f"count({' or '.join(promql.sources(rule.expression))})"
         try:
             fence.check(text, service.namespace, service.name, self.others.get(service.namespace, ()))
-        except promql.ExpressionRefused:  # too long to ask: it counts as there
+        except promql.ExpressionRefused:  # too long to query: assume that the series exist
             return "vector(1)"
         return text
 

@@ -1,4 +1,4 @@
-"""Answers of clusters that are kept for some seconds: many people look at the same page."""
+"""A short-lived cache for responses from clusters, since many people may view the same page."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from redis.exceptions import RedisError
 
 
 def kept(key: str, seconds: int, read: Callable[[], dict[str, Any]]) -> dict[str, Any]:
-    """Return what was read in the last seconds, or read it; what has the state "unreachable" is not kept."""
+    """Return the cached result, or read and cache it; a result in the state "unreachable" is not cached."""
     name = hashlib.sha256(key.encode()).hexdigest()
     try:
         if (found := cache.get(name)) is not None:

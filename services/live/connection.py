@@ -1,4 +1,4 @@
-"""The Connect page: addresses and snippets from what is stored, credentials live from the cluster, once asked for."""
+"""The Connect page: addresses and snippets from the database, and credentials read from the cluster on request."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from services.selectors.service_details import binding_of, domain_paths
 
 
 def _facts(service: Service) -> dict[str, str]:
-    """Return the words that snippets may name; no secret is among them."""
+    """Return the values of the snippets' placeholders; none of them is secret."""
     binding = binding_of(service)
     facts = {"namespace": service.namespace, "service": service.name, **(binding.get("facts") or {})}
     return facts | ({"secret": binding["secret"]} if binding.get("secret") else {})
@@ -58,7 +58,7 @@ def describe(service: Service) -> dict[str, Any]:
 
 
 def _domain(service: Service, points: Sequence[Mapping[str, Any]]) -> dict[str, Any] | None:
-    """Return the domain of a service and its DNS records; None when its package has no place for one."""
+    """Return the domain of a service and its DNS records; None when its package does not support a domain."""
     paths = domain_paths(service)
     if not paths:
         return None
@@ -79,7 +79,7 @@ def local_snippets(service: Service) -> list[dict[str, Any]]:
 
 
 def forwarded_ports(service: Service) -> list[ForwardedPort]:
-    """Return the ports of a service that can be brought to a person's own machine."""
+    """Return the ports of a service that can be forwarded to the user's machine."""
     return forwarding.ports(service.version.definition, _endpoints(service), merged_values(service))
 
 
@@ -105,7 +105,7 @@ def reveal(service: Service, user: User) -> dict[str, str]:
 
 
 def _reveal_found(service: Service, user: User, login: Mapping[str, Mapping[str, str]]) -> dict[str, str]:
-    """Return the login that was found by rules, read now; an entry whose Secret or ConfigMap is gone is left out."""
+    """Read and return the automatically detected login; an entry whose Secret or ConfigMap is gone is left out."""
     holders = sorted({holder for place in login.values() if (holder := connection.holder_of(place))})
     if not holders:
         return {}

@@ -1,7 +1,7 @@
-"""An open console: bytes both ways until the command, the person or a limit ends it, and nothing left running.
+"""An open console: relays bytes until the command, the user or a limit ends it, and leaves no process behind.
 
-Beside the command runs a guard in the same container. It ends all processes of the console when its own connection
-ends or falls silent, so also when this process is killed or the network is lost.
+A guard process runs next to the command in the same container. It kills all processes of the console when its own
+connection closes or goes silent, which also covers this process being killed or the network failing.
 """
 
 from __future__ import annotations
@@ -23,16 +23,16 @@ from services.operations import failures
 from services.rules.consoles import Console, guard
 from services.rules.logs.containers import Container
 
-SIGN_SECONDS = 10.0  # between signs of life in both directions, and between looks whether the person still may
-SILENT_SECONDS = 45.0  # without any from the person's side they are gone
-GUARD_SECONDS = 60  # without any from here the guard ends the console
+SIGN_SECONDS = 10.0  # between heartbeats in both directions, and between checks of the user's permission
+SILENT_SECONDS = 45.0  # without a message for this long, the user is considered gone
+GUARD_SECONDS = 60  # without a heartbeat from the portal for this long, the guard ends the console
 WARNING_SECONDS = 60.0
 CLEAN_UP_SECONDS = 8.0
 
 
 @dataclass(frozen=True)
 class ConsoleInput:
-    """What came from the person: bytes for the command, the size of the terminal, the end of the input, or a sign."""
+    """A message from the user: input bytes, the terminal size, the end of the input, or a heartbeat."""
 
     data: bytes = b""
     size: tuple[int, int] | None = None
@@ -41,10 +41,10 @@ class ConsoleInput:
 
 
 class Person(Protocol):
-    """The other end of a console."""
+    """The user's end of a console."""
 
     async def read(self) -> ConsoleInput | None:
-        """Return what came next; None when the person is gone."""
+        """Return the next message; None when the user has disconnected."""
         ...
 
     async def write(self, stream: int, data: bytes) -> None:
@@ -52,7 +52,7 @@ class Person(Protocol):
         ...
 
     async def send_event(self, event: str, **facts: Any) -> None:
-        """Send something about the console itself."""
+        """Send an event about the console itself."""
         ...
 
 
@@ -67,7 +67,7 @@ class ConsoleEnd:
 
 @dataclass(frozen=True)
 class ConsoleRequest:
-    """What runs where, and for how long at most."""
+    """The console to run, its container and its time limits."""
 
     console: Console
     place: Container
@@ -87,13 +87,13 @@ class OpenTerminal:
         self._begun = self._heard = self._active = self._clock()
 
     async def run(self, stream: ClusterStream) -> ConsoleEnd:
-        """Return how it ended, once nothing of it runs any more; an AppError when it could not begin."""
+        """Run the console and return how it ended, after cleaning up; raise AppError when it cannot start."""
         id_, place = uuid.uuid4().hex, self.wanted.place
         pod = kinds.path("Pod", self.wanted.namespace, place.pod)
         try:
             async with stream.command(pod, place.name, guard(id_, GUARD_SECONDS)) as keeper:
                 signs = keeper.output()
-                await anext(signs, None)  # it is there
+                await anext(signs, None)  # wait until the guard is ready
                 try:
                     command = self.wanted.console.started(id_)
                     async with stream.command(pod, place.name, command, tty=self.wanted.tty) as running:
@@ -151,7 +151,7 @@ class OpenTerminal:
         return ConsoleEnd("left")
 
     async def _watch(self, keeper: InteractiveCommand) -> ConsoleEnd:
-        """Return when a limit is reached; an AppError when the person may not continue."""
+        """Return when a limit is reached; raise AppError when the user may no longer use the console."""
         signed, warned = self._clock(), False
         while True:
             await asyncio.sleep(1)
@@ -183,7 +183,7 @@ async def _until_lost(signs: Any) -> ConsoleEnd:
 
 
 async def _clean_up(keeper: InteractiveCommand, signs: Any) -> None:
-    """Return when the guard has ended all processes of the console; it does so too when its connection is closed."""
+    """Wait for the guard to kill the console's processes; it also does so when its connection is closed."""
     try:
         async with asyncio.timeout(CLEAN_UP_SECONDS):
             if keeper.can_end_input:

@@ -23,11 +23,11 @@ from services.operations.rendering import may_differ_each_time, offline_options
 from services.rules.exports import description
 from services.rules.exports.description import Ignored, LeftOut, ReleaseDescription
 
-KEPT_SECONDS = 24 * 3600  # a revision never changes, so what is found in it serves all tools
+KEPT_SECONDS = 24 * 3600  # a revision never changes, so the cached result serves all tools
 
 
 def describe(service: Service) -> ReleaseDescription:
-    """Return the release as Helm was given it last; raise ServiceUninstalled when there is none."""
+    """Return the release as it was last passed to Helm; raise ServiceUninstalled when there is none."""
     rows = Revision.objects.filter(service=service).select_related("version__package__provider")
     revision = rows.order_by("-number").first()
     if service.state == ServiceState.UNINSTALLED:
@@ -57,9 +57,9 @@ def describe(service: Service) -> ReleaseDescription:
 def _find_secrets(
     service: Service, revision: Revision, wanted: DesiredRelease, secrets: Mapping[str, str | None]
 ) -> tuple[list[LeftOut], list[Ignored] | None]:
-    """Return where the objects have each secret, and what differs in them without any: names and places alone.
+    """Return which Secret holds each secret value, and the fields that differ without secrets; names and paths only.
 
-    Helm runs once, for the objects without secrets. It also renders those with them where the cluster does not answer.
+    Helm renders once, without secrets. If the cluster does not answer, it also renders the objects with secrets.
     """
     request = wanted.request()
     if not secrets and not may_differ_each_time(request.chart):
@@ -67,13 +67,13 @@ def _find_secrets(
     applied = _applied(service)
     with open_cluster(NO_CLUSTER) as gateways:
         whole = applied or _render(gateways, service, wanted) or []
-        bare = _render(gateways, service, _release(service, revision, {}))  # differs where the chart uses chance, too
+        bare = _render(gateways, service, _release(service, revision, {}))  # random values differ too
     left_out = [LeftOut(path, *description.secret_with(whole, secret)) for path, secret in secrets.items()]
     return left_out, None if bare is None else description.differences(whole, bare)
 
 
 def _applied(service: Service) -> list[Object]:
-    """Return the objects that Helm keeps of the release; none when the cluster cannot be asked."""
+    """Return the objects in the release's stored manifest; [] when the cluster cannot be queried."""
     if service.cluster.reachable is False:
         return []
     try:

@@ -1,4 +1,4 @@
-"""What Helm installed on a cluster beside the services of this portal, with chart and health."""
+"""Helm releases on a cluster that are not services of this portal, with their chart and health."""
 
 from __future__ import annotations
 
@@ -30,8 +30,8 @@ TOTAL_SECONDS = 20.0
 def found_releases(cluster: Cluster) -> list[dict[str, Any]]:
     """Return [{name, namespace, revision, status, changed_at, chart, version, app_version, health, reason}].
 
-    Releases that a portal manages are left out: they carry its label, older ones have the name of a service. Those
-    that the organization took off its list while they ran on are there again.
+    Releases that a portal manages are left out: they carry its label or, if older, have the name of a service. Releases
+    that the organization removed from its services but left running are listed again.
     """
     known = set(
         Service.objects.filter(cluster__in=clusters.registrations(cluster), state=ServiceState.PRESENT)
@@ -79,5 +79,5 @@ def _details(gateways: Gateways, release: FoundRelease) -> dict[str, str]:
 
 
 def _time(seconds: str) -> datetime | None:
-    """Return the time of a label of Helm, seconds since 1970."""
+    """Parse the timestamp in a Helm label, in seconds since 1970."""
     return datetime.fromtimestamp(int(seconds), UTC) if seconds.isdigit() and len(seconds) <= 11 else None

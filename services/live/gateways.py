@@ -1,4 +1,4 @@
-"""The Gateways of the Gateway API that can lead a domain to a service, asked of its cluster."""
+"""Lists the Gateway API Gateways in a service's cluster that can route a domain to the service."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ from services.selectors.service_details import domain_paths
 
 
 def gateways(service: Service) -> dict[str, Any]:
-    """Return {results, preferred}; none where the package, or the cluster, has no place for a route.
+    """Return {results, preferred}; both are empty if the package or the cluster does not support routes.
 
-    Preferred is the one that leads to the service now. Else an Ingress is the usual way, for cert-manager makes its
-    certificate, and a Gateway is preferred where the cluster has no ingress class.
+    The Gateway that currently routes to the service is preferred. Otherwise an Ingress is the default, because
+    cert-manager issues its certificate, and a Gateway is preferred only if the cluster has no ingress class.
     """
     nothing = {"results": [], "preferred": ""}
     paths = domain_paths(service)

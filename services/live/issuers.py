@@ -1,4 +1,4 @@
-"""The certificate issuers that cert-manager offers a service, asked of its cluster."""
+"""Lists the cert-manager issuers that are available to a service in its cluster."""
 
 from __future__ import annotations
 

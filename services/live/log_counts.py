@@ -1,4 +1,4 @@
-"""How many lines and errors a service logs a minute, counted from what its nodes still keep: the portal keeps none."""
+"""Counts a service's log lines and errors per minute from the logs still on the nodes; the portal stores no logs."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from services.selectors.timeline import Entry, entry
 MOST_LINES = 60_000  # of all logs together
 MOST_LOGS = 20  # the failing containers first
 AT_ONCE = 4
-SECONDS = 8.0  # an answer holds a thread of the web process
+SECONDS = 8.0  # a request occupies a thread of the web process
 CACHE_SECONDS = 30
 SHORTEST_STEP = 60
 LIMIT = f"the newest {MOST_LINES:,} lines of at most {MOST_LOGS} containers".replace(",", " ")
@@ -35,11 +35,11 @@ COUNTED = f"Log lines are counted from what the nodes still keep: {LIMIT}. The p
 
 
 def read_log_counts(service: Service, start: float, end: float) -> dict[str, Any]:
-    """Return {state, detail, step, times, lines, errors, known_from, entries} of a span of time.
+    """Return {state, detail, step, times, lines, errors, known_from, entries} for a time range.
 
-    `entries` are those of the timeline: times with many more errors than usual.
+    `entries` are timeline entries for the periods with many more errors than usual.
 
-    A cluster that cannot be read is a `state`, and no error.
+    A cluster that cannot be read is reported in `state`, not raised as an error.
     """
     grid = _grid(start, end)
     return kept(f"log-counts:{service.pk}:{grid}", CACHE_SECONDS, lambda: _read(service, grid))
@@ -100,7 +100,7 @@ def _logs(containers: Iterable[Container], start: int) -> list[tuple[Container, 
 
 
 class _Reading:
-    """Reads logs until a time, a few at once: the newest lines of each for a span until now, else the oldest."""
+    """Reads a few logs at a time until a deadline: the newest lines if the range ends now, else the oldest."""
 
     def __init__(self, cluster: ClusterStream, path: str, counts: LogCounts, most: int, ends: float) -> None:
         self.cluster, self.path, self.counts, self.most, self.ends = cluster, path, counts, most, ends
@@ -115,7 +115,7 @@ class _Reading:
             self._query["tailLines"] = str(most)
 
     async def count(self, one: Container, run: ContainerRun) -> None:
-        """Count the lines of one log; one that its node does not have is left out."""
+        """Count the lines of one log; skip a log that the node does not have."""
         log = CountedLog(self.counts)
         try:
             async with self._turn, asyncio.timeout_at(self.ends):
@@ -130,7 +130,7 @@ class _Reading:
             self.counts.end(max(log.last, 0))
 
     async def _read(self, one: Container, run: ContainerRun, log: CountedLog) -> bool:
-        """Return whether all lines of the span were read."""
+        """Read one log and return whether all lines in the time range were read."""
         query = {**self._query, "container": one.name} | ({"previous": "true"} if run.is_previous else {})
         async with aclosing(self.cluster.text(f"{self.path}/{one.pod}/log", query, quiet_seconds=SECONDS)) as chunks:
             async for chunk in chunks:

@@ -1,7 +1,7 @@
-"""Notices a followed log that its node has stopped sending.
+"""Detects a followed log that its node has stopped sending.
 
-A kubelet begins to watch for rotation when it first reaches the end of a log file. When the file was rotated before
-that, it sends nothing until the next rotation and then leaves out the whole file between. A new request reads that
+A kubelet starts watching for rotation when it first reaches the end of a log file. If the file was rotated before that,
+the kubelet sends nothing until the next rotation and then skips the whole file in between. A new request reads that
 file.
 """
 
@@ -11,7 +11,7 @@ import asyncio
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import aclosing
 
-BUSY_BYTES = 64 * 1024  # a log that gave less is not rotated twice before a silent request is repeated anyway
+BUSY_BYTES = 64 * 1024  # a log that sent less will not rotate twice before the idle request is retried anyway
 STALL_SECONDS = 1.5
 
 
@@ -22,7 +22,7 @@ class Stalled(Exception):
 async def until_stalled(
     chunks: AsyncGenerator[bytes], has_newer_line: Callable[[], Awaitable[bool]], seconds: float = STALL_SECONDS
 ) -> AsyncGenerator[bytes]:
-    """Yield the chunks of a followed log; Stalled when a busy one stays silent although its node has a newer line.
+    """Yield the chunks of a followed log; raise Stalled when a busy log is silent but its node has a newer line.
 
     A log that was silent with no newer line is at the end of its current file, where its node watches for rotation.
     """

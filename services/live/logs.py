@@ -1,4 +1,4 @@
-"""Logs of all containers of a service as one: first what is there, in order of time, then each line as it comes."""
+"""Merges the logs of a service's containers: first the existing lines in time order, then new lines as they arrive."""
 
 from __future__ import annotations
 
@@ -29,21 +29,21 @@ from services.rules.logs.order import MOST as MOST_HELD
 from services.rules.logs.order import HeldLines, LastLines, by_order, share
 
 MOST = 50  # containers that are read for one reader
-RATE = 10 * 1024 * 1024  # bytes a second that are read for one reader: cutting and cleaning takes the time of others
+RATE = 10 * 1024 * 1024  # bytes per second for one reader: splitting and cleaning takes CPU time from other readers
 BURST_SECONDS = 0.25  # of RATE that may be read at once after a pause
 BATCH_SECONDS = 0.1
 BATCH_LINES = 500  # live lines in one batch: a page decodes that many between two frames
-SLOW_READER_SECONDS = 10.0  # seconds that logs wait for a reader who takes nothing: a node keeps only the newest lines
-KEEP_SECONDS = 8.0  # between signs of life
+SLOW_READER_SECONDS = 10.0  # how long logs wait for a stalled reader; a node keeps only the newest lines
+KEEP_SECONDS = 8.0  # between keep-alive batches
 QUIET_SECONDS = 60.0  # some nodes fall silent when a log is rotated: then it is requested again
-STATUS_SECONDS = 5.0  # within which a cluster tells that a container ended
+STATUS_SECONDS = 5.0  # time for a cluster to report that a container ended
 LONGEST_WAIT = 10.0
 TOO_MANY = f"Not read: {MOST} containers are read at once. Choose a pod or container."
 
 
 @dataclass(frozen=True)
 class LogTarget:
-    """Whose logs are read, over which way, and what is masked in them."""
+    """The service whose logs are read, the access to its cluster, and the secrets to mask."""
 
     service: Service
     access: ClusterAccess
@@ -51,20 +51,20 @@ class LogTarget:
 
     @classmethod
     def of(cls, service: Service) -> LogTarget:
-        """Return the target for a service; to be called where the database may be asked."""
+        """Return the target for a service; call this where database access is allowed."""
         secrets = (service.secrets or {}).values()
         return cls(service, access_of(service.cluster), tuple(str(secret) for secret in secrets if secret))
 
 
 @dataclass(frozen=True)
 class LogRequest:
-    """What a reader asks for; without pods or containers, all."""
+    """What a reader requests; empty `pods` or `containers` means all."""
 
     pods: frozenset[str] = frozenset()
     containers: frozenset[str] = frozenset()
     previous: bool = False  # the run before the last restart
     since: int = 0  # seconds since 1970, 0 for all
-    limit: int = 0  # how many of the lines that are there, 0 for all
+    limit: int = 0  # number of existing lines to return, 0 for all
     only: LineFilter = field(default_factory=LineFilter)
     follow: bool = True
 
@@ -75,7 +75,7 @@ class LogRequest:
 
 @dataclass
 class Batch:
-    """One batch for a reader: `skipped` lines are missing before `lines`; in `gaps` nobody knows how many."""
+    """One batch for a reader: `skipped` lines were dropped before `lines`; `gaps` lost an unknown number of lines."""
 
     lines: Sequence[Line] = ()
     skipped: int = 0
@@ -98,7 +98,7 @@ class LogReader:
     ) -> None:
         self.stream = stream
         self.wanted = wanted
-        self.most = most  # characters that are held for a reader who is slower than the logs
+        self.most = most  # characters buffered for a reader that is slower than the logs
         self.pods = ServicePods(stream, target.service)
         self._secrets = target.secrets
         self._since = cursor.since if cursor else wanted.since
@@ -110,13 +110,13 @@ class LogReader:
         self._gaps: list[LogSource] = []
         self._reading: set[tuple[str, str]] = set()
         self._sent_containers: list[dict[str, Any]] | None = None
-        self._next_at = 0.0  # when the next part may be taken, by the clock of the loop
-        self._taken_at = 0.0  # when the reader took lines last, by the same clock
+        self._next_at = 0.0  # when the next chunk may be read, on the event loop's clock
+        self._taken_at = 0.0  # when the reader last took lines, on the same clock
 
     async def read(self) -> AsyncGenerator[Batch]:
-        """Yield the lines that are there, then those that come if they are wanted; an empty batch is a sign of life.
+        """Yield the existing lines, then new lines if following; an empty batch is a keep-alive.
 
-        A GatewayError says that the cluster cannot be read; a new reader continues from the last cursor.
+        A GatewayError means that the cluster cannot be read; a new reader resumes from the last cursor.
         """
         await self.pods.read()
         self._reading = {one.place for one in self._chosen()[:MOST]}
@@ -156,10 +156,10 @@ class LogReader:
         positions = {run: at.copy() for run, at in self._given.items()}
         return Batch(self.wanted.only.choose(lines), skipped, gaps, cursor=Cursor(self._since, positions))
 
-    # what is there
+    # existing lines
 
     async def _history(self) -> AsyncGenerator[Batch]:
-        """Yield the lines that are there, in order of time; with a limit the last ones."""
+        """Yield the existing lines in time order; with a limit, only the last ones."""
         read = [self._whole(one) for one in self.pods.containers.values() if one.place in self._reading]
         failing = {one.place for one in self.pods.containers.values() if one.is_failing}
         last = {True: LastLines(self._limit), False: LastLines(self._limit)}
@@ -195,9 +195,9 @@ class LogReader:
                         yield lines
 
     async def _after_crash(self, one: Container) -> Container | None:
-        """Return a container whose log from before is gone as it is soon after; None when nothing changes.
+        """Wait for the updated status of a container whose previous log is gone; return None if it does not change.
 
-        A node removes that log when the next run ends, moments before the cluster tells so.
+        A node removes that log when the next run ends, shortly before the pod's status shows it.
         """
         for _ in range(int(STATUS_SECONDS)):
             await asyncio.sleep(1)
@@ -214,7 +214,7 @@ class LogReader:
 
     def _note_problem(self, one: Container, run: ContainerRun, error: GatewayError) -> None:
         is_extra = run.is_previous and not self.wanted.previous
-        if not is_extra or not isinstance(error, Invalid | NotFound):  # else the node keeps it no longer
+        if not is_extra or not isinstance(error, Invalid | NotFound):  # else the node no longer has that log
             self._problems[one.place] = error.detail
 
     async def _read(self, one: Container, run: ContainerRun, *, follow: bool = False) -> AsyncGenerator[list[Line]]:
@@ -250,7 +250,7 @@ class LogReader:
             raise errors.log_removed()
 
     async def _has_newer_line(self, log: Log) -> bool:
-        """Return whether the last line that the node has of a container is one that was not read."""
+        """Return whether the container's last line on the node is newer than the last line read."""
         query = {"container": log.source.container, "timestamps": "true", "tailLines": "1", "limitBytes": "100"}
         answer = self.stream.text(f"{self.pods.path}/{log.source.pod}/log", query, quiet_seconds=STATUS_SECONDS)
         try:
@@ -260,20 +260,20 @@ class LogReader:
         return split_time(line.decode("utf-8", "replace"))[0] > log.position.latest
 
     async def _keep_pace(self, size: int) -> None:
-        """Wait until a part may be taken. A short pause is made up for, as logs come in bursts and timers are late."""
+        """Throttle reading to RATE. A short pause earns credit, since logs come in bursts and timers fire late."""
         now = asyncio.get_running_loop().time()
         wait, self._next_at = self._next_at - now, max(self._next_at, now - BURST_SECONDS) + size / RATE
         await asyncio.sleep(max(0.0, wait))
 
     def _from(self, log: Log) -> dict[str, str]:
-        """Return which lines to ask for; the server leaves out parts of a second."""
+        """Return the query parameters that select the lines to read; the server ignores fractions of a second."""
         if log.position.last:
             return {"sinceTime": format_time(log.position.moment, "seconds")}
         if self._since:
             return {"sinceTime": format_time(self._since, "seconds")}
         return {"tailLines": str(self._limit)} if self._limit and not self.wanted.only else {}
 
-    # what comes
+    # new lines
 
     async def _live(self) -> AsyncGenerator[Batch]:
         self._limit = 0
@@ -286,7 +286,7 @@ class LogReader:
             while True:
                 changed = self.pods.changed
                 for task in [one for one in (watch, *tasks.values()) if one.done()]:
-                    task.result()  # raises what ended it
+                    task.result()  # re-raises the task's exception
                 tasks = {place: task for place, task in tasks.items() if not task.done()}
                 for one in self._chosen():
                     if one.place not in tasks and len(tasks) < MOST:
@@ -312,7 +312,7 @@ class LogReader:
             await asyncio.gather(watch, *tasks.values(), return_exceptions=True)
 
     async def _follow(self, place: tuple[str, str], held: HeldLines, woken: asyncio.Event) -> None:
-        """Read the log of a container until its pod is gone, over its restarts."""
+        """Read the log of a container, across restarts, until its pod is gone."""
         clock, wait, finished = asyncio.get_running_loop().time, 1.0, ""
         while (one := self.pods.containers.get(place)) is not None:
             pause: float | None = None
@@ -346,7 +346,7 @@ class LogReader:
         """Wait for the reader to take lines; drop the oldest when it takes none for too long."""
         clock = asyncio.get_running_loop().time
         while not held.has_room and clock() - self._taken_at < SLOW_READER_SECONDS:
-            await asyncio.sleep(BATCH_SECONDS / 2)  # meanwhile the server waits, too
+            await asyncio.sleep(BATCH_SECONDS / 2)  # backpressure: the server waits too
         if not held.has_room:
             held.drop_oldest()
 
@@ -363,7 +363,7 @@ async def _first_of(one: asyncio.Event, other: asyncio.Event, seconds: float) ->
 
 
 async def in_order(logs: Sequence[AsyncGenerator[list[Line]]]) -> AsyncGenerator[list[Line]]:
-    """Yield the lines of logs that end, in order of time; none is read further ahead than the others need."""
+    """Merge finite logs in time order, reading no log further ahead than the merge requires."""
     waiting: dict[int, list[Line]] = {number: [] for number in range(len(logs))}
     try:
         while waiting:

@@ -46,7 +46,7 @@ TOO_SLOW = f"The cluster did not answer within {TOTAL_SECONDS:.0f} seconds. Retr
 def read_metrics(service: Service, start: float, end: float, wanted: Collection[str] = ()) -> dict[str, Any]:
     """Return the metrics between two times as the API shows them; `wanted` are ids of panels, none for all.
 
-    A cluster or Prometheus that does not answer is a `state`, and no error.
+    A cluster or Prometheus that does not answer is reported in `state`, not raised as an error.
     """
     grid = Grid.covering(start, end)
     key = f"metrics:{service.pk}:{service.generation}:{service.version_id}:{service.cluster_id}:{grid}:{sorted(wanted)}"
@@ -65,7 +65,7 @@ def _read(service: Service, grid: Grid, wanted: Collection[str], meanwhile: Call
     seen = service.objects_seen or {}
     members, endpoint, ends = members_of(seen), endpoint_of(service.cluster), time.monotonic() + TOTAL_SECONDS
     panels = _panels(service, members, grid.step) if endpoint and members.pods else []
-    panels = [panel for panel in panels if not wanted or panel.id in wanted or panel.id == "disk"]  # `now` has it, too
+    panels = [panel for panel in panels if not wanted or panel.id in wanted or panel.id == "disk"]  # `now` needs disk
     others = neighbours(service) if panels else set()
     usage: Usage = usage_of(None, [])
     try:
@@ -89,7 +89,7 @@ def _read(service: Service, grid: Grid, wanted: Collection[str], meanwhile: Call
 
 
 def _hint(service: Service, state: str, answers: Sequence[QueryResult], *, is_all: bool) -> dict[str, str] | None:
-    """Return what to do when the package's queries found nothing. Single ones may be empty while all is well."""
+    """Return a hint when all of the package's queries are empty. A single empty query can be normal."""
     if not answers or any(one.series or one.error or one.problem for one in answers):
         return None
     is_named = bool(service.cluster.prometheus)
@@ -102,7 +102,7 @@ def _panels(service: Service, members: Members, step: int) -> list[Panel]:
 
 
 def _ask(pool: ContextPool, source: Source | None, panels: Sequence[Panel], grid: Grid) -> list[list[QueryResult]]:
-    """Return for each panel the answers to its queries: by one request, or by one each when that does not work."""
+    """Return each panel's query results, fetched in one request or, if that fails, in one request per query."""
     queries = [(query, panel.of_package) for panel in panels for query in panel.queries]
     found: Iterable[QueryResult] = ()
     if source and queries:
@@ -112,13 +112,13 @@ def _ask(pool: ContextPool, source: Source | None, panels: Sequence[Panel], grid
 
 
 def _usage(kubernetes: KubernetesGateway, service: Service, members: Members) -> Usage:
-    """Return what is used now, which is the same for every range."""
+    """Return the current usage, which does not depend on the time range."""
     key = f"usage:{service.pk}:{service.generation}:{members}"
     return kept(key, CACHE_SECONDS, partial(read_usage, kubernetes, service.namespace, members))
 
 
 def _measured(kubernetes: KubernetesGateway, service: Service, members: Members) -> dict[str, Fill]:
-    """Return how full the volumes are as their containers see it; those of a practice cluster run nothing."""
+    """Return volume usage as measured in the containers; empty for a practice cluster, which runs none."""
     if not members.claims or service.cluster.is_practice:
         return {}
 
@@ -132,7 +132,7 @@ def _measured(kubernetes: KubernetesGateway, service: Service, members: Members)
 def _state(
     service: Service, endpoint: Endpoint | None, members: Members, step: int, answers: Sequence[QueryResult]
 ) -> tuple[str, str]:
-    """Return the state of the whole and a sentence about it."""
+    """Return the overall state and a sentence that explains it."""
     if endpoint is None:
         return "not_installed", NOT_INSTALLED
     errors = [one.error for one in answers if one.error]
@@ -186,7 +186,7 @@ def _short(error: GatewayError | None) -> str:
 def _now(
     seen: Mapping[str, Any], usage: Usage, panels: Mapping[str, Mapping[str, Any]], measured: Mapping[str, Fill]
 ) -> dict[str, Any]:
-    """Return what is used now; where the cluster has no metrics of its own, the last values of the plots."""
+    """Return the current usage; if the cluster has no resource metrics, use the last values of the plots."""
     last = {name: _last_values(panel) for name, panel in panels.items() if name in ("cpu", "memory", "disk")}
     found: dict[str, Any] = {}
     for resource in RESOURCES:
@@ -199,7 +199,7 @@ def _now(
 
 
 def _last_values(panel: Mapping[str, Any], *, of_limits: bool = False) -> dict[str, float]:
-    """Return the newest value of each series that still continues."""
+    """Return the newest value of each series that has recent data."""
     found = {}
     for one in panel["series"]:
         recent: Values = [value for value in one["values"][-3:] if value is not None]

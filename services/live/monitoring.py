@@ -1,4 +1,4 @@
-"""The monitoring of a cluster: whether a Prometheus is there and can be asked."""
+"""The monitoring of a cluster: whether it has a Prometheus that the portal can query."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ ONE_NAMESPACE = "The cluster is connected for one namespace, and monitoring need
 
 
 def read_monitoring(cluster: Cluster) -> dict[str, Any]:
-    """Return {state, detail, service, endpoint, found, operation}; a cluster that does not answer is a state."""
+    """Return {state, detail, service, endpoint, found, operation}; an unreachable cluster is reported in `state`."""
     if cluster.is_practice:
         return _shown("ready", SIMULATED, OWN_PROMETHEUS)
     service, endpoint = monitoring_service(cluster), endpoint_of(cluster)
@@ -55,7 +55,7 @@ def read_monitoring(cluster: Cluster) -> dict[str, Any]:
 
 
 def api_servers(cluster: Cluster) -> list[str]:
-    """Return the addresses of the cluster's API servers as ranges of one, none where the cluster does not tell."""
+    """Return the addresses of the cluster's API servers as single-address CIDRs; [] if they cannot be read."""
     try:
         with open_cluster(access_of(cluster)) as gateways:
             known = gateways.kubernetes.get(Ref.named("Endpoints", "kubernetes", "default"))
@@ -87,7 +87,7 @@ def check(kubernetes: KubernetesGateway, endpoint: Endpoint) -> tuple[str, str]:
 
 
 def _find(kubernetes: KubernetesGateway, namespace: str | None) -> Iterator[Endpoint]:
-    """Yield what looks like a Prometheus, each once."""
+    """Yield the endpoint of each Service that looks like a Prometheus, without duplicates."""
     seen = set()
     for label in LABELS:
         for service in kubernetes.list(kinds.collection("Service"), namespace, label_selector=label, maximum=50):

@@ -1,4 +1,4 @@
-"""The nodes of a service as they say they are: asked in their containers when somebody looks, in a few seconds."""
+"""The role and lag that a service's pods report, queried on demand in their containers within a few seconds."""
 
 from __future__ import annotations
 
@@ -17,16 +17,17 @@ from services.models import Service
 from services.operations import commands, failures, ownership
 from services.rules.commands import workloads
 
-ANSWER_SECONDS = 4.0  # for one answer of one node
-TOTAL_SECONDS = 10.0  # for all of them
+ANSWER_SECONDS = 4.0  # for one probe in one pod
+TOTAL_SECONDS = 10.0  # for all probes
 MAX_CONNECTIONS = 8
-MAX_NODES = 64  # nodes that are asked; more are listed only
+MAX_NODES = 64  # pods that are probed; further pods are only listed
 
 
 def read_nodes(service: Service) -> list[dict[str, Any]]:
     """Return [{name, component, title, ready, node, zone, role, lag, problem}]; empty for packages without nodes.
 
-    `role` and `lag` ({value, unit}) are None where the package does not ask, or the node does not answer: `problem`.
+    `role` and `lag` ({value, unit}) are None if the package has no such probe or the pod does not answer; `problem`
+    then says why it did not.
     """
     entries = service.version.definition.get("nodes") or []
     if not entries:

@@ -1,6 +1,6 @@
-"""The page of a store that speaks S3: the gate makes it, and asks the store with the key of the service's binding.
+"""The web page of an S3 store: the gate renders it and queries the store with the key from the service's binding.
 
-So the store needs no port that answers without a key, and the key never reaches the browser.
+The store therefore needs no unauthenticated port, and the key never reaches the browser.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ HEADERS = {
 
 
 async def serve(request: web.Request, client: PageClient) -> web.StreamResponse:
-    """Return a listing, a file, or the receipt of an upload; an AppError when the store gives none."""
+    """Return a listing, a file or the response to an upload; raise AppError when the store does not provide it."""
     bucket, key = request.query.get("bucket", ""), request.query.get("key", "")
     reads = request.method in ("GET", "HEAD")
     if request.path == "/" and reads and not bucket:
@@ -52,7 +52,7 @@ async def _buckets(client: PageClient) -> web.Response:
     try:
         names = (await _list(client, "/", {})).buckets
     except errors.StoreRefuses as refusal:
-        if not own or refusal.extra["reason"] != "AccessDenied":  # a key for one bucket may often not list them all
+        if not own or refusal.extra["reason"] != "AccessDenied":  # a key for one bucket often may not list buckets
             raise
         names = [own]
     return _html(bucket_text.buckets_text(client.target.service.name, names))
@@ -65,7 +65,7 @@ async def _folder(client: PageClient, bucket: str, prefix: str, more: str) -> we
 
 
 async def _download(request: web.Request, client: PageClient, path: str) -> web.StreamResponse:
-    """Return a file to be saved, never shown: a script in it would run with the permissions of this page."""
+    """Return a file as an attachment, never inline: a script in it would run with the permissions of this page."""
     async with _ask(client, request.method, s3.address(path, {})) as found:
         headers = HEADERS | _picked(found.headers, "Content-Length")
         headers["Content-Type"] = "application/octet-stream"
@@ -90,7 +90,7 @@ async def _list(client: PageClient, path: str, query: Mapping[str, str]) -> s3.B
 async def _ask(
     client: PageClient, method: str, target: str, upload: web.Request | None = None
 ) -> AsyncIterator[aiohttp.ClientResponse]:
-    """Return the store's answer to a signed request; StoreRefuses when it is no success."""
+    """Yield the store's response to a signed request; raise StoreRefuses unless it succeeded."""
     name, host = client.target.service.name, client.target.page.service
     headers, body = s3.signed(method, host, target, await client.credentials(), timezone.now()), None
     if upload is not None and upload.body_exists:
@@ -106,7 +106,7 @@ async def _ask(
 
 
 async def _read(found: aiohttp.ClientResponse) -> bytes:
-    """Return the body, cut off where it is longer than a listing can be."""
+    """Return the body, truncated at the maximum size of a listing."""
     body = bytearray()
     while len(body) < LONGEST_LISTING and (piece := await found.content.readany()):
         body += piece

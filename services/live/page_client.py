@@ -24,11 +24,11 @@ from services.live.pod_ports import PodAddress, PodPorts
 from services.models import Service
 from services.rules.pages import Page
 
-CONNECTIONS = 500  # of one page: a notebook in a tab holds about five
+CONNECTIONS = 500  # per page: a notebook in a browser tab holds about five
 FURTHER_REQUESTS = 10  # to the cluster itself, for pods and credentials
-CONNECT_SECONDS = 20.0  # also for a connection to become free
-KEPT_SECONDS = 20.0  # that a connection is kept for the next request
-KNOWN_SECONDS = 10.0  # that the pod which answered last is taken again without asking
+CONNECT_SECONDS = 20.0  # includes waiting for a free connection
+KEPT_SECONDS = 20.0  # how long an idle connection is kept for the next request
+KNOWN_SECONDS = 10.0  # how long the last chosen pod is reused without a new lookup
 CREDENTIALS_SECONDS = 60.0
 CHUNK = 64 * 1024
 LONGEST_HEADER = 64 * 1024
@@ -36,7 +36,7 @@ LONGEST_HEADER = 64 * 1024
 
 @dataclass(frozen=True)
 class PageTarget:
-    """A page, and the way to the cluster that has it."""
+    """A service's page and the access to its cluster."""
 
     service: Service
     page: Page
@@ -44,7 +44,7 @@ class PageTarget:
 
     @property
     def key(self) -> tuple[Any, ...]:
-        """Return what one client can be used for."""
+        """Return the cache key: targets with the same key can share a client."""
         return self.service.pk, self.page, self.access.digest
 
 
@@ -68,7 +68,7 @@ class PodConnector(aiohttp.BaseConnector):
             raise
 
     async def _carry(self, begun: asyncio.Future[ResponseHandler]) -> None:
-        """Carry bytes between the client and the pod until one of them closes."""
+        """Relay bytes between the client and the pod until one of them closes."""
         protocol = None
         try:
             async with self._dial() as port:
@@ -80,11 +80,11 @@ class PodConnector(aiohttp.BaseConnector):
                     await _copy(port, reader, writer)
                 finally:
                     writer.close()
-        except Exception as error:  # without an answer the request would wait for ever
+        except Exception as error:  # otherwise the request would wait forever
             if not begun.done():
                 begun.set_exception(error)
             elif protocol is not None:
-                protocol.set_exception(error)  # whoever waits for the response learns why there is none
+                protocol.set_exception(error)  # pass the error to the request that awaits the response
 
 
 async def _copy(port: PodPort, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -110,7 +110,7 @@ async def _copy(port: PodPort, reader: asyncio.StreamReader, writer: asyncio.Str
 
 
 class PageClient:
-    """Asks the pods of one page. `open` comes first and may be repeated, `close` last."""
+    """Sends requests to the pods of one page. Call `open` first (it may be repeated) and `close` last."""
 
     def __init__(self, target: PageTarget) -> None:
         self.target = target
@@ -120,7 +120,7 @@ class PageClient:
         self._credentials: tuple[float, dict[str, str]] | None = None
         self._asking = asyncio.Lock()
         self._is_open = False
-        self.is_lost = False  # the cluster did not answer last: its server may have another address now
+        self.is_lost = False  # the last request did not reach the cluster; its address may have changed
         self.http = aiohttp.ClientSession(
             connector=PodConnector(self._connect),
             cookie_jar=aiohttp.DummyCookieJar(),
@@ -132,7 +132,7 @@ class PageClient:
         )
 
     async def open(self) -> None:
-        """Return once the cluster's address is known."""
+        """Resolve the cluster's address: on first use, and again after the cluster was unreachable."""
         async with self._asking:
             if not self._is_open:
                 await self._cluster.__aenter__()
@@ -147,7 +147,7 @@ class PageClient:
         await self._cluster.__aexit__()
 
     async def find_pod(self) -> PodAddress:
-        """Return the pod that answers."""
+        """Return the pod that serves the page."""
         async with self._asking:
             if self._pod is None or self._pod[0] < time.monotonic():
                 found = await self._ports.find(self.target.page.service, self.target.page.port)
@@ -169,13 +169,13 @@ class PageClient:
             raise
 
     async def sign_in(self) -> str:
-        """Return what signs in to the service, with credentials as they are in the cluster; "" when nothing does."""
+        """Return the sign-in header or cookie value, built from the credentials in the cluster; "" without one."""
         sign_in = self.target.page.sign_in
         return sign_in.filled(await self.credentials()) if sign_in else ""
 
     async def credentials(self) -> dict[str, str]:
         """Return the entries of the service's binding Secret."""
-        await self.find_pod()  # which also finds out whether the release, and so its Secret, is the service's own
+        await self.find_pod()  # also verifies that the release, and so its Secret, belongs to the service
         async with self._asking:
             if self._credentials is None or self._credentials[0] < time.monotonic():
                 self._credentials = time.monotonic() + CREDENTIALS_SECONDS, await self._read_credentials()
@@ -194,7 +194,7 @@ class PageClient:
 
 
 async def check_answers(target: PageTarget) -> None:
-    """Return when a pod takes connections for the page; an AppError that says what is missing otherwise."""
+    """Check that a pod accepts connections for the page; otherwise raise an AppError that says what is missing."""
     client = PageClient(target)
     try:
         await client.open()

@@ -1,4 +1,4 @@
-"""The clients of all pages that one process serves: made when a page is asked for, closed when it is left."""
+"""The HTTP clients of all pages that one process serves: created on first request, closed when idle."""
 
 from __future__ import annotations
 

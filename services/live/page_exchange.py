@@ -1,4 +1,4 @@
-"""One request to a service's page and its response, passed on piece by piece in both directions."""
+"""Proxies one request to a service's page, streaming the body in both directions."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from anywhere.lib.errors import AppError
 from services import errors
 from services.live.page_client import PageClient
 
-# What belongs to one connection, not to the message (RFC 9110, 7.6.1).
+# Hop-by-hop headers (RFC 9110, 7.6.1).
 HOP = frozenset(
     "connection keep-alive proxy-authenticate proxy-authorization proxy-connection te trailer transfer-encoding "
     "upgrade expect".split()
@@ -24,7 +24,7 @@ Headers = CIMultiDict[str]
 
 
 async def exchange(request: web.Request, client: PageClient, own_cookie: str) -> web.StreamResponse:
-    """Return the service's response, already sent; an AppError when there is none. `own_cookie` is not passed on."""
+    """Proxy the request and return the sent response; raise AppError without one. `own_cookie` is not forwarded."""
     headers = _passed_on(request, own_cookie)
     if sign_in := await client.sign_in():
         _sign_in(headers, client, sign_in)
@@ -42,7 +42,7 @@ async def exchange(request: web.Request, client: PageClient, own_cookie: str) ->
 def _passed_on(request: web.Request, own_cookie: str) -> Headers:
     named = {name.strip().lower() for name in request.headers.get("Connection", "").split(",")}
     dropped = HOP | named | {"cookie", "forwarded"}
-    if "Content-Encoding" in request.headers:  # the server has unpacked the body
+    if "Content-Encoding" in request.headers:  # the server has decompressed the body
         dropped |= {"content-encoding", "content-length"}
     headers = CIMultiDict(
         (name, value)
@@ -57,7 +57,7 @@ def _passed_on(request: web.Request, own_cookie: str) -> Headers:
 
 
 def _without(cookies: Iterable[str], name: str) -> str:
-    """Return the text of a Cookie header without one of them; the others stay byte for byte."""
+    """Return the Cookie header without the named cookie; the other cookies stay unchanged byte for byte."""
     parts = (part.strip() for header in cookies for part in header.split(";"))
     return "; ".join(part for part in parts if part and part.partition("=")[0].strip() != name)
 
@@ -86,7 +86,7 @@ async def _ask(
 async def pass_body(
     request: web.Request, found: aiohttp.ClientResponse, response: web.StreamResponse
 ) -> web.StreamResponse:
-    """Return the response, sent with the body of the service's one."""
+    """Stream the service's response body to the client and return the response."""
     await response.prepare(request)
     try:
         async for piece in found.content.iter_any():
@@ -94,7 +94,7 @@ async def pass_body(
         await response.write_eof()
     except (aiohttp.ClientError, AppError):
         if request.transport is not None:
-            request.transport.abort()  # so that the reader does not take a part for the whole
+            request.transport.abort()  # so that the client does not mistake a partial body for a complete one
     return response
 
 
@@ -114,7 +114,7 @@ def _answered(raw: Iterable[tuple[bytes, bytes]], own_cookie: str) -> Headers:
 
 
 async def _talk(request: web.Request, client: PageClient, address: URL, headers: Headers, _: str) -> web.StreamResponse:
-    """Carry a WebSocket, pings included, until one side closes it."""
+    """Proxy a WebSocket, pings included, until one side closes it."""
     wanted = [name.strip() for name in request.headers.get("Sec-WebSocket-Protocol", "").split(",") if name.strip()]
     options: dict[str, Any] = {"autoping": False, "max_msg_size": 0, "decode_text": False}
     try:

@@ -1,4 +1,4 @@
-"""Who is on a page, as one process of the gate knows it: the database is asked again every minute."""
+"""A cache of page visits in one gate process; each entry is checked against the database again after a minute."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ ASK_AGAIN_SECONDS = 60.0
 
 
 class Visits:
-    """The pages that cookies lead to."""
+    """Maps visitors' cookies to the pages they give access to."""
 
     def __init__(self) -> None:
         self._known: dict[tuple[str, str], asyncio.Task[PageTarget]] = {}
 
     async def target(self, label: str, cookie: str) -> PageTarget:
-        """Return the page of a host name that the owner of a cookie may be on; an AppError when there is none."""
+        """Return the page at a host name that the cookie gives access to; raise AppError when there is none."""
         if not cookie:
             raise errors.visit_ended()
         key = label, cookie
@@ -33,7 +33,7 @@ class Visits:
         return await asyncio.shield(self._known[key])
 
     def _keep(self, key: tuple[str, str], answered: asyncio.Task[PageTarget]) -> None:
-        """Keep an answer for a while, but no refusal: anybody can send cookies."""
+        """Cache a successful lookup for a while, but not a failed one: anybody can send cookies."""
         if answered.cancelled() or answered.exception():
             del self._known[key]
         else:
@@ -46,7 +46,7 @@ def _target(label: str, cookie: str) -> PageTarget:
 
 
 def target_of(service: Service, name: str) -> PageTarget:
-    """Return the way to a page of a service; PageNotFound when its package does not name it any more."""
+    """Return the target for a page of a service; raise PageNotFound when its package no longer declares the page."""
     pages = {page.name: page for page in service_details.pages(service)}
     if name not in pages:
         raise errors.unknown_page(name, list(pages))

@@ -1,7 +1,7 @@
 """The web pages of services, each at a host name of its own, which the gate serves for browsers.
 
-A browser gets here with a code from the portal, and then has a cookie that no other page can read. Services are
-same-site to each other, so the cookie's SameSite does not part them: what another page sends is refused here.
+A browser arrives with a code from the portal and exchanges it for a cookie that no other page can read. Services are
+same-site to each other, so SameSite does not isolate them: requests from another page are rejected here.
 """
 
 from __future__ import annotations
@@ -28,9 +28,9 @@ from services.live.page_visits import Visits
 
 logger = logging.getLogger(__name__)
 ENTER = "/.anywhere/enter"
-SAFE = "/?&=%:@!$'()*+,;~[]#"  # what an address keeps as it is
+SAFE = "/?&=%:@!$'()*+,;~[]#"  # characters that are not percent-encoded in a URL
 COOKIE = "__Host-anywhere-page"
-CHECK_SECONDS = 5.0  # between looks whether somebody still waits for a long response, and still may
+CHECK_SECONDS = 5.0  # during a long response, between checks that the client is connected and still authorized
 
 _clients = PageClients()
 _visits = Visits()
@@ -60,12 +60,12 @@ async def serve(request: web.Request) -> web.StreamResponse:
         return notice(request, error, target.service)
     except Exception as error:
         if request.transport is None or request.writer.output_size:
-            raise  # nobody waits for it, or a part of the response is sent
+            raise  # the client is gone, or part of the response was already sent
         return notice(request, as_app_error(error), target.service)
 
 
 def is_navigation(request: web.Request) -> bool:
-    """Return whether a person opens the page in a tab. Browsers before Sec-Fetch-Mode ask for HTML."""
+    """Return whether the request is a top-level navigation. Without Sec-Fetch-Mode, a GET for HTML counts as one."""
     mode, into = request.headers.get("Sec-Fetch-Mode"), request.headers.get("Sec-Fetch-Dest", "document")
     if mode is None:
         return request.method == "GET" and "text/html" in request.headers.get("Accept", "")
@@ -73,7 +73,7 @@ def is_navigation(request: web.Request) -> bool:
 
 
 def is_foreign(request: web.Request) -> bool:
-    """Return whether another page sends the request. Of a WebSocket only its Origin tells."""
+    """Return whether the request comes from another page. For a WebSocket, only the Origin header shows this."""
     origin, site = request.headers.get("Origin"), request.headers.get("Sec-Fetch-Site")
     if origin is not None and site != "same-origin" and urlsplit(origin).netloc != request.host:
         return True
@@ -102,7 +102,7 @@ def _send_to_portal(request: web.Request, label: str) -> web.Response:
 
 @asynccontextmanager
 async def _while_wanted(request: web.Request, label: str, cookie: str) -> AsyncIterator[None]:
-    """End the response when its reader has left, or may not be here any more."""
+    """End the response when the client disconnects or is no longer authorized."""
     serving = asyncio.current_task()
 
     async def check() -> None:
@@ -113,7 +113,7 @@ async def _while_wanted(request: web.Request, label: str, cookie: str) -> AsyncI
             except AppError:
                 if request.transport is not None:
                     request.transport.close()
-            except Exception:  # the database is away, for instance: nobody knows, so ask again
+            except Exception:  # for example, the database is down: access is unknown, so check again later
                 logger.exception("page.not_checked", extra={"page": label})
         assert serving is not None
         serving.cancel()

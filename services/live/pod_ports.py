@@ -1,4 +1,4 @@
-"""Which pod answers behind a port of a service, and on which port of its own."""
+"""Resolves a port of a service to a ready pod and that pod's own port."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ class PodAddress:
 
 
 class PodPorts:
-    """Finds the pods of one service of the portal. Whose a pod is, is asked once for each of its owners."""
+    """Finds the pods of one of the portal's services. Ownership is looked up once per pod owner."""
 
     def __init__(self, stream: ClusterStream, service: Service) -> None:
         self.stream = stream
@@ -36,8 +36,8 @@ class PodPorts:
     async def find(self, name: str, port: int, ordinal: int | None = None) -> PodAddress:
         """Return the first ready pod behind a port of the Kubernetes Service `name`, the same one while it is ready.
 
-        With an `ordinal` it is the pod of this number.
-        Raise `service.no_ready_pod` when there is none, or only pods that are not of this service.
+        With an `ordinal`, only the pod with that ordinal is considered.
+        Raise `service.no_ready_pod` when no ready pod belongs to this service.
         """
         namespace = self.service.namespace
         try:
@@ -60,7 +60,7 @@ class PodPorts:
 
 
 def port_name(service: Object, port: int) -> str | None:
-    """Return the name of a port of a Kubernetes Service, "" for one without; None when it does not have the port."""
+    """Return the name of a Kubernetes Service's port: "" if it is unnamed, None if the Service lacks the port."""
     found = (one for one in mappings_at(service, "spec", "ports") if number_at(one, "port") == port)
     return next((text_at(one, "name") for one in found), None)
 

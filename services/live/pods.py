@@ -1,4 +1,4 @@
-"""The pods of a service as they come and go, also those that jobs and operators made for it."""
+"""Tracks the pods of a service, including those that Jobs and operators create for it."""
 
 from __future__ import annotations
 
@@ -26,8 +26,8 @@ from services.rules.logs.containers import Container, containers_of, in_order
 
 PAGE = 500
 WATCH_SECONDS, QUIET_SECONDS = 290, 150.0
-MOST_OWNERS = 5  # above a pod, where an operator makes objects that make objects
-_threads = ThreadPoolExecutor(max_workers=4, thread_name_prefix="pods")  # for questions whose pod it is
+MOST_OWNERS = 5  # levels of owners above a pod; operators create objects that create further objects
+_threads = ThreadPoolExecutor(max_workers=4, thread_name_prefix="pods")  # for ownership lookups
 
 
 class ServicePods:
@@ -36,14 +36,14 @@ class ServicePods:
     def __init__(self, stream: ClusterStream, service: Service) -> None:
         self.stream = stream
         self.path = kinds.path("Pod", service.namespace)
-        self.containers: dict[tuple[str, str], Container] = {}  # by place, the failing ones first
-        self.changed = asyncio.Event()  # a new one after each change
+        self.containers: dict[tuple[str, str], Container] = {}  # by (pod, container), failing ones first
+        self.changed = asyncio.Event()  # replaced by a new Event after each change
         self._members = OwnPods(service)
         self._pods: dict[str, list[Container]] = {}
         self._version = ""
 
     async def read(self) -> None:
-        """Return when all pods are known that are there."""
+        """List the pods and return once all are cached."""
         found: dict[str, list[Container]] = {}
         query = {"limit": str(PAGE)}
         while True:
@@ -58,7 +58,7 @@ class ServicePods:
         self._note()
 
     async def follow(self) -> None:
-        """Take every change until cancelled; an error when the cluster cannot be reached any more."""
+        """Watch the pods until cancelled; raise when the cluster can no longer be reached."""
         while True:
             query = {"resourceVersion": self._version, "allowWatchBookmarks": "true"}
             query["timeoutSeconds"] = str(WATCH_SECONDS)
@@ -68,7 +68,7 @@ class ServicePods:
                     async for kind, pod in changes:
                         await self._take(kind, pod)
             except TimedOut:
-                pass  # nothing changed for long
+                pass  # no change for a long time
             except GatewayError as error:
                 if error.code != "cluster.gone" and not isinstance(error, Invalid):
                     raise
@@ -96,18 +96,18 @@ class ServicePods:
 
 
 class OwnPods:
-    """Which pods are a service's own: the release made them, or something that it made."""
+    """Decides which pods belong to a service: those its release created, directly or through other objects."""
 
     def __init__(self, service: Service) -> None:
         self.service = service
         self._known: dict[str, bool] = {}  # by the uid of the pod's owner, or its own
 
     def has(self, pod: Object) -> bool:
-        """Return whether a pod that was learned is one of them."""
+        """Return whether a pod belongs to the service; `resolve_owners` must have seen it first."""
         return self._known.get(_owner_id(pod), False)
 
     async def resolve_owners(self, pods: Sequence[Object]) -> None:
-        """Return when it is known whose the pods are. Only owners that are new take a question to the cluster."""
+        """Look up whether the pods belong to the service. Only new owners need a request to the cluster."""
         new = {_owner_id(pod): pod for pod in pods if _owner_id(pod) not in self._known}
         if new:
             self._known |= await sync_to_async(self._check_owners, thread_sensitive=False, executor=_threads)(new)
@@ -122,7 +122,7 @@ class OwnPods:
             close_old_connections()
 
     def _made(self, gateways: Gateways) -> set[tuple[str, str]]:
-        """Return (kind, name) of the objects that the release and its hooks made beside the service."""
+        """Return (kind, name) of the objects that the release and its hooks created in the service's namespace."""
         name, namespace = self.service.name, self.service.namespace
         try:
             if not ownership.check_owner(gateways.helm, self.service):

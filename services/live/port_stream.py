@@ -1,4 +1,4 @@
-"""One forwarded connection: bytes both ways until a side ends it, a limit is reached or the person may not any more."""
+"""One forwarded connection: relays bytes until a side closes it, a limit is reached or the user loses access."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from typing import Protocol
 
 from anywhere.kubernetes.port_forward import PodPort
 
-SIGN_SECONDS = 20.0  # between signs of life: proxies close a connection on which nothing goes
-CHECK_SECONDS = 60.0  # between looks whether the person still may
+SIGN_SECONDS = 20.0  # between keep-alives: proxies close idle connections
+CHECK_SECONDS = 60.0  # between checks of the user's permission
 LINGER_SECONDS = 30.0  # for a response after the client stops sending; port forwarding has no half-close
 
 
@@ -18,15 +18,15 @@ class PortClient(Protocol):
     """The program at the other end."""
 
     async def read(self) -> bytes | None:
-        """Return the next bytes; none when it has sent all; None when it is gone."""
+        """Return the next bytes; b"" when the client has finished sending; None when it has disconnected."""
         ...
 
     async def write(self, data: bytes) -> None:
-        """Send bytes; waits while it does not take them."""
+        """Send bytes, waiting while the client is not reading."""
         ...
 
     async def sign(self) -> None:
-        """Send a sign of life, unless bytes are on their way."""
+        """Send a keep-alive, unless bytes are in flight."""
         ...
 
 
@@ -39,7 +39,7 @@ class Limits:
 
 
 class PortStream:
-    """Carries one connection between a client and a port of a pod."""
+    """Relays one connection between a client and a port of a pod."""
 
     def __init__(self, port: PodPort, client: PortClient, limits: Limits, check: Callable[[], Awaitable[None]]) -> None:
         self.port, self.client, self.limits, self._check = port, client, limits, check
@@ -49,7 +49,7 @@ class PortStream:
         self._has_sent_all = False
 
     async def run(self) -> str:
-        """Return why it ended: closed (by the pod), left, idle or longest; an error of the cluster, or of the check."""
+        """Return why it ended: closed (by the pod), left, idle or longest. Cluster and `check` errors propagate."""
         tasks = [asyncio.create_task(part) for part in (self._from_pod(), self._to_pod(), self._watch())]
         try:
             done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)

@@ -1,4 +1,4 @@
-"""Questions to a Prometheus in a cluster, sent through the API server."""
+"""Queries to a Prometheus in a cluster, sent through the API server."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ from services.rules.metrics.panels import Query
 from services.selectors.monitoring import Endpoint
 
 QUERY_SECONDS = 10.0
-TOGETHER_SECONDS = 4.0  # then each query is asked alone, and a slow one harms no other
-MOST_SERIES = 40  # of one query
-MOST_TOGETHER = 400  # of all that are asked at once
+TOGETHER_SECONDS = 4.0  # after this each query is sent separately, so that a slow one delays no other
+MOST_SERIES = 40  # per query
+MOST_TOGETHER = 400  # series per combined request
 LONGEST_IN_URL = 2500  # characters of a query; escaped, it stays below the 8 KiB that load balancers allow
-LABEL = "anywhere_query"  # tells which query a series is of
+LABEL = "anywhere_query"  # identifies the query that a series belongs to
 Rows = list[dict[str, Any]]
 
 
 @dataclass(frozen=True)
 class QueryResult:
-    """The series of one query. `error`: Prometheus could not be asked. `problem`: what is wrong with this query."""
+    """The series of one query. `error`: the request to Prometheus failed. `problem`: what is wrong with this query."""
 
     series: tuple[tuple[Mapping[str, str], Values], ...] = ()
     error: GatewayError | None = None
@@ -37,7 +37,7 @@ class QueryResult:
 
 @dataclass(frozen=True)
 class Source:
-    """One Prometheus, asked for the series of one service until `ends`, by the monotonic clock."""
+    """Queries one Prometheus for one service's series until the deadline `ends`, on the monotonic clock."""
 
     kubernetes: KubernetesGateway
     endpoint: Endpoint
@@ -46,11 +46,11 @@ class Source:
     ends: float
 
     def ask_together(self, queries: Sequence[tuple[Query, bool]], grid: Grid) -> list[QueryResult] | None:
-        """Return what `ask` returns for each (query, of_package), by one request; None when that does not work.
+        """Return the result of `ask` for each (query, of_package), using one request; None when that fails.
 
-        Sent through the API server, a request costs more than most queries.
+        The overhead of a request through the API server exceeds the cost of most queries.
         """
-        if self.service.cluster.is_practice:  # whose Prometheus knows one query at a time
+        if self.service.cluster.is_practice:  # its simulated Prometheus handles only one query at a time
             return None
         parts = [
             f'label_replace({query.expression}, "{LABEL}", "{place}", "", "")'
@@ -68,7 +68,7 @@ class Source:
             return None
 
     def ask(self, query: Query, of_package: bool, grid: Grid) -> QueryResult:
-        """Return the series of a query on the grid; that of a package is checked before it is sent."""
+        """Return the series of a query on the grid; a package's query is validated before it is sent."""
         try:
             self._check(query, of_package)
             return _answered(self._send(query.expression, grid, QUERY_SECONDS, MOST_SERIES), grid)
@@ -99,9 +99,10 @@ class Source:
 
 
 def _union(parts: Sequence[str]) -> str:
-    """Return the series of all expressions.
+    """Return an expression for the union of all expressions' series.
 
-    Each `or` copies and compares them: a tree takes less time than a chain, and one label less than all.
+    Each `or` copies and compares the series, so a tree is faster than a chain, and matching on one label is faster than
+    matching on all.
     """
     half = len(parts) // 2
     return f"({_union(parts[:half])} or on({LABEL}) {_union(parts[half:])})" if half else parts[0]

@@ -23,7 +23,7 @@ UNREADABLE = "The cluster cannot be read at present. The list shows what was las
 def preview_uninstall(services: Sequence[Service]) -> dict[str, Any]:
     """Return {deleted, data, kept, notes, is_current} of uninstalling services of one cluster together.
 
-    `deleted` goes in any case, `kept` stays in any case, and `data` stays unless the data is deleted too. Where the
+    `deleted` is always deleted, `kept` is always kept, and `data` is kept unless the data is deleted too. If the
     cluster does not answer, `is_current` is False and the last known objects are returned.
     """
     found = [_preview(service) for service in services]

@@ -1,4 +1,4 @@
-"""What the pods of a service use at this moment, beside what they request and are limited to."""
+"""The current resource usage of a service's pods, with their requests and limits."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ Usage = Mapping[str, Any]
 
 
 def read_usage(kubernetes: KubernetesGateway, namespace: str, members: Members) -> dict[str, Any]:
-    """Return the usage of a service's pods; what the cluster refuses or does not have is None."""
+    """Return the usage of a service's pods; values that the cluster denies or does not have are None."""
     metrics = _or_none(lambda: kubernetes.list("metrics.k8s.io/v1beta1/pods", namespace))
     own = [row for row in metrics or [] if members.has_pod(name_of(row))]
     return usage_of(active_pods(kubernetes, namespace, members), own)
 
 
 def active_pods(kubernetes: KubernetesGateway, namespace: str, members: Members) -> Objects | None:
-    """Return the service's pods that have not ended, None when the cluster does not tell."""
+    """Return the service's pods that have not terminated, None when they cannot be listed."""
     pods = _or_none(lambda: kubernetes.list(kinds.collection("Pod"), namespace))
     return None if pods is None else [pod for pod in pods if members.has_pod(name_of(pod)) and _is_active(pod)]
 
@@ -71,7 +71,7 @@ def volumes(claims: Sequence[Mapping[str, Any]], fills: Mapping[str, Fill]) -> l
     found = []
     for claim in claims:
         used, size = fills.get(claim["name"], (None, 0.0))
-        # Of a volume that is a folder on a larger disk, the use of that whole disk is reported.
+        # A volume that is a folder on a larger disk reports the usage of the whole disk.
         capacity = max(size, number(claim.get("size") or None))
         found.append({"name": claim["name"], "used": used, "capacity": capacity or None})
     return found

@@ -1,4 +1,4 @@
-"""How full volumes are where no Prometheus tells: `df` in a container that mounts them."""
+"""Measures volume usage without Prometheus, by running `df` in a container that mounts the volume."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ Fill = tuple[float, float]  # bytes used or reserved, and the size of the file s
 
 
 def measure(kubernetes: KubernetesGateway, pods: Objects, claims: Sequence[str]) -> dict[str, Fill]:
-    """Return how full each claim is; one that no running container can tell of in time is left out."""
+    """Return the usage of each claim; claims that no running container reports in time are left out."""
     ends = time.monotonic() + SECONDS
     with ContextPool(MAX_CONNECTIONS) as pool:
         found = pool.map(lambda claim: _fill(kubernetes, pods, claim, ends), claims)
@@ -41,7 +41,7 @@ def _fill(kubernetes: KubernetesGateway, pods: Objects, claim: str, ends: float)
 
 
 def _mounts(pods: Objects, claim: str) -> Iterator[tuple[Object, str, str]]:
-    """Yield (pod, container, path) of each place where a running container has the claim."""
+    """Yield (pod, container, path) for each mount of the claim in a running container."""
     for pod in pods:
         volumes, statuses = mappings_at(pod, "spec", "volumes"), mappings_at(pod, "status", "containerStatuses")
         names = {text_at(one, "name") for one in volumes if text_at(one, "persistentVolumeClaim", "claimName") == claim}

@@ -1,4 +1,4 @@
-"""What the API server's answers to dry runs mean for a person. Pure.
+"""Turns the API server's dry-run responses into preflight findings. Pure.
 
 The messages are those of the admission plugins of Kubernetes: ResourceQuota, LimitRanger, PodSecurity, the RBAC
 authorizer and admission webhooks.
@@ -32,10 +32,10 @@ _NOT_CHECKED = re.compile(r"does not support dry ?run|error looking up service a
 
 @dataclass(frozen=True)
 class Question:
-    """An object to ask about, of which there will be `count`.
+    """An object to dry-run; `count` is the number of copies that will exist.
 
-    `part_of` names the workload whose controller makes it ("": the chart does); hooks are transient.
-    `needs_owner`: if it exists, it is read to learn which release owns it.
+    `part_of` names the workload whose controller creates the object ("" if the chart does); hooks are transient.
+    `needs_owner`: if the object exists, it is read to learn which release owns it.
     """
 
     obj: Object
@@ -47,7 +47,7 @@ class Question:
 
 @dataclass(frozen=True)
 class DryRunResult:
-    """The result of a dry run: the object as it would be stored, or why not (`code` and message of the gateway).
+    """The result of a dry run: the object as it would be stored, or the gateway's error `code` and message.
 
     `resource` is named as in `count/…`: "pods", "deployments.apps". `is_there`: an object of that name exists.
     """
@@ -63,28 +63,28 @@ class DryRunResult:
 
     @property
     def kind(self) -> str:
-        """Return the kind that was asked about."""
+        """Return the kind of the object."""
         return str(self.question.obj.get("kind"))
 
     @property
     def name(self) -> str:
-        """Return the name a person knows: of the workload, for what its controller makes."""
+        """Return the name to show: the workload's name for an object that its controller creates."""
         return self.question.part_of or str((self.question.obj.get("metadata") or {}).get("name"))
 
     @property
     def reason(self) -> str:
-        """Return the server's words without the object they begin with."""
+        """Return the API server's message without the leading reference to the object."""
         return _LEAD.sub("", self.detail, count=1).rstrip(". ")
 
 
 def finding_code(answer: DryRunResult) -> str:
-    """Return the code of the finding a refusal leads to; "" when it says nothing about the real apply."""
+    """Return the finding code for a rejected dry run; "" when the result says nothing about the real apply."""
     if answer.code == "cluster.unknown_kind":
         return "preflight.kind_missing"
     if not answer.code or _NOT_CHECKED.search(answer.detail):
-        return ""  # a webhook that knows no dry run; a namespace made a moment ago has no account yet
+        return ""  # a webhook without dry-run support, or a new namespace that has no service account yet
     if answer.code == "cluster.not_found":
-        return ""  # what it names, the Role of a RoleBinding, comes with the same release
+        return ""  # the referenced object, such as a RoleBinding's Role, is in the same release
     for pattern, code in (
         (_POD_SECURITY, "preflight.pod_security"),
         (_QUOTA, "preflight.quota"),
@@ -103,10 +103,10 @@ def findings(
     brought: Container[tuple[str, str]] = (),
     denied: Sequence[Permission] = (),
 ) -> list[Finding]:
-    """Return one finding for each reason why objects are refused, without the codes that are ignored.
+    """Return one finding for each reason why objects are rejected, except for the `ignored` codes.
 
-    `brought` are the (apiVersion, kind) that the releases define themselves; `denied` the permissions that are missing
-    for other things than the objects.
+    `brought` holds the (apiVersion, kind) pairs that the releases define themselves; `denied` holds missing permissions
+    that are needed for something other than the objects.
     """
     refused: dict[str, list[DryRunResult]] = {"preflight.forbidden": []} if denied else {}
     for answer in answers:
@@ -120,10 +120,10 @@ def findings(
 
 
 def foreign(answers: Iterable[DryRunResult], release: str, namespace: str) -> list[Finding]:
-    """Return findings when objects of the release's names exist and are not its own.
+    """Return findings for objects that already exist but do not belong to the release.
 
-    Those of another release stand in the way. Those that belong to no release can be adopted, which is asked for when
-    the release is applied.
+    Objects of another release block the install. Objects without a release can be adopted; the user is asked about that
+    when the release is applied.
     """
     others, nobody = [], []
     for answer in answers:
@@ -132,7 +132,7 @@ def foreign(answers: Iterable[DryRunResult], release: str, namespace: str) -> li
         owner = _owner(answer.live or answer.stored)
         if owner and owner != (release, namespace):
             others.append(f"{answer.kind} {answer.name} of {owner[0]}")
-        elif not owner and answer.kind != "CustomResourceDefinition":  # one in crds/ is left as it is
+        elif not owner and answer.kind != "CustomResourceDefinition":  # a CRD in crds/ is left unchanged
             nobody.append(f"{answer.kind} {answer.name}")
     found = []
     if others:
@@ -170,7 +170,7 @@ def _pod_security(several: Sequence[DryRunResult]) -> Finding:
 
 
 def _quota(several: Sequence[DryRunResult]) -> Finding:
-    """Return the finding; a quota on limits also refuses containers that have none, however much of it is free."""
+    """Return the quota finding; a quota on limits rejects containers without limits, however much of it is free."""
     found = [(one, match) for one in several if (match := _QUOTA.search(one.detail))]
     detail = _listed(f"{one.kind} {one.name}: {match[1]}: {match[2].rstrip('. ')}" for one, match in found)
     needs_limits = all("must specify" in match[2] for _, match in found)
@@ -183,7 +183,7 @@ def _forbidden(several: Sequence[DryRunResult], denied: Sequence[Permission]) ->
 
 
 def denied_permission(message: str) -> Permission | None:
-    """Return the permission that a refusal of the RBAC authorizer names; None for other messages."""
+    """Return the permission named in an RBAC denial; None for other messages."""
     found = _DENIED.search(message)
     return Permission(**found.groupdict("")) if found else None
 
@@ -191,9 +191,9 @@ def denied_permission(message: str) -> Permission | None:
 def missing_permissions(
     answers: Iterable[DryRunResult], denied: Iterable[Permission] = (), namespace: str = ""
 ) -> MissingPermissions:
-    """Return what the account needs to make the objects that it may not, and the `denied` permissions.
+    """Return the permissions the account needs to create the forbidden objects, plus the `denied` permissions.
 
-    `namespace` is that of the release. Creating a role requires its permissions; binding one requires `bind`.
+    `namespace` is the release's. Creating a role requires the permissions it grants; binding a role requires `bind`.
     """
     lacking = MissingPermissions()
     for answer in answers:

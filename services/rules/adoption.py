@@ -1,4 +1,4 @@
-"""The values of a release that gets a plan it never had: it must stay as it is."""
+"""Values for a release that is given a plan for the first time and must not change as a result."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from typing import Any
 
 
 def beside_plan(values: Mapping[str, Any], plan: Mapping[str, Any], chart: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the values with the chart's defaults wherever the plan would say something else.
+    """Return the values, adding the chart's default wherever the plan would override it.
 
-    So plan and values together give what the chart and the values alone gave before.
+    Plan and values together then give the same result as chart and values gave before.
     """
     found = dict(values)
     for key, of_plan in plan.items():
@@ -19,5 +19,5 @@ def beside_plan(values: Mapping[str, Any], plan: Mapping[str, Any], chart: Mappi
             if below or key in found:
                 found[key] = below
         elif key not in found and of_plan != default:
-            found[key] = default  # null takes the plan's value away, as in Helm
+            found[key] = default  # null removes the plan's value, as in Helm
     return found

@@ -1,4 +1,4 @@
-"""How values name the binding Secret of another service: by its name, and with its namespace from another one."""
+"""How values refer to another service's binding Secret: by name, qualified with its namespace if that differs."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ LONGEST = 253  # characters of the name of a Secret
 
 
 def qualified(secret: str, namespace: str) -> str:
-    """Return the name that a Secret has wherever else it is copied to, such as orders-store-binding.shop-files."""
+    """Return the name of a Secret's copy in other namespaces, such as orders-store-binding.shop-files."""
     return f"{secret}.{namespace}"
 
 
 def qualified_names(values: Any) -> dict[str, str]:
-    """Return {name: namespace} of all texts in the values that may be such names; a namespace has no dot."""
+    """Return {name: namespace} for each string in the values that may be a qualified name; namespaces have no dots."""
     found = {}
     for text in _texts(values):
         match = _QUALIFIED.fullmatch(text) if len(text) <= LONGEST else None

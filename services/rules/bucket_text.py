@@ -1,4 +1,4 @@
-"""The page that shows the buckets and files of a store. Pure."""
+"""The HTML page that lists the buckets and files of an S3 store. Pure."""
 
 from __future__ import annotations
 
@@ -56,13 +56,13 @@ def buckets_text(service: str, buckets: list[str]) -> str:
 
 
 def folder_text(service: str, bucket: str, prefix: str, found: BucketListing) -> str:
-    """Return the HTML that lists what is below a prefix of a bucket."""
+    """Return the HTML that lists the folders and files under a prefix of a bucket."""
     way, reached = [_link(service), _link(bucket, bucket=bucket)], ""
     for part in prefix.split("/")[:-1]:
         reached += f"{part}/"
         way.append(_link(part, bucket=bucket, prefix=reached))
     rows = [f"<tr><td>{_link(one.removeprefix(prefix), bucket=bucket, prefix=one)}<td><td>" for one in found.folders]
-    rows += [_row(bucket, prefix, one) for one in found.files if one.key != prefix]  # that one marks the folder
+    rows += [_row(bucket, prefix, one) for one in found.files if one.key != prefix]  # skip the folder marker
     table = f"<table><tr><th>Name<th>Size<th>Changed (UTC){''.join(rows)}</table>" if rows else "<p>No files.</p>"
     more = f"<p>{_link('Next page', bucket=bucket, prefix=prefix, more=found.more)}</p>" if found.more else ""
     return _page(f"{bucket}/{prefix}", " / ".join(way), _UPLOAD + table + more)

@@ -1,6 +1,6 @@
-"""What a provider reads about a failed operation: fixed words for its code.
+"""Failure descriptions shown to providers: a fixed text for each error code.
 
-The titles of errors name images, objects and values of the organization whose service it is, which are not for others.
+Error titles name images, objects and values of the organization that owns the service, so others must not see them.
 """
 
 from __future__ import annotations
@@ -78,5 +78,5 @@ OTHER = "Another cause"
 
 
 def title_of(code: str) -> str:
-    """Return what a code means, in words that are the same for everybody."""
+    """Return the generic description of an error code."""
     return TITLES.get(code) or AREAS.get(code.partition(".")[0], OTHER)

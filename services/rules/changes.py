@@ -1,4 +1,4 @@
-"""What a change would do, object by object: the difference, and its effect in a sentence. Pure."""
+"""The effects of a change, object by object: a diff and a one-sentence description. Pure."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ _NOISE_LABELS = ("app.kubernetes.io/managed-by", "helm.sh/chart")
 
 
 class _Plain(yaml.SafeDumper):
-    """YAML without anchors: what a chart writes once and uses twice is no difference."""
+    """A YAML dumper without anchors, so that a chart's reuse of a value does not show up in a diff."""
 
     def ignore_aliases(self, data: Any) -> bool:
         """Return True: every value is written out."""
@@ -67,7 +67,7 @@ def key_of(obj: Object, namespace: str) -> Key:
 
 
 def normal(obj: Object) -> dict[str, Any]:
-    """Return the object without what the cluster adds, and with secret data as digests, so a change still shows."""
+    """Return the object without server-added fields, and with secret data as digests so that changes still show."""
     shown = {k: v for k, v in obj.items() if k != "status"}
     meta = {k: v for k, v in (shown.get("metadata") or {}).items() if k not in _NOISE_META}
     annotations = {k: v for k, v in (meta.get("annotations") or {}).items() if k not in _NOISE_ANNOTATIONS}
@@ -89,7 +89,7 @@ def _masked(value: Any) -> str:
 
 
 def diff(before: Object | None, after: Object | None) -> str:
-    """Return a unified text difference of two normal objects; empty when nothing changes."""
+    """Return a unified diff of two objects after normalizing them; empty when nothing changes."""
     old, new = (_text(normal(o)) if o else [] for o in (before, after))
     lines = list(difflib.unified_diff(old, new, lineterm="", n=3))[2:]
     return "\n".join(line for line in lines)
@@ -100,7 +100,7 @@ def _text(obj: Mapping[str, Any]) -> list[str]:
 
 
 def created(obj: Object, namespace: str) -> ObjectChange:
-    """Return the change of an object that is not there yet."""
+    """Return the change for an object that does not exist yet."""
     kind, where, name = key_of(obj, namespace)
     return ObjectChange(kind, name, where, "create", diff(None, obj), _creates(obj), "none")
 
@@ -116,15 +116,15 @@ def deleted(obj: Object, namespace: str) -> ObjectChange:
 
 
 def claim_deleted(claim: str, pod: str, namespace: str) -> ObjectChange:
-    """Return the change of the volume of a pod that leaves, deleted after it has handed over what is on it."""
+    """Return the change for a departing pod's volume, which is deleted after the pod has handed over its data."""
     effect = f"Deletes the volume of {pod} when it has left"
     return ObjectChange("PersistentVolumeClaim", claim, namespace, "delete", "", effect, "data")
 
 
 def changed(live: Object, wanted: Object, namespace: str, refused: str = "") -> ObjectChange | None:
-    """Return the change from the live object to what it would be, or None when nothing changes.
+    """Return the change from the live object to the desired one, or None when nothing changes.
 
-    `refused` is the cluster's word when it does not take the change.
+    `refused` is the cluster's message if it rejects the change.
     """
     text = diff(live, wanted)
     if not text and not refused:
@@ -181,7 +181,7 @@ def _restart(obj: Object, count: int) -> str:
 
 
 def restart_text(count: int) -> str:
-    """Return what a plan says of a rolling update of so many pods."""
+    """Return the description of a rolling update of `count` pods."""
     return f"Restarts {_pods(count)}" + (" one by one" if count > 1 else "")
 
 
@@ -198,7 +198,7 @@ def _claim_templates(obj: Object) -> list[Any]:
 
 
 def claim_size(claim: Object) -> float:
-    """Return the bytes a claim asks for."""
+    """Return the number of bytes a claim requests."""
     return quantities.number(requested_storage(claim))
 
 
@@ -218,9 +218,10 @@ def _claim_growth(live: Object, wanted: Object) -> list[str]:
 
 @dataclass(frozen=True)
 class Growth:
-    """A StatefulSet whose claim templates change in size or labels: not possible in place, so the portal does it.
+    """A StatefulSet whose claim templates change size or labels. Kubernetes forbids that, so the portal handles it.
 
-    `sizes` has only what grows. Many charts write their version into the labels, so that an upgrade changes just these.
+    `sizes` has only the templates that grow. Many charts put their version in the labels, so an upgrade may change only
+    the labels.
     """
 
     statefulset: str
@@ -261,7 +262,7 @@ def _labels_differ(live: Object, wanted: Object) -> bool:
 
 
 def with_claims_of(obj: Object, other: Object) -> dict[str, Any]:
-    """Return a StatefulSet whose claim templates have size, labels and annotations of another one's; all else stays."""
+    """Return the StatefulSet with the claim templates' sizes, labels and annotations taken from `other`."""
     others = {t["metadata"]["name"]: t for t in _claim_templates(other)}
     templates = [_like(t, others.get(t["metadata"]["name"])) for t in _claim_templates(obj)]
     return {**obj, "spec": {**(obj.get("spec") or {}), "volumeClaimTemplates": templates}}
@@ -277,13 +278,13 @@ def _like(template: Object, other: Object | None) -> Object:
 
 
 def with_grown_claims(answer: Object, live: Object, wanted: Object) -> dict[str, Any]:
-    """Return a StatefulSet with the live claim templates, in which only sizes and labels are those wanted."""
+    """Return the StatefulSet with the live claim templates, changed only to the desired sizes and labels."""
     grown = with_claims_of(live, wanted)["spec"]["volumeClaimTemplates"]
     return {**answer, "spec": {**answer["spec"], "volumeClaimTemplates": grown}}
 
 
 def recreated_object(live: Object, wanted: Object) -> dict[str, Any]:
-    """Return a StatefulSet to take the place of the live one: the same, but for the claim templates wanted."""
+    """Return a replacement for the live StatefulSet that differs only in having the desired claim templates."""
     meta, spec = live["metadata"], with_claims_of(live, wanted)["spec"]
     kept = ("name", "namespace", "labels", "annotations", "ownerReferences")
     templates = [

@@ -1,4 +1,4 @@
-"""The commands of a package, ready to be run: in which pods, with which words, as which steps. Pure."""
+"""Resolves a package's commands into steps, each with its pods and arguments. Pure."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from typing import Any
 from services.rules.connection import expand
 
 SECONDS = 600  # as the schema of package.yaml says
-_PLACEHOLDER = re.compile(r"(?<!\$)\{(release|namespace|replicas|leaving)\}")  # a shell's ${release} is its own
+_PLACEHOLDER = re.compile(r"(?<!\$)\{(release|namespace|replicas|leaving)\}")  # leaves a shell's ${release} alone
 _POD_PLACEHOLDER = re.compile(r"(?<!\$)\{pod\}")
 
 
 @dataclass(frozen=True)
 class Workload:
-    """A StatefulSet or Deployment that a package speaks of, and the container its commands run in."""
+    """A StatefulSet or Deployment that a package declares, and the container its commands run in."""
 
     component: str
     name: str
@@ -26,9 +26,9 @@ class Workload:
 
 @dataclass(frozen=True)
 class CommandContext:
-    """Where commands run: the workload they are about, who comes and goes, and what their words stand for.
+    """The context of commands: their workload, the joining and leaving pods, and the values of placeholders.
 
-    `pods` are all its pods where they are known before; `joining` ones only for a StatefulSet.
+    `pods` are all pods of the workload, if known in advance; `joining` is known only for a StatefulSet.
     """
 
     release: str
@@ -38,11 +38,11 @@ class CommandContext:
     pods: tuple[str, ...] = ()
     leaving: tuple[str, ...] = ()
     joining: tuple[str, ...] = ()
-    unproven: tuple[str, ...] = ()  # pods that were never part of a service that worked
-    sizes: Mapping[str, int] = field(default_factory=dict)  # pods by workload, once it is done
+    unproven: tuple[str, ...] = ()  # pods that were never part of a working service
+    sizes: Mapping[str, int] = field(default_factory=dict)  # pod count by workload after the change
 
     def workload_of(self, component: str) -> Workload:
-        """Return the workload of a component; the one this is about, else the first, when none is named."""
+        """Return the workload of a component; by default the context's own workload, else the first."""
         wanted = component or self.component
         found = [w for w in self.workloads if w.component == wanted] or list(self.workloads)
         return found[0] if found else Workload("", self.release, self.release)
@@ -50,7 +50,7 @@ class CommandContext:
 
 @dataclass(frozen=True)
 class Task:
-    """One step: a command and the pods it runs in. Without pods they are found when its turn comes, but `others`."""
+    """One step: a command and its pods. If `pods` is empty, they are looked up at run time, excluding `others`."""
 
     step: str
     title: str
@@ -61,10 +61,10 @@ class Task:
     seconds: int
     pods: tuple[str, ...] = ()
     others: tuple[str, ...] = ()
-    unproven: tuple[str, ...] = ()  # when one of these does not run, there is nothing to do in it
+    unproven: tuple[str, ...] = ()  # the command is skipped in any of these pods that is not running
 
     def as_dict(self) -> dict[str, Any]:
-        """Return it as data."""
+        """Return the task as a dict for storage."""
         return asdict(self)
 
     @classmethod
@@ -79,7 +79,7 @@ class Task:
 
 
 def workloads(definition: Mapping[str, Any], release: str) -> tuple[Workload, ...]:
-    """Return the workloads that nodes and scaling name; nodes come first, and say which container."""
+    """Return the workloads named in `nodes` and `scaling`; `nodes` takes precedence and names the container."""
     facts = facts_of(definition, release)
     found: dict[str, Workload] = {}
     for entry in definition.get("nodes") or []:
@@ -93,13 +93,13 @@ def workloads(definition: Mapping[str, Any], release: str) -> tuple[Workload, ..
 
 
 def facts_of(definition: Mapping[str, Any], release: str) -> dict[str, str]:
-    """Return what {release} and {fullname} stand for."""
+    """Return the values of the {release} and {fullname} placeholders."""
     fullname = expand(str(definition.get("fullname") or "{release}"), {"release": release})
     return {"release": release, "fullname": fullname}
 
 
 def tasks(prefix: str, commands: Sequence[Mapping[str, Any]], place: CommandContext) -> list[Task]:
-    """Return the steps of some commands: one a pod where the title names the pod and pods are known, else one each."""
+    """Return the steps: one per pod if the title names the pod and the pods are known, else one per command."""
     found: list[Task] = []
     for number, entry in enumerate(commands):
         pods = _pods(entry, place)
@@ -148,14 +148,14 @@ def _pods(entry: Mapping[str, Any], place: CommandContext) -> tuple[str, ...]:
 
 
 def _others(entry: Mapping[str, Any], place: CommandContext) -> tuple[str, ...]:
-    """Return the pods in which a command does not run although they are the workload's."""
+    """Return the workload's pods in which a command must not run."""
     if _is_elsewhere(entry, place) or entry["pods"] == "each":
         return ()
     return place.pods if entry["pods"] == "joining" else place.leaving
 
 
 def choose(task: Task, pods: Sequence[tuple[str, bool]]) -> list[str]:
-    """Return the pods to run in, of those that are there as (name, ready), when they were not known before."""
+    """Return the pods to run a task in, chosen from the current (name, ready) pairs if not known in advance."""
     there = [(name, ready) for name, ready in pods if name not in task.others]
     if task.on == "one":
         return [name for name, ready in there if ready][:1]

@@ -1,4 +1,4 @@
-"""Which rules of a package are in force: those that hold as the values are, and the first of several. Pure."""
+"""Selects a package's active rules: those whose conditions match the values, and the first of several. Pure."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ Entry = Mapping[str, Any]
 
 
 def in_force(entries: Sequence[Entry] | None, values: Mapping[str, Any]) -> list[Entry]:
-    """Return the entries that hold."""
+    """Return the entries whose conditions match the values."""
     return [entry for entry in entries or [] if holds(entry, values)]
 
 
 def scaling(definition: Entry, values: Mapping[str, Any]) -> list[Entry]:
-    """Return how each component may be scaled: the first entry of it that holds."""
+    """Return each component's scaling rule: its first entry whose condition matches."""
     found: dict[str, Entry] = {}
     for entry in in_force(definition.get("scaling"), values):
         found.setdefault(entry["component"], entry)

@@ -1,4 +1,4 @@
-"""Where a service answers and how to use it: endpoints, snippets, credential keys. No secret passes through here."""
+"""How to connect to a service: endpoints, snippets, credential keys. No secret passes through here."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ _WEB_PORTS = {"http": 80, "https": 443}
 
 
 def expand(text: str, facts: Mapping[str, str]) -> str:
-    """Return the text with {name} replaced by known facts; what is not known, and other braces, stay as they are."""
+    """Return the text with each {name} replaced from `facts`; unknown names and other braces are left unchanged."""
     return NAMED.sub(lambda found: facts.get(found[1], found[0]), text)
 
 
 def endpoints(
     definition: Mapping[str, Any], objects: Sequence[Object], release: str, namespace: str, node: str = ""
 ) -> list[dict]:
-    """Return [{name, host, port, scope, protocol}] of a service: as its package says, and from what is really there.
+    """Return a service's [{name, host, port, scope, protocol}], from its package and from its actual objects.
 
     Packages that declare nothing get every port of every Service. Load balancers, node ports (at `node`) and ingresses
     add addresses outside the cluster.
@@ -38,13 +38,13 @@ def endpoints(
 
 
 def addresses(objects: Sequence[Object]) -> list[dict]:
-    """Return the endpoints that the cluster gives and may change: of load balancers, ingresses and routes."""
+    """Return the endpoints that the cluster assigns and may change: those of load balancers, Ingresses and routes."""
     balanced = {o["metadata"]["name"]: o for o in objects if o.get("kind") == "Service"}
     return _balancers(balanced) + _ingresses(objects) + _routes(objects)
 
 
 def current(points: Sequence[Mapping[str, Any]], seen: Sequence[Mapping[str, Any]] | None) -> list[dict]:
-    """Return the endpoints an operation has noted, with the addresses that are seen now in place of those it saw.
+    """Return the endpoints an operation recorded, with cluster-assigned addresses replaced by the current ones.
 
     `seen` is None before the first inventory.
     """
@@ -97,7 +97,7 @@ def _discovered(services: Mapping[str, Object], namespace: str) -> list[dict]:
 
 
 def main_first(points: Sequence[Mapping[str, Any]], service: str, port: int, protocol: str) -> list[dict]:
-    """Return endpoints that were found, the main one first and each with a name of its own."""
+    """Return the discovered endpoints, the main one first and each with a unique name."""
     rows = [dict(point) for point in points]
     for row in rows:
         is_main = row["service"] == service and row["port"] == port and row["scope"] == "inside"
@@ -114,14 +114,14 @@ def main_first(points: Sequence[Mapping[str, Any]], service: str, port: int, pro
 
 
 def holder_of(place: Mapping[str, str]) -> tuple[str, str] | None:
-    """Return kind and name of the object that has an entry of a login; None when the place is the text itself."""
+    """Return the kind and name of the object that stores a login entry; None when the entry is a literal value."""
     if "secret" in place:
         return "Secret", place["secret"]
     return ("ConfigMap", place["config_map"]) if "config_map" in place else None
 
 
 def value_at(place: Mapping[str, str], read: Callable[[str, str], Object | None]) -> str | None:
-    """Return what is at a place of a login; `read` gives the object of a kind and name. None when it is not there."""
+    """Return the value of a login entry, None when it is missing; `read` fetches an object by kind and name."""
     holder = holder_of(place)
     if holder is None:
         return place["value"]
@@ -167,12 +167,12 @@ def _point(port: Mapping[str, Any], host: str, number: int, service: str) -> dic
 
 
 def uses_node_ports(objects: Sequence[Object]) -> bool:
-    """Return whether an object answers on a port of every node."""
+    """Return whether any of the objects is a NodePort Service."""
     return any(o.get("kind") == "Service" and (o.get("spec") or {}).get("type") == "NodePort" for o in objects)
 
 
 def node_address(nodes: Sequence[Object]) -> str:
-    """Return the address of the first ready node: the one it shows to the outside, else its own; empty without any."""
+    """Return the address of the first ready node: external if there is one, else internal; "" without any."""
     for kind in ("ExternalIP", "ExternalDNS", "InternalIP"):
         for node in nodes:
             status = node.get("status") or {}
@@ -212,7 +212,7 @@ def _ingresses(objects: Sequence[Object]) -> list[dict]:
 
 
 def _routes(objects: Sequence[Object]) -> list[dict]:
-    """Return the endpoints of HTTPRoutes; the Gateway that each names knows their scheme, port and addresses."""
+    """Return the endpoints of HTTPRoutes; scheme, port and addresses are filled in later from each route's Gateway."""
     found = []
     for obj in objects:
         if obj.get("kind") != "HTTPRoute":
@@ -237,13 +237,13 @@ def _routes(objects: Sequence[Object]) -> list[dict]:
 
 
 def _ruled_paths(rule: Mapping[str, Any]) -> list[str]:
-    """Return the paths that a rule of an Ingress leads on; one that may be a pattern counts as the root."""
+    """Return the paths that an Ingress rule routes; a path that may be a pattern counts as "/"."""
     entries = (rule.get("http") or {}).get("paths") or []
     return [entry.get("path") or "/" if entry.get("pathType") in ("Prefix", "Exact") else "/" for entry in entries]
 
 
 def url(point: Mapping[str, Any]) -> str:
-    """Return the address that a browser opens from outside the cluster, "" for an endpoint that has none."""
+    """Return the URL that a browser opens from outside the cluster, "" for an endpoint that has none."""
     scheme, host, port = str(point.get("protocol")), str(point.get("host")), int(point.get("port") or 0)
     if point.get("scope") != "outside" or scheme not in _WEB_PORTS or not _HOST.fullmatch(host):
         return ""
@@ -253,7 +253,7 @@ def url(point: Mapping[str, Any]) -> str:
 
 
 def fact_name(key: str) -> str:
-    """Return the word that stands for an entry of the binding in snippets: "read_host" for "read-host"."""
+    """Return the snippet placeholder for a binding key: "read_host" for "read-host"."""
     return key.replace("-", "_")
 
 
@@ -266,7 +266,7 @@ def binding_secret(definition: Mapping[str, Any], release: str) -> str | None:
 def snippets(
     entries: Sequence[Mapping[str, Any]], points: Sequence[Mapping[str, Any]], facts: Mapping[str, str]
 ) -> list[dict]:
-    """Return [{id, title, language, text}] with hosts and ports filled in; passwords are read from a file by them."""
+    """Return [{id, title, language, text}] with hosts and ports filled in; snippets read passwords from a file."""
     first = points[0] if points else {}
     known = {
         "host": str(first.get("host", "")), "port": str(first.get("port", "")), "password_file": "./password", **facts,
@@ -283,7 +283,7 @@ def snippets(
 
 
 def port_forward(points: Sequence[Mapping[str, Any]], namespace: str) -> str:
-    """Return the kubectl command that brings the first endpoint to one's own machine; empty when there is none."""
+    """Return the kubectl command that forwards the first internal endpoint to localhost; "" when there is none."""
     inside = next((p for p in points if p.get("scope") == "inside" and p.get("service")), None)
     if inside is None:
         return ""

@@ -13,16 +13,16 @@ from services.rules.logs.containers import Container
 
 SHELL = "shell"
 _MARK = "CONSOLE_OF_ANYWHERE"
-_POD = r"-(\d+|[a-z0-9]+-[a-z0-9]{5}|[a-z0-9]{5})"  # what follows the name of its workload
+_POD = r"-(\d+|[a-z0-9]+-[a-z0-9]{5}|[a-z0-9]{5})"  # the suffix after the workload's name
 
-# The marker is in the environment of all that is started from the console, also in the background. What is typed is
-# written to no history.
+# Every process started from the console inherits the marker variable, background processes too. Command history is
+# disabled.
 _START = (
     f"export {_MARK}=$0 TERM=xterm-256color LANG=${{LANG:-C.UTF-8}} HISTFILE=/dev/null PSQL_HISTORY=/dev/null "
     'VALKEYCLI_HISTFILE=/dev/null REDISCLI_HISTFILE=/dev/null; exec "$@"'
 )
 _SHELL = ("sh", "-c", "command -v bash >/dev/null && exec bash; exec sh")
-# Ends all that has the marker once its input ends, or nothing came for a while. Not every `sh` can wait for a while.
+# Kills all processes with the marker when its input ends or times out. Not every `sh` supports a read timeout.
 _GUARD = f"""
 echo | read -t 5 -r _ 2>/dev/null && wait="-t $1"
 echo ready
@@ -43,7 +43,7 @@ _BEST_SHELL = 'command -v bash >/dev/null && exec bash -c "$1" "$0" "$2"; exec s
 
 @dataclass(frozen=True)
 class Console:
-    """A command that a person talks to, and the containers it may run in."""
+    """An interactive command, and the containers it may run in."""
 
     name: str
     title: str
@@ -53,7 +53,7 @@ class Console:
     workload: str = ""
 
     def fits(self, one: Container) -> bool:
-        """Return whether it is meant for a container."""
+        """Return whether the console may run in a container."""
         is_there = not self.workload or re.fullmatch(re.escape(self.workload) + _POD, one.pod) is not None
         return is_there and self.container in ("", one.name)
 
@@ -66,7 +66,7 @@ SHELL_CONSOLE = Console(SHELL, "Shell", "A shell in a container", _SHELL)
 
 
 def guard(id_: str, seconds: int) -> list[str]:
-    """Return the command that ends all processes of a console when nobody has written to it for so many seconds."""
+    """Return the command that kills all processes of a console after it has received no input for `seconds`."""
     return ["sh", "-c", _BEST_SHELL, id_, _GUARD, str(seconds)]
 
 
@@ -92,9 +92,9 @@ def consoles(definition: Mapping[str, Any], values: Mapping[str, Any], release: 
 
 
 def choose(console: Console, containers: Iterable[Container], pod: str = "", container: str = "") -> Container | None:
-    """Return where a console runs: in the container that is asked for, else in the first that runs; None without any.
+    """Return the container for a console: the requested one, else the first running one; None without any.
 
-    One that is asked for and does not run is returned too: its state tells why not.
+    A requested container that is not running is returned too: its state says why.
     """
     fitting = [one for one in containers if console.fits(one)]
     requested = [one for one in fitting if pod in ("", one.pod) and container in ("", one.name)]

@@ -1,4 +1,4 @@
-"""How a service is reached, with what its publisher corrected: also for services that were installed before."""
+"""Applies a publisher's corrections to a service's binding, also for services installed before the correction."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def corrected(
     if "login" in connect:
         login = connect["login"]
         found["keys"] = list(login)
-        known = binding.get("facts") or {} if binding.get("login") == login else {}  # read with another login
+        known = binding.get("facts") or {} if binding.get("login") == login else {}  # read with a different login
         found["facts"] = {**known, **{name: place["value"] for name, place in login.items() if "value" in place}}
         access |= {"login": login}
     if binding.get("access") or "login" in connect:
@@ -35,7 +35,7 @@ def corrected(
 def _main(
     points: Sequence[Mapping[str, Any]], address: Mapping[str, Any], services: Sequence[str], namespace: str
 ) -> dict[str, Any]:
-    """Return the endpoint inside the cluster that the publisher names, the stored one where there is one."""
+    """Return the in-cluster endpoint that the publisher names, based on the stored endpoint if there is one."""
     there = {point["service"]: point for point in points if point["scope"] == "inside"}
     service = next((name for name in services if name in there), services[0])
     port, protocol = address["port"], address.get("protocol") or "tcp"

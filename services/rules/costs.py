@@ -1,4 +1,4 @@
-"""What a service asks its cluster for, in the package's own terms: so much of what, so many times. Pure."""
+"""The resources a service requests, as its package declares them: unit, amount and count. Pure."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from catalog.rules.values import find, holds, overlay
 
 
 def requested_amounts(definition: Mapping[str, Any], values: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return [{unit, each, times}] of the package's costs, in their order; what is not set or nothing is left out.
+    """Return [{unit, each, times}] for the package's costs, in order; unset and zero amounts are left out.
 
-    `each` is in words: "0.5", "4 GiB". Entries of one unit and size count together.
+    `each` is formatted: "0.5", "4 GiB". Entries with the same unit and size are merged.
     """
     found: list[dict[str, Any]] = []
     for unit, amount, times in counted(definition, values):
@@ -26,10 +26,10 @@ def requested_amounts(definition: Mapping[str, Any], values: Mapping[str, Any]) 
 
 
 def counted(definition: Mapping[str, Any], values: Mapping[str, Any]) -> Iterator[tuple[str, float, int]]:
-    """Return (unit, cores or bytes or pieces, how often) of each cost that holds and is something.
+    """Yield (unit, amount in cores, bytes or pieces, count) for each cost that applies and is not zero.
 
-    With `per` a cost counts for each item of that list, and what it names is looked up in the item first, then in the
-    values. `own` is what the item calls its amount, where it may have one under another name.
+    With `per`, a cost counts once for each item of that list, and its paths are looked up in the item first, then in
+    the values. `own` is the path of the item's own amount, if the item may set it under another name.
     """
     for entry in definition.get("costs") or []:
         for item in _items(entry, values):
@@ -41,7 +41,7 @@ def counted(definition: Mapping[str, Any], values: Mapping[str, Any]) -> Iterato
 
 
 def _items(entry: Mapping[str, Any], values: Mapping[str, Any]) -> list[Mapping[str, Any]]:
-    """Return what each of those that a cost counts says itself: the items of its list, or one that says nothing."""
+    """Return the overrides of each item that a cost counts: the items of its `per` list, or one empty item."""
     if "per" not in entry:
         return [{}]
     items = find(values, entry["per"])

@@ -1,4 +1,4 @@
-"""Definitions of custom kinds that a chart has in `crds/`: what an upgrade may do to those on the cluster. Pure."""
+"""The CRDs in a chart's `crds/` folder: how an upgrade may change them on the cluster. Pure."""
 
 from __future__ import annotations
 
@@ -10,20 +10,20 @@ KIND = "CustomResourceDefinition"
 
 
 def lost_versions(live: Object, wanted: Object) -> list[str]:
-    """Return the versions in which objects are stored and that the new definition lacks: they could not be read."""
+    """Return the stored versions that the new CRD lacks; objects stored in them would become unreadable."""
     stored = (live.get("status") or {}).get("storedVersions") or []
     return sorted(set(stored) - {version["name"] for version in wanted["spec"]["versions"]})
 
 
 def resource_of(definition: Object) -> str:
-    """Return what lists all objects of the kind, such as `example.com/v1/gadgets`."""
+    """Return the resource path that lists all objects of the kind, such as `example.com/v1/gadgets`."""
     spec = definition["spec"]
     served = next((one["name"] for one in spec["versions"] if one.get("storage")), spec["versions"][0]["name"])
     return f"{spec['group']}/{served}/{spec['names']['plural']}"
 
 
 def loss(definition: Object, versions: Iterable[str]) -> str:
-    """Return why a definition is not replaced."""
+    """Return the message that explains why a CRD is not replaced."""
     return (
         f"The new version of the chart no longer defines {', '.join(versions)} of {definition['metadata']['name']}, "
         "in which objects are stored on the cluster. They would become unreadable."
@@ -31,7 +31,7 @@ def loss(definition: Object, versions: Iterable[str]) -> str:
 
 
 def others(definition: Object, namespaces: Iterable[str]) -> str:
-    """Return that a definition changes for others, too."""
+    """Return the warning that a CRD change also affects other namespaces."""
     shown = sorted(set(namespaces))
     more = f" and {len(shown) - 5} more" if len(shown) > 5 else ""
     return f"{definition['metadata']['name']} changes for others, too: it is used in {', '.join(shown[:5])}{more}."

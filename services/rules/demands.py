@@ -1,4 +1,4 @@
-"""What rendered objects ask of a cluster: requests for CPU and memory, pods, volumes, kinds, permissions."""
+"""What rendered objects require of a cluster: CPU and memory requests, pods, volumes, kinds, permissions."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _DATA_FOLDER = re.compile(
 
 @dataclass(frozen=True)
 class PodDemand:
-    """One kind of pod of a workload: what one asks for, and how many there will be."""
+    """The pods of one workload: the requests of each, and their number."""
 
     kind: str
     name: str
@@ -32,7 +32,7 @@ class PodDemand:
 
 @dataclass
 class Demands:
-    """All that a set of rendered objects asks for. Sizes in cores and bytes."""
+    """The total requirements of a set of rendered objects. Sizes are in cores and bytes."""
 
     pods: list[PodDemand] = field(default_factory=list)
     storage: float = 0.0
@@ -43,7 +43,7 @@ class Demands:
 
     @property
     def totals(self) -> dict[str, float]:
-        """Return {cpu, memory, storage, pods} of the whole."""
+        """Return the totals as {cpu, memory, storage, pods}."""
         return {
             "cpu": round(sum(p.cpu * p.count for p in self.pods), 3),
             "memory": sum(p.memory * p.count for p in self.pods),
@@ -53,14 +53,14 @@ class Demands:
 
 
 def mounted_secrets(objects: Sequence[Object]) -> set[str]:
-    """Return the names of the Secrets without which a pod of the objects does not start, since it mounts them."""
+    """Return the names of the non-optional Secrets that the objects' pods mount, and so need in order to start."""
     volumes = [volume for obj in objects for volume in (kinds.pod_spec(obj) or {}).get("volumes") or []]
     secrets = [volume.get("secret") or {} for volume in volumes]
     return {str(secret["secretName"]) for secret in secrets if secret.get("secretName") and not secret.get("optional")}
 
 
 def without_volumes(objects: Sequence[Object]) -> list[str]:
-    """Return the names of the workloads that keep nothing when a pod is replaced.
+    """Return the names of the workloads that lose their data when a pod is replaced.
 
     Those are StatefulSets without a volume claim, and Deployments whose data folder is an emptyDir.
     """
@@ -85,7 +85,7 @@ def _has_passing_data(pod: Mapping[str, Any]) -> bool:
 
 
 class DefinedKind(NamedTuple):
-    """What a CustomResourceDefinition says of its kind."""
+    """The plural name and scope of a kind that a CustomResourceDefinition defines."""
 
     plural: str
     is_namespaced: bool
@@ -105,13 +105,13 @@ def defined_kinds(objects: Iterable[Object]) -> dict[tuple[str, str], DefinedKin
 
 
 def name_of(obj: Object) -> str:
-    """Return the name of an object; of one that gets its name from the API server, what it begins with."""
+    """Return an object's name, or its `generateName` prefix if the API server names it."""
     meta = obj.get("metadata") or {}
     return str(meta.get("name") or meta.get("generateName") or "")
 
 
 def from_objects(objects: Sequence[Object]) -> Demands:
-    """Return what the objects ask for; hooks do not count to the sums, but their kinds do."""
+    """Return the objects' requirements; hooks add their kinds but do not count towards the totals."""
     demands = Demands()
     least = autoscaler_minimums(objects)
     for obj in objects:

@@ -1,4 +1,4 @@
-"""Sharing a service under a domain: which values of its package that is, and the DNS records it needs. Pure."""
+"""Sharing a service under a domain: the package values to set and the DNS records it needs. Pure."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ from services.rules.ingresses import ISSUER_ANNOTATIONS
 def patch(
     paths: Mapping[str, str], service: str, requested: Mapping[str, Any] | None, values: Mapping[str, Any] | None = None
 ) -> dict[str, Any]:
-    """Return the merge patch of values that shares a service as asked, or no longer (None).
+    """Return the merge patch of values that shares a service as requested, or stops sharing it for None.
 
-    `paths` are those of the package's `domain`; `requested` has `host`, and `issuer` with `issuer_kind`, or
-    `tls_secret`, or the `gateway` that leads the domain in place of an Ingress. `values` are those in effect now.
+    `paths` come from the package's `domain`; `requested` has `host`, and either `issuer` with `issuer_kind`, or
+    `tls_secret`, or the `gateway` that routes the domain in place of an Ingress. `values` are the current values.
     """
     requested = requested or {}
     host, issuer = requested.get("host"), requested.get("issuer")
@@ -40,7 +40,7 @@ def patch(
 
 
 def _host_patch(paths: Mapping[str, str], host: str | None, values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the patch of the host. A list is replaced as a whole, so one that holds the host keeps all else in it."""
+    """Return the patch that sets the host. Lists are replaced whole, so the patch repeats the list's other content."""
     keys = keys_of(paths["host"])
     if "0" not in keys:
         return put({}, paths["host"], host or None)
@@ -53,7 +53,7 @@ def _host_patch(paths: Mapping[str, str], host: str | None, values: Mapping[str,
 
 
 def missing_part(paths: Mapping[str, str], requested: Mapping[str, Any]) -> str:
-    """Return the field that is asked for although the package has no value for it, "" when there is none."""
+    """Return the requested field that the package has no value for, "" when there is none."""
     has_tls = "tls" in paths or "tlsList" in paths
     if requested.get("issuer") and not (has_tls and "annotations" in paths):
         return "issuer"
@@ -63,7 +63,7 @@ def missing_part(paths: Mapping[str, str], requested: Mapping[str, Any]) -> str:
 
 
 def shared(paths: Mapping[str, str], values: Mapping[str, Any]) -> dict[str, str]:
-    """Return {host, issuer, issuer_kind, tls_secret, gateway} as the values have them; empty texts for the rest."""
+    """Return {host, issuer, issuer_kind, tls_secret, gateway} from the values; unset fields are empty strings."""
     is_on = "enabled" not in paths or bool(find(values, paths["enabled"]))
     host = str(find(values, paths["host"], "") or "") if is_on else ""
     found = {"host": host, "issuer": "", "issuer_kind": "", "tls_secret": "", "gateway": ""}
@@ -80,14 +80,14 @@ def shared(paths: Mapping[str, str], values: Mapping[str, Any]) -> dict[str, str
 
 
 def findings(definition: Mapping[str, Any], values: Mapping[str, Any]) -> list[Finding]:
-    """Return the warning of a package that shares what asks nobody to sign in."""
+    """Return a warning if a service without sign-in is shared under a domain."""
     paths = definition.get("domain") or {}
     host = shared(paths, values)["host"] if paths.get("signIn") == "none" else ""
     return [preflight_findings.open_to_all(host)] if host else []
 
 
 def records(host: str, points: Sequence[Mapping[str, Any]]) -> list[dict[str, str]]:
-    """Return the DNS records [{type, name, value}] that lead the domain to the addresses of its Ingress or Gateway."""
+    """Return the DNS records [{type, name, value}] that point the domain at its Ingress or Gateway."""
     given = [address for point in points if point.get("host") == host for address in point.get("leads_to") or []]
     return [{"type": _record_type(one), "name": host, "value": one} for one in dict.fromkeys(given) if one != host]
 

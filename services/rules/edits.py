@@ -10,13 +10,13 @@ from typing import Any
 
 from catalog.rules.values import MASK, Values, find, keys_of, path_of
 
-MOST_CHANGES = 100  # fields that an edit names
+MOST_CHANGES = 100  # changed fields listed for one edit
 LONGEST_VALUE = 300  # characters of a value that is shown
 
 
 @dataclass(frozen=True)
 class Intent:
-    """What is asked of a service: `own` are the person's values, `merged` those the chart sees."""
+    """The desired state of a service: `own` are the user's values, `merged` the values the chart receives."""
 
     version: str
     plan: str
@@ -28,7 +28,7 @@ class Intent:
 def patched(values: Mapping[str, Any], patch: Mapping[str, Any] | None) -> Values:
     """Return the values with a merge patch applied: null removes a key, maps merge, everything else replaces.
 
-    A map that loses its last key goes too, since an empty one overrides nothing.
+    A map that loses its last key is removed too, since an empty map overrides nothing.
     """
     if patch is None:
         return {}
@@ -49,7 +49,7 @@ def patched(values: Mapping[str, Any], patch: Mapping[str, Any] | None) -> Value
 
 
 def is_named(values: Mapping[str, Any] | None, path: str) -> bool:
-    """Return whether the values say something about this very path, be it null."""
+    """Return whether the values set this exact path, even to null."""
     node: Any = values
     for key in keys_of(path):
         if not isinstance(node, Mapping):
@@ -75,7 +75,7 @@ def is_removed(patch: Mapping[str, Any] | None, path: str) -> bool:
 def changes(before: Intent, after: Intent) -> list[dict[str, Any]]:
     """Return [{what, path, before, after, to_default}] of an edit; `what` is version, plan or value.
 
-    `to_default` says that the person's own value is gone, so that plan or chart decide. Secrets are masks.
+    `to_default` means that the user's value was removed, so the plan or chart default applies. Secrets are masked.
     """
     found: list[dict[str, Any]] = []
     if before.version != after.version:

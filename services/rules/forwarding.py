@@ -1,4 +1,4 @@
-"""Ports of a service on a person's own machine, and the clients that are started there. Pure."""
+"""Ports of a service that are forwarded to the user's machine, and the clients started there. Pure."""
 
 from __future__ import annotations
 
@@ -12,26 +12,26 @@ from services.rules.conditions import in_force
 
 @dataclass(frozen=True)
 class ForwardedPort:
-    """One port to listen on, and what is behind it."""
+    """A local port to listen on, and its target in the cluster."""
 
     endpoint: str
-    host: str  # the name inside the cluster, for which certificates are made
+    host: str  # the in-cluster host name, for which certificates are issued
     service: str  # the Kubernetes Service
     service_port: int
     local_port: int
-    node: int | None = None  # the pod of this number, on its own port
-    pod_port: int | None = None  # where it is another one than that behind the Service
+    node: int | None = None  # the pod's ordinal, if each pod has its own local port
+    pod_port: int | None = None  # set if it differs from the Service's target port
 
     @property
     def is_fixed(self) -> bool:
-        """Return whether clients are sent to this very port, so that no other will do."""
+        """Return whether clients are redirected to this exact port, so that no other local port will work."""
         return self.node is not None
 
 
 def ports(
     definition: Mapping[str, Any], points: Sequence[Mapping[str, Any]], values: Mapping[str, Any]
 ) -> list[ForwardedPort]:
-    """Return what can be forwarded: each address inside the cluster, one port a node where nodes name each other."""
+    """Return the ports to forward: each in-cluster endpoint, or one port per pod if pods advertise each other."""
     declared = {entry["name"]: entry.get("forward") or {} for entry in definition.get("endpoints") or []}
     found: list[ForwardedPort] = []
     for point in points:
@@ -54,7 +54,7 @@ def choose(found: Sequence[ForwardedPort], endpoint: str, node: int | None) -> F
 def clients(definition: Mapping[str, Any], values: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the clients that a package names: {name, endpoint, arguments, environment, file, install}.
 
-    {host}, {port} and the entries of the binding stand in them as they are; the person's own machine fills them in.
+    {host}, {port} and binding keys remain as placeholders; they are filled in on the user's machine.
     """
     return [
         {

@@ -1,4 +1,4 @@
-"""Gateways of the Gateway API: which of them lead a domain to a namespace, and at what address. Pure.
+"""Gateway API: which Gateways route a domain to a namespace, and at what address. Pure.
 
 A Gateway is written "namespace/name", as in the values of a package.
 """
@@ -22,13 +22,13 @@ def title(gateway: Object) -> str:
 
 
 def parents(route: Object, namespace: str) -> list[str]:
-    """Return the Gateways that an HTTPRoute of a namespace asks to be led by."""
+    """Return the parent Gateways of an HTTPRoute in a namespace."""
     found = [one for one in mappings_at(route, "spec", "parentRefs") if one.get("kind", "Gateway") == "Gateway"]
     return [f"{one.get('namespace') or namespace}/{one.get('name')}" for one in found]
 
 
 def listeners(gateway: Object, namespace: Object | str) -> list[Object]:
-    """Return the listeners that take HTTP routes from a namespace, given whole or, where it cannot be read, by name."""
+    """Return the listeners that accept HTTPRoutes from a namespace: the object, or its name if it is unreadable."""
     return [one for one in mappings_at(gateway, "spec", "listeners") if _takes(one, namespace_of(gateway), namespace)]
 
 
@@ -41,7 +41,7 @@ def _takes(listener: Object, home: str, namespace: Object | str) -> bool:
     name = namespace if isinstance(namespace, str) else name_of(namespace)
     if which == "Same":
         return name == home
-    if which == "Selector":  # who cannot read the labels leaves the decision to the Gateway
+    if which == "Selector":  # if the labels cannot be read, leave the decision to the Gateway
         return isinstance(namespace, str) or _selects(mapping_at(allowed, "namespaces", "selector"), namespace)
     return which == "All"
 
@@ -63,12 +63,12 @@ def _is_met(wanted: Object, labels: Object) -> bool:
 
 
 def takes_host(pattern: str, host: str) -> bool:
-    """Return whether a listener's host name covers a domain: all without one, "*.a.test" everything below a.test."""
+    """Return whether a listener's host name matches a domain: "" matches all, "*.a.test" all subdomains of a.test."""
     return not pattern or pattern == host or (pattern.startswith("*.") and host.endswith(pattern[1:]))
 
 
 def offer(gateways: Iterable[Object], namespace: Object | str) -> list[dict[str, Any]]:
-    """Return [{name, hosts, is_encrypted}] of the Gateways that take routes from a namespace; no hosts: any."""
+    """Return [{name, hosts, is_encrypted}] of the Gateways that accept a namespace's routes; no hosts means any."""
     found = []
     for gateway in gateways:
         if taking := listeners(gateway, namespace):
@@ -80,7 +80,7 @@ def offer(gateways: Iterable[Object], namespace: Object | str) -> list[dict[str,
 
 
 def refusal(gateway: Object, namespace: Object | str, host: str) -> Finding | None:
-    """Return what keeps a Gateway from leading a domain to a namespace, None for nothing."""
+    """Return the finding that prevents a Gateway from routing a domain to a namespace, or None."""
     taking = listeners(gateway, namespace)
     if not taking:
         name = namespace if isinstance(namespace, str) else name_of(namespace)
@@ -92,7 +92,7 @@ def refusal(gateway: Object, namespace: Object | str, host: str) -> Finding | No
 
 
 def taken_hosts(wanted: Sequence[Object], there: Sequence[Object], namespace: str) -> list[Finding]:
-    """Return a finding for each domain and path that another HTTPRoute leads elsewhere through the same Gateway."""
+    """Return a finding for each domain and path that another HTTPRoute already uses on the same Gateway."""
     own = {name_of(obj) for obj in wanted}
     others = [obj for obj in there if (namespace_of(obj), name_of(obj)) not in {(namespace, name) for name in own}]
     led = {place: obj for obj in others for place in places(obj, namespace_of(obj))}
@@ -106,7 +106,7 @@ def taken_hosts(wanted: Sequence[Object], there: Sequence[Object], namespace: st
 
 
 def places(route: Object, namespace: str) -> Iterator[tuple[str, str, str]]:
-    """Yield (Gateway, domain, path) of all that an HTTPRoute leads on."""
+    """Yield each (Gateway, domain, path) that an HTTPRoute routes."""
     for gateway in parents(route, namespace):
         for host in mapping_at(route, "spec").get("hostnames") or []:
             for path in paths(route):
@@ -114,7 +114,7 @@ def places(route: Object, namespace: str) -> Iterator[tuple[str, str, str]]:
 
 
 def paths(route: Object) -> list[str]:
-    """Return the paths that an HTTPRoute leads on; one that may be a pattern counts as the root."""
+    """Return the paths that an HTTPRoute routes; a regular expression counts as "/"."""
     matches = [match for rule in mappings_at(route, "spec", "rules") for match in mappings_at(rule, "matches")]
     requested = [mapping_at(match, "path") for match in matches]
     return [str(one.get("value") or "/") if one.get("type") != "RegularExpression" else "/" for one in requested] or [
@@ -123,7 +123,7 @@ def paths(route: Object) -> list[str]:
 
 
 def completed(point: Mapping[str, Any], known: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
-    """Return an endpoint with scheme, port and addresses of the Gateway that leads to it, as far as it is known."""
+    """Return the endpoint with the scheme, port and addresses of its Gateway, as far as they are known."""
     gateway = next((one for one in known if one["name"] == point.get("gateway")), None)
     if gateway is None:
         return dict(point)

@@ -19,7 +19,7 @@ _MISSING = object()
 
 @dataclass(frozen=True)
 class GuardRefusal:
-    """Why a change is refused, and the way to get there all the same."""
+    """Why a change is refused, and another way to reach the same result."""
 
     code: str
     path: str
@@ -35,13 +35,13 @@ def refusals(
 ) -> list[GuardRefusal]:
     """Return the first guard of each path that refuses the change from the old merged values to the new ones.
 
-    Rules on versions go by what ran last, where that is given: from a version that never came to run there is a way
-    back, and none to a leap.
+    Version rules compare with `ran`, the values that last ran, if given: a version that never ran can be reverted, but
+    cannot be used to skip versions.
     """
     found: list[GuardRefusal] = []
     for guard in guards:
         if any(refusal.path == guard["path"] for refusal in found):
-            continue  # one reason a value is enough
+            continue  # one reason per value is enough
         if not holds(guard, old):
             continue
         present = old if ran is None or guard["rule"] not in VERSION_RULES else ran

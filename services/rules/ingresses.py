@@ -1,4 +1,4 @@
-"""What the Ingresses of a release need of the cluster: host names that are free, issuers, certificates. Pure."""
+"""What the Ingresses of a release need from the cluster: unused host names, issuers, certificates. Pure."""
 
 from __future__ import annotations
 
@@ -36,9 +36,9 @@ def secrets(ingress: Object) -> set[str]:
 
 
 def taken_hosts(wanted: Sequence[Object], there: Sequence[Object], namespace: str) -> list[Finding]:
-    """Return a finding for each host and path that another Ingress of the cluster leads elsewhere already.
+    """Return a finding for each host and path that another Ingress of the cluster already uses.
 
-    What an Ingress of the release has led before this change is left as it is.
+    Routes that the release's own Ingresses had before this change are not reported.
     """
     own = {(namespace, obj["metadata"]["name"]) for obj in wanted}
     before = {route for obj in there if _place(obj) in own for route in _routes(obj)}
@@ -67,6 +67,6 @@ def _routes(obj: Object) -> Iterator[tuple[str, str]]:
 
 
 def _share_controller(one: Object, other: Object) -> bool:
-    """Return whether one controller may serve both: classes that are named and differ have one each."""
+    """Return whether one controller may serve both Ingresses; different named classes have separate controllers."""
     classes = {str((obj.get("spec") or {}).get("ingressClassName") or "") for obj in (one, other)}
     return len(classes) == 1 or "" in classes

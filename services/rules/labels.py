@@ -1,11 +1,11 @@
-"""Labels that people give to services, such as team=payments. They stay in the portal; no object has them."""
+"""User-defined labels of services, such as team=payments. They exist only in the portal, not on cluster objects."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
 
-MOST = 20  # of one service
+MOST = 20  # per service
 _NAME = re.compile(r"[A-Za-z0-9]([-_./A-Za-z0-9]{0,61}[A-Za-z0-9])?")
 _VALUE = re.compile(r"([A-Za-z0-9]([-_.A-Za-z0-9]{0,61}[A-Za-z0-9])?)?")
 
@@ -17,7 +17,7 @@ def merged(labels: Mapping[str, str], change: Mapping[str, str | None]) -> dict[
 
 
 def problem_with(labels: Mapping[str, str]) -> str:
-    """Return what stands against these labels, empty when nothing does."""
+    """Return why these labels are invalid, "" when they are valid."""
     for name, value in labels.items():
         if not _NAME.fullmatch(name):
             return f"A label's name has up to 63 letters, digits, dashes, dots, slashes and underscores: {name[:60]}"
@@ -27,7 +27,7 @@ def problem_with(labels: Mapping[str, str]) -> str:
 
 
 def wanted(texts: Iterable[str]) -> dict[str, list[str | None]]:
-    """Return the values that a filter accepts of each label; None stands for any. The texts are name=value or name."""
+    """Parse filters of the form name=value or name into the accepted values of each label; None means any value."""
     found: dict[str, list[str | None]] = {}
     for text in texts:
         name, equals, value = text.partition("=")

@@ -1,4 +1,4 @@
-"""Names of services and namespaces: what Kubernetes and Helm take, and what to suggest."""
+"""Names of services and namespaces: what Kubernetes and Helm accept, and suggestions."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from itertools import count
 # A release name goes into labels and object names with suffixes, so Helm allows 53 characters; a namespace 63.
 NAME_LIMIT, NAMESPACE_LIMIT = 53, 63
 _LABEL = re.compile(r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
-# Charts write names without quotes, and YAML takes these for something else than text.
+# Charts write names unquoted, and YAML parses these as booleans, null or numbers.
 _NO_TEXT = re.compile(r"^(y|n|yes|no|on|off|true|false|null|[0-9]+|[0-9]+e[0-9]+|0x[0-9a-f]+|0o?[0-7]+)$")
 _RESERVED = frozenset({"kube-system", "kube-public", "kube-node-lease", "anywhere-system"})
 

@@ -1,4 +1,4 @@
-"""The page that stands in for a service's own when that cannot be opened. Pure."""
+"""The error page shown when a service's own web page cannot be opened. Pure."""
 
 from __future__ import annotations
 
@@ -21,5 +21,5 @@ a{{color:light-dark(#0b6473,#5cc4d4);margin-right:1.5rem}}
 
 
 def page_text(title: str, detail: str, link: str, label: str) -> str:
-    """Return the HTML that says what is wrong and leads back to the portal."""
+    """Return the HTML that says what is wrong and links back to the portal."""
     return _PAGE.format(title=escape(title), detail=escape(detail), link=escape(link), label=escape(label))

@@ -1,4 +1,4 @@
-"""Web pages of a service: those that its package names, else one for each port that speaks HTTP. Pure."""
+"""Web pages of a service: those that its package declares, else one for each HTTP port. Pure."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _NO_PAGE_NAMES = re.compile(r"metrics|health|https|grpc|tls")
 
 @dataclass(frozen=True)
 class SignIn:
-    """A header or a cookie with which the service knows who asks; `value` names entries of the binding Secret."""
+    """A header or cookie that authenticates requests to the service; `value` refers to keys of the binding Secret."""
 
     value: str
     header: str = ""
@@ -31,7 +31,7 @@ class SignIn:
 
 @dataclass(frozen=True)
 class Page:
-    """A web page, and the port of a Kubernetes Service that answers it. `is_found`: no package names it."""
+    """A web page and the Kubernetes Service port that serves it. `is_found`: discovered, not declared by a package."""
 
     name: str
     title: str
@@ -77,7 +77,7 @@ def _found(points: Sequence[Mapping[str, Any]]) -> list[Page]:
 
 
 def _title(point: Mapping[str, Any], others: Sequence[Mapping[str, Any]]) -> str:
-    """Return what tells the page from the others: its port, and the Kubernetes Service where there are several."""
+    """Return a distinguishing title: the page's port, and its Kubernetes Service if there are several."""
     several = len({other["service"] for other in others}) > 1
     return f"{point['service']}, port {point['port']}" if several else f"Port {point['port']}"
 

@@ -14,7 +14,7 @@ from services.rules.admission import DryRunResult
 from services.rules.quota import QuotaItem, shortages
 
 Object = Mapping[str, Any]
-# Codes of findings whose reason is something that the inventory lacks.
+# Codes of findings caused by something missing from the cluster's inventory.
 BY_INVENTORY = frozenset(
     f"preflight.{name}"
     for name in (
@@ -26,12 +26,12 @@ BY_INVENTORY = frozenset(
 
 @dataclass(frozen=True)
 class Facts:
-    """What is known of a cluster and the namespace: from the inventory, and asked just now.
+    """What is known about a cluster and the namespace, from the inventory and from live requests.
 
-    `inventory` is the cluster's inventory document (None: never seen); `answers` the API server's results of a dry run
-    of each object; `quotas` the namespace's raw objects; `unbound` the Secrets of other services that are asked for and
-    not there. `namespace_refusal` says why a missing namespace cannot be made, `pod_security` the level a new one will
-    enforce where the dry runs could not show it.
+    `inventory` is the cluster's inventory document (None: never read); `answers` the dry-run result of each object;
+    `quotas` the namespace's raw ResourceQuota objects; `unbound` the referenced Secrets of other services that do not
+    exist. `namespace_refusal` says why a missing namespace cannot be created; `pod_security` is the level a new
+    namespace will enforce, if the dry runs could not test it.
     """
 
     inventory: Mapping[str, Any] | None
@@ -47,8 +47,8 @@ class Facts:
     namespace: str = ""
     release: str = ""
     unbound: Sequence[str] = ()
-    brought: frozenset[tuple[str, str]] = frozenset()  # (apiVersion, kind) that come with services installed beside it
-    denied: Sequence[Permission] = ()  # what the chart's lookups and the definitions in crds/ need and do not get
+    brought: frozenset[tuple[str, str]] = frozenset()  # (apiVersion, kind) defined by services installed with it
+    denied: Sequence[Permission] = ()  # missing permissions for the chart's lookups and the CRDs in crds/
 
 
 def verdict(findings: Sequence[Finding]) -> str:
@@ -66,7 +66,7 @@ def as_documents(findings: Sequence[Finding]) -> list[dict[str, Any]]:
 def assess(
     objects: Sequence[Object], facts: Facts, requires: Mapping[str, Any], upgrade: bool = False
 ) -> list[Finding]:
-    """Return everything that stands against installing the objects (or, with upgrade, against changing to them)."""
+    """Return the findings for installing the objects or, with `upgrade`, for upgrading to them."""
     found = _names(facts, upgrade)
     found += [preflight_findings.binding_missing(secret, facts.namespace) for secret in facts.unbound]
     if not facts.may_see_pods:
@@ -96,7 +96,7 @@ class Part:
 
 
 def assess_together(parts: Sequence[Part], facts: Facts) -> list[Finding]:
-    """Return everything that stands against installing all parts: against each of them, then against their sum."""
+    """Return the findings for installing all parts: those of each part, then those of their combined demands."""
     titles_by_finding: dict[Finding, list[str]] = {}
     facts = replace(facts, brought=frozenset(demands.defined_kinds(obj for part in parts for obj in part.objects)))
     for part in parts:
@@ -116,10 +116,10 @@ def assess_together(parts: Sequence[Part], facts: Facts) -> list[Finding]:
 
 
 def _answers(facts: Facts, upgrade: bool) -> list[Finding]:
-    """Return what the API server has against the objects.
+    """Return the findings from the API server's dry runs.
 
-    A new namespace has no quota and no limits; those of the one that stood in for it do not count. On an upgrade, pods
-    free capacity for the new ones, and fields that cannot be changed are found by the apply, which knows ways on.
+    A new namespace has no quota or limits, so those of the stand-in namespace are ignored. On an upgrade, old pods free
+    capacity for the new ones, and immutable fields are left to the apply, which can offer remedies.
     """
     ignored: set[str] = set()
     found: list[Finding] = []
@@ -141,7 +141,7 @@ def _answers(facts: Facts, upgrade: bool) -> list[Finding]:
 
 
 def _items(answers: Sequence[DryRunResult]) -> list[QuotaItem]:
-    """Return what will count for quotas: what is not there yet and stays; a Deployment also makes a ReplicaSet."""
+    """Return the new, non-transient objects that count towards quotas; a Deployment also creates a ReplicaSet."""
     new = [answer for answer in answers if not answer.is_there and not answer.question.is_transient]
     found = [QuotaItem(one.resource, one.stored or one.question.obj, one.question.count) for one in new]
     return found + [QuotaItem("replicasets.apps", {}) for one in new if one.resource == "deployments.apps"]
@@ -188,7 +188,7 @@ def _storage(needs: demands.Demands, facts: Facts) -> list[Finding]:
 
 
 def network_findings(needs: demands.Demands, inventory: Mapping[str, Any]) -> list[Finding]:
-    """Return what the cluster lacks so that Ingresses and load balancers answer."""
+    """Return findings for what the cluster lacks to serve the Ingresses and load balancers."""
     classes = {c["name"]: c for c in inventory.get("ingress_classes") or []}
     found = []
     for wanted in needs.ingress_classes if inventory.get("ingress_classes") is not None else ():
@@ -227,7 +227,7 @@ def _fits(pod: demands.PodDemand, free: Mapping[str, float]) -> bool:
 
 
 def _shortages(pod: demands.PodDemand, nodes: Sequence[Any], free: Sequence[Mapping[str, float]]) -> list[str]:
-    """Return what the pod requests beside the most that is free, of each resource or of all together."""
+    """Return messages comparing the pod's requests with the most free capacity, per resource or for all together."""
     lacking = []
     for resource, requested, amount in (
         ("memory", pod.memory, quantities.size), ("cpu", pod.cpu, quantities.cores), ("gpu", pod.gpu, _gpus),
@@ -255,7 +255,7 @@ def _gpus(count: float) -> str:
 
 
 def _place(pods: Sequence[demands.PodDemand], free: Sequence[dict[str, float]]) -> bool:
-    """Return whether all pods find a node, largest first, each on the emptiest node."""
+    """Return whether all pods can be placed, largest first, each on the emptiest node."""
     nodes = [dict(node) for node in free]
     single = [pod for pod in pods for _ in range(pod.count)]
     for pod in sorted(single, key=lambda p: (p.memory, p.cpu), reverse=True):

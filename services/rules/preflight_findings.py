@@ -1,4 +1,4 @@
-"""The findings of preflight: code, title, detail and what to do, with what was measured as parameters. Pure."""
+"""Preflight findings: code, title, detail and what to do, with the measured values as parameters. Pure."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def cluster_fault(code: str, title: str, detail: str) -> Finding:
 
 
 def cluster_unreachable(reason: str) -> Finding:
-    """Return the finding of a cluster that the portal has lost."""
+    """Return the finding of an unreachable cluster."""
     return cluster_fault("cluster.unreachable", "The cluster cannot be reached", reason)
 
 
@@ -53,7 +53,7 @@ def _not_registered(title: str, fix: str) -> Finding:
 
 
 def old_kubernetes(version: str, minimum: str) -> Finding:
-    """Return the finding of a Kubernetes that the package does not support."""
+    """Return the finding of a Kubernetes version that the package does not support."""
     return Finding(
         "error", "preflight.version", "The cluster's Kubernetes is too old",
         f"It runs Kubernetes {version}; the package needs {minimum} or later.",
@@ -62,7 +62,7 @@ def old_kubernetes(version: str, minimum: str) -> Finding:
 
 
 def kubernetes_out_of_range(detail: str) -> Finding:
-    """Return the finding of a Kubernetes outside of the chart's `kubeVersion`; `detail` is Helm's."""
+    """Return the finding of a Kubernetes version outside the chart's `kubeVersion`; `detail` is Helm's message."""
     return Finding(
         "error", "preflight.version", "The chart does not support the cluster's Kubernetes", detail,
         "Choose another cluster, or another version of the package.", "cluster",
@@ -115,7 +115,7 @@ def pod_security_of_new_namespaces(level: str, namespace: str) -> Finding:
 
 
 def binding_missing(secret: str, namespace: str) -> Finding:
-    """Return the finding of a Secret that the values bind the service with and that does not exist."""
+    """Return the finding of a binding Secret that the values refer to but that does not exist."""
     return Finding(
         "error", "preflight.binding_missing", f"The Secret {secret} does not exist",
         f"The service is to be bound with it, and {namespace} has no such Secret.",
@@ -187,7 +187,7 @@ def ingress_controller_missing() -> Finding:
 
 
 def host_taken(address: str, name: str, kind: str = "Ingress") -> Finding:
-    """Return the finding of a host name that another object has; `name` is empty for one of other namespaces."""
+    """Return the finding of a host name that another object uses; `name` is empty if it is in another namespace."""
     by = f"The {kind} {name} of this namespace" if name else f"An {kind} of another namespace"
     return Finding(
         "error", "preflight.host_taken", f"{address} is used already", f"{by} routes it to another service.",
@@ -205,7 +205,7 @@ def gateway_missing(name: str) -> Finding:
 
 
 def gateway_closed(name: str, namespace: str) -> Finding:
-    """Return the finding of a Gateway that leads nowhere in a namespace."""
+    """Return the finding of a Gateway that accepts no routes from a namespace."""
     return Finding(
         "error", "preflight.gateway_closed", f"The Gateway {name} accepts no routes from {namespace}",
         "The allowedRoutes of its listeners say which namespaces may use it.",
@@ -214,7 +214,7 @@ def gateway_closed(name: str, namespace: str) -> Finding:
 
 
 def gateway_without_host(name: str, host: str, patterns: Iterable[str]) -> Finding:
-    """Return the finding of a domain that no listener of a Gateway answers to."""
+    """Return the finding of a domain that matches no listener of a Gateway."""
     return Finding(
         "error", "preflight.gateway_without_host", f"The Gateway {name} does not serve {host}",
         f"For this namespace it has: {', '.join(patterns)}.",
@@ -223,7 +223,7 @@ def gateway_without_host(name: str, host: str, patterns: Iterable[str]) -> Findi
 
 
 def issuer_missing(kind: str, name: str) -> Finding:
-    """Return the finding of an issuer without which cert-manager makes no certificate."""
+    """Return the finding of a missing issuer, without which cert-manager issues no certificate."""
     return Finding(
         "error", "preflight.issuer_missing", f"The certificate issuer {name} does not exist",
         f"The cluster has no {kind} of cert-manager with this name.",
@@ -232,7 +232,7 @@ def issuer_missing(kind: str, name: str) -> Finding:
 
 
 def certificate_missing(secret: str, namespace: str) -> Finding:
-    """Return the finding of a Secret with a certificate that nobody has made."""
+    """Return the finding of a TLS Secret that does not exist."""
     return Finding(
         "warning", "preflight.certificate_missing", f"The certificate {secret} does not exist",
         f"{namespace} has no such Secret, so browsers will warn of the address.",
@@ -241,7 +241,7 @@ def certificate_missing(secret: str, namespace: str) -> Finding:
 
 
 def open_to_all(host: str) -> Finding:
-    """Return the finding of a service that is about to be shared and asks nobody who they are."""
+    """Return the finding of a service that is about to be shared without authentication."""
     return Finding(
         "warning", "preflight.open_to_all", f"Whoever reaches {host} can use the service",
         "It asks nobody to sign in.",
@@ -262,7 +262,7 @@ def load_balancer_missing(evidence: str) -> Finding:
 
 
 def capacity_exceeded(requested: str, free: str, nodes: int) -> Finding:
-    """Return the finding of pods that fit on no set of nodes together; both amounts are texts with units."""
+    """Return the finding of pods that do not all fit on the nodes; both amounts are strings with units."""
     return Finding(
         "error", "preflight.no_room", "The cluster does not have enough free capacity",
         f"The pods request {requested}; {free} are free on {nodes} nodes, and the pods do not fit on them together.",
@@ -279,7 +279,7 @@ def pod_too_large(pod: str, shortages: Sequence[str]) -> Finding:
 
 
 def quota_exceeded(detail: str) -> Finding:
-    """Return the finding of a quota that leaves too little."""
+    """Return the finding of a quota with too little left."""
     return Finding("error", "preflight.quota", "The namespace's quota is too small", detail, _SMALLER, "namespace")
 
 
@@ -359,7 +359,7 @@ def values_unusual(warnings: Iterable[tuple[str, str]]) -> Finding:
 
 
 def values_unknown(names: Iterable[tuple[str, str]]) -> Finding:
-    """Return the finding of values (path, path that was probably meant) that the chart does not have."""
+    """Return the finding of values (path, path that was probably meant) that the chart does not define."""
     named = [f"{path} (did you mean {meant}?)" for path, meant in names]
     return Finding(
         "warning", "preflight.values_unknown", "The chart does not know some values",
@@ -368,7 +368,7 @@ def values_unknown(names: Iterable[tuple[str, str]]) -> Finding:
 
 
 def data_not_stored(names: Sequence[str]) -> Finding:
-    """Return the finding of StatefulSets whose data goes with each pod."""
+    """Return the finding of StatefulSets whose data is lost when a pod is replaced."""
     return Finding(
         "warning", "preflight.data_not_stored", "Its data is lost with each restart and upgrade",
         f"The chart defines no volume for {', '.join(names[:5])}.",
@@ -393,7 +393,7 @@ def admission_refused(detail: str) -> Finding:
 
 
 def chart_refused(code: str, title: str, detail: str) -> Finding:
-    """Return the finding of a chart that does not accept the values, or what it finds on the cluster."""
+    """Return the finding of a chart that rejects the values or the state of the cluster."""
     return Finding("error", code, title, detail, "Change the values.")
 
 

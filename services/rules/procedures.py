@@ -1,4 +1,4 @@
-"""What can be done with a running service beside changing it. Pure."""
+"""Procedures: actions on a running service other than changing it. Pure."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def offered(definition: Mapping[str, Any], values: Mapping[str, Any]) -> list[di
 def steps_of(definition: Mapping[str, Any], values: Mapping[str, Any], name: str) -> list[Mapping[str, Any]]:
     """Return the commands of a procedure, none when there is no such procedure.
 
-    Of several with one name it is the one that the values allow.
+    If several procedures share the name, the one that the values allow is used.
     """
     named = [p for p in definition.get("procedures") or [] if p["name"] == name]
     allowed = [p for p in named if holds({"when": p.get("showIf")}, values)]

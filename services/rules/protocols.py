@@ -1,4 +1,4 @@
-"""Clients and examples for services whose package names none, by the protocol that was found. Pure."""
+"""Default clients and snippets for services whose package defines none, chosen by the detected protocol. Pure."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any
 
 NAMED = re.compile(r"\{(\w+)\}")
 _WHERE = frozenset({"host", "port", "server_name", "file", "password_file"})
-_USUAL = {  # what servers take when nobody has named another
+_USUAL = {  # the servers' defaults
     "postgresql": {"username": "postgres", "database": "postgres"},
     "redis": {"username": "default"},
     "mysql": {"username": "root"},
@@ -93,12 +93,12 @@ _SNIPPETS = {
 
 
 def usual_login(protocol: str) -> Mapping[str, str]:
-    """Return the names that servers of a protocol know by default."""
+    """Return the default user and database names for a protocol."""
     return _USUAL.get(protocol, {})
 
 
 def completed(definition: Mapping[str, Any], access: Mapping[str, Any] | None) -> dict[str, Any]:
-    """Return a definition with clients and examples for the access that was found, where the package names none."""
+    """Return the definition with clients and snippets for the detected access, unless the package defines its own."""
     if not access:
         return dict(definition)
     known = _WHERE | set(access["login"])
@@ -113,7 +113,7 @@ def completed(definition: Mapping[str, Any], access: Mapping[str, Any] | None) -
 
 
 def _client(entry: Mapping[str, Any], known: Collection[str]) -> dict[str, Any]:
-    """Return a client without the words that would name what the service does not have, such as a password."""
+    """Return a client without the arguments and settings that need something the service lacks, such as a password."""
     file = entry.get("file", "")
     has_file = _is_known([file], known)
     known = known if has_file else set(known) - {"file"}

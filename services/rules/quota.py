@@ -1,7 +1,7 @@
 """Whether all objects of a release together fit into the quotas of a namespace. Pure.
 
-The API server judges one object at a time by what is used now, so a dry run cannot detect that the third of five pods
-will not fit. What each object counts for comes from the server's own answers.
+The API server checks one object at a time against current usage, so a dry run cannot detect that the third of five pods
+will not fit. Each object's usage is computed from the server's dry-run responses.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ Object = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class QuotaItem:
-    """An object that will be made `count` times; `resource` is named as in `count/…`: "pods", "deployments.apps"."""
+    """An object that will be created `count` times; `resource` is as in `count/…`: "pods", "deployments.apps"."""
 
     resource: str
     obj: Object
@@ -29,7 +29,7 @@ class QuotaItem:
 
 
 def shortages(quotas: Sequence[Object], items: Sequence[QuotaItem]) -> dict[str, Finding]:
-    """Return a finding for each quota that leaves too little, by the quota's name."""
+    """Return a finding for each quota with too little left, keyed by the quota's name."""
     found = {}
     for quota in quotas:
         status = quota.get("status") or {}

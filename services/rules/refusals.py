@@ -1,4 +1,4 @@
-"""All that a package refuses of a change, before anything is touched. Pure."""
+"""Collects a package's reasons to refuse a change, before anything is applied. Pure."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ def all_refusals(
 ) -> list[GuardRefusal]:
     """Return the refusals of going from old to new values: guards and refused upgrades.
 
-    `definition` is the new version's, `before` the present one's, which stands in for guards the new one lacks. Whether
-    a rule is in force follows from the present values; versions are compared with what ran last, where that is given.
-    One reason a value is enough.
+    `definition` belongs to the new version and `before` to the current one, whose guards apply if the new version has
+    none. The current values decide which rules are active; versions are compared with `ran`, the values that last ran,
+    if given. At most one refusal is returned per value.
     """
     found = guards.refusals(definition.get("guards") or before.get("guards") or [], old, new, ran)
     found += upgrades.refusals(conditions.in_force(definition.get("upgrades"), old), old if ran is None else ran, new)

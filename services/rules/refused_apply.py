@@ -1,4 +1,4 @@
-"""What it means when a cluster did not take a release, and what the portal can do about it."""
+"""Explains why a cluster rejected a release, and which remedies the portal can offer."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 ADOPT, RECREATE_JOBS, SKIP_HOOKS = "adopt", "recreate_jobs", "skip_hooks"
-RETRY_OPTIONS = {  # what a retry may be allowed to do, as its summary says it
+RETRY_OPTIONS = {  # the options of a retry, with their wording in its summary
     ADOPT: "adopt existing objects",
     RECREATE_JOBS: "recreate finished jobs",
     SKIP_HOOKS: "without hooks",
@@ -15,7 +15,7 @@ RETRY_OPTIONS = {  # what a retry may be allowed to do, as its summary says it
 
 Action = Mapping[str, str]
 
-# The API server's and Helm's own sentences; see k8s.io/apimachinery/pkg/api/errors and helm's pkg/action/validate.go.
+# Error messages of the API server and Helm; see k8s.io/apimachinery/pkg/api/errors and helm's pkg/action/validate.go.
 _EXISTS = re.compile(r'(\w+) "([^"]+)" in namespace "([^"]*)" exists and cannot be imported')
 _OTHER_RELEASE = re.compile(r'"meta\.helm\.sh/release-name" must equal "[^"]*": current value is "([^"]+)"')
 _INVALID = re.compile(r'(\w+)(?:\.[\w.-]+)? "([^"]+)" is invalid: ([\w.\[\]]+)')
@@ -26,7 +26,7 @@ _FORBIDDEN = re.compile(
 
 @dataclass(frozen=True)
 class ApplyRefusal:
-    """Why it was rejected, in a person's words, with what helps beside the usual ways, best first."""
+    """A readable explanation of a rejected apply, with remedies beyond the usual ones, best first."""
 
     title: str
     detail: str
@@ -34,7 +34,7 @@ class ApplyRefusal:
 
 
 def explain(code: str, title: str, message: str) -> ApplyRefusal:
-    """Return the refusal behind an error's code, title and the words of Helm or the cluster."""
+    """Return the explanation for an error's code, title and message from Helm or the cluster."""
     if code == "release.owned_by_other" and (existing := _EXISTS.search(message)):
         return _exists_already(existing[1], existing[2], message)
     if code == "cluster.immutable_field" and (fixed := _INVALID.search(message)):
@@ -92,7 +92,7 @@ def _subject(user: str) -> str:
 
 
 def hook_failed(name: str) -> Action:
-    """Return the way on that leaves out a hook that does not succeed."""
+    """Return the action that skips a failing hook."""
     return {
         "action": SKIP_HOOKS,
         "title": "Continue without hooks",
@@ -101,7 +101,7 @@ def hook_failed(name: str) -> Action:
 
 
 def hook_timed_out() -> Action:
-    """Return the way on that gives a slow hook more time."""
+    """Return the action that gives a slow hook more time."""
     return {
         "action": "hook_timeout",
         "title": "Retry with more time",

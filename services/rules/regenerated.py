@@ -1,4 +1,4 @@
-"""What a chart regenerates at each rendering: passwords, certificates, and sums over them. Pure."""
+"""Values that a chart regenerates on each rendering: passwords, certificates, and their checksums. Pure."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ MOST_NAMED = 5
 
 
 def with_live_values(obj: Object, again: Object | None, live: Object) -> Object:
-    """Return the object with what is live in each place where two renderings of it differ."""
+    """Return the object with the live value in each field where two renderings of it differ."""
     if again is None or obj == again:
         return obj
     kept: Object = _kept(*_comparable(obj, again), live)
@@ -19,12 +19,12 @@ def with_live_values(obj: Object, again: Object | None, live: Object) -> Object:
 
 
 def paths(obj: Object, again: Object | None) -> list[str]:
-    """Return the places where two renderings of an object differ."""
+    """Return the paths at which two renderings of an object differ."""
     return [] if again is None or obj == again else [".".join(keys) for keys in _differing(*_comparable(obj, again))]
 
 
 def sentence(places: Mapping[str, list[str]]) -> str:
-    """Return what is left out of a difference; `places` are those of each object, such as "Secret db"."""
+    """Return the note on fields left out of a diff; `places` has their paths by object, such as "Secret db"."""
     named = [f"{name} ({', '.join(found[:MOST_NAMED])})" for name, found in places.items()]
     more = f", and {len(named) - MOST_NAMED} more objects" if len(named) > MOST_NAMED else ""
     return (
@@ -34,7 +34,7 @@ def sentence(places: Mapping[str, list[str]]) -> str:
 
 
 def _comparable(obj: Object, again: Object) -> tuple[Object, Object]:
-    """Return both as they are; Secrets whose texts differ with all of their data as the cluster keeps them."""
+    """Return both renderings; for Secrets whose `stringData` differs, encode it into `data` as the cluster does."""
     if obj.get("kind") != "Secret" or obj.get("stringData") == again.get("stringData"):
         return obj, again
     return _encoded(obj), _encoded(again)

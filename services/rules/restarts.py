@@ -1,4 +1,4 @@
-"""A rolling restart: which workloads take part, in which order, and what makes them replace their pods. Pure."""
+"""A rolling restart: which workloads take part, in which order, and the annotation that triggers it. Pure."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from anywhere.kubernetes.objects import mapping_at, value_at
 
 Object = Mapping[str, Any]
 KUBECTL_ANNOTATION = "kubectl.kubernetes.io/restartedAt"
-OWN_ANNOTATION = "anywhere/restartedAt"  # for a chart that sets kubectl's: Helm would take that one back
+OWN_ANNOTATION = "anywhere/restartedAt"  # for charts that set kubectl's annotation, which Helm would revert
 
 
 def template_annotations(workload: Object) -> Mapping[str, str]:
@@ -29,7 +29,7 @@ def template_patch(annotations: Mapping[str, str]) -> dict[str, Any]:
 
 
 def annotations_to_keep(live: Object, rendered: Object) -> dict[str, str]:
-    """Return what earlier restarts have left on a workload: its pods restart again when that goes."""
+    """Return the annotations left by earlier restarts; removing them would restart the pods again."""
     found, of_chart = template_annotations(live), template_annotations(rendered)
     return {key: found[key] for key in (KUBECTL_ANNOTATION, OWN_ANNOTATION) if key in found and key not in of_chart}
 
@@ -48,5 +48,5 @@ def remaining_pods(pods: Sequence[Object], old_uids: Collection[str]) -> list[Ob
 
 
 def rolls_past_broken_pods(workload: Mapping[str, Any]) -> bool:
-    """Return whether its controller may take a ready pod away while another is not ready, which can cost the quorum."""
+    """Return whether the controller may remove a ready pod while another is not ready, which can break the quorum."""
     return (workload.get("spec") or {}).get("podManagementPolicy") == "Parallel"

@@ -1,4 +1,4 @@
-"""A guided change of size: in which rounds nodes come and go, and what is run before and after each. Pure."""
+"""Guided scaling: the rounds in which pods are added or removed, and the commands before and after each. Pure."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from services.rules.commands import CommandContext, Task, Workload
 from services.rules.connection import expand
 
 Object = Mapping[str, Any]
-SETTLE_SECONDS = 15 * 60  # what a round may take beside its commands
+SETTLE_SECONDS = 15 * 60  # time allowed for a round in addition to its commands
 
 
 @dataclass(frozen=True)
 class LiveWorkload:
-    """A workload as it is now. `pods` are in the order in which they would be removed, the first one last."""
+    """The current state of a workload. `pods` are in reverse order of removal: the first pod is removed last."""
 
     kind: str
     replicas: int
@@ -28,10 +28,10 @@ class LiveWorkload:
 
 @dataclass(frozen=True)
 class Round:
-    """One step of size: commands, a change of the number, commands.
+    """One scaling step: commands, a change of the replica count, more commands.
 
-    `numbers` are values laid over the wanted ones for this apply only. A round whose `applies` is False was applied by
-    an earlier operation that did not finish; one that is `late` needs no apply but the operation's own.
+    `numbers` override the desired values for this apply only. If `applies` is False, the round was applied by an
+    earlier operation that did not finish. A `late` round needs no apply other than the operation's own.
     """
 
     name: str
@@ -49,11 +49,11 @@ class Round:
     claims: tuple[str, ...]
     applies: bool = True
     late: bool = False
-    claim_uids: dict[str, str] = field(default_factory=dict)  # by name, as they were when it was planned
+    claim_uids: dict[str, str] = field(default_factory=dict)  # by claim name, at planning time
 
     @property
     def shrinks(self) -> bool:
-        """Return whether pods go."""
+        """Return whether the round removes pods."""
         return self.after < self.before
 
     @property
@@ -69,7 +69,7 @@ class Round:
 
     @property
     def seconds(self) -> int:
-        """Return how long it may take."""
+        """Return the round's time limit in seconds."""
         tasks = sum(task.seconds * max(len(task.pods), 1) for task in (*self.first, *self.then))
         return tasks + SETTLE_SECONDS
 
@@ -80,13 +80,13 @@ class Round:
         return f"Wait for {self._who()} to {'leave' if self.shrinks else 'join'} and for all pods to be ready"
 
     def _who(self) -> str:
-        """Return the names of who comes or goes; only a StatefulSet knows those to come."""
+        """Return the names of the added or removed pods, or their count; only a StatefulSet's new names are known."""
         count = abs(self.after - self.before)
         names = self.leaving or self.joining
         return ", ".join(names) if 0 < len(names) <= 3 else "1 pod" if count == 1 else f"{count} pods"
 
     def as_dict(self) -> dict[str, Any]:
-        """Return it as data."""
+        """Return the round as a dict for storage."""
         return asdict(self)
 
     @classmethod
@@ -103,12 +103,12 @@ def is_guided(scaling: Sequence[Mapping[str, Any]]) -> bool:
 
 
 def workload_of(entry: Mapping[str, Any], definition: Mapping[str, Any], release: str) -> str:
-    """Return the name of the workload whose pods an entry of scaling counts."""
+    """Return the name of the workload that a `scaling` entry scales."""
     return expand(str(entry.get("workload") or "{fullname}"), commands.facts_of(definition, release))
 
 
 def live(obj: Object, pods: Sequence[Object]) -> LiveWorkload:
-    """Return what a workload is now; a StatefulSet's pods have their names by number, others the ones they have."""
+    """Return a workload's current state; a StatefulSet's pod names come from its ordinals, others from `pods`."""
     spec = obj.get("spec") or {}
     replicas = pod_count(obj)
     if obj.get("kind") == "StatefulSet":
@@ -133,11 +133,11 @@ def plan(
     wanted: Mapping[str, int],
     worked: Mapping[str, int] | None = None,
 ) -> list[Round]:
-    """Return the rounds from the numbers of pods that workloads have now to the wanted ones; those that shrink first.
+    """Return the rounds that take workloads from their current to their desired pod counts, scale-ins first.
 
-    `scaling` are the definition's entries in force. Both numbers are by the workload's name; one that is in only one of
-    them does not change its size here. `worked` are the values of the last revision that worked, by path: pods beyond
-    these numbers have never been part of it.
+    `scaling` are the definition's active entries. `now` and `wanted` are keyed by workload name; a workload in only one
+    of them is not scaled here. `worked` are the values of the last working revision, by path: pods beyond these counts
+    were never part of that revision.
     """
     entries = [
         (entry, name)
@@ -218,9 +218,9 @@ def _round(
 def unfinished_rounds(
     rounds: Sequence[Round], states: Mapping[str, str], now: Mapping[str, LiveWorkload], wanted: Mapping[str, int]
 ) -> list[Round]:
-    """Return what an unfinished operation left to do: the rounds it applied, without what it did.
+    """Return the remaining work of an unfinished operation: the rounds it applied, without their completed steps.
 
-    `states` are those of its steps. A round that added pods counts only while they are still wanted.
+    `states` are the states of its steps. A round that added pods counts only while those pods are still desired.
     """
     found: list[Round] = []
     for one in rounds:
@@ -233,7 +233,7 @@ def unfinished_rounds(
 
 
 def _was_applied(one: Round, states: Mapping[str, str], now: Mapping[str, LiveWorkload]) -> bool:
-    """Return whether a round changed the number: by its own account, or by what is there after it had begun to."""
+    """Return whether a round changed the replica count, by its step's state or, if interrupted, by the live count."""
     if not one.applies:
         return bool(one.workload)  # the commands after an upgrade are computed again
     state = states.get("apply" if one.late else f"{one.name}-apply", "pending")

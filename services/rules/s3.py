@@ -1,4 +1,4 @@
-"""Requests to a store that speaks S3, signed with Signature Version 4, and what its answers say. Pure."""
+"""Signs S3 requests with Signature Version 4 and parses the responses. Pure."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from urllib.parse import quote
 from xml.etree import ElementTree
 
 ALGORITHM = "AWS4-HMAC-SHA256"
-UNSIGNED = "UNSIGNED-PAYLOAD"  # a body is passed on piece by piece, so its digest is not known in time
+UNSIGNED = "UNSIGNED-PAYLOAD"  # bodies are streamed, so their digest is not known in advance
 
 
 @dataclass(frozen=True)
 class File:
-    """An object of a bucket; `changed` is a time of ISO 8601 in UTC."""
+    """An object in a bucket; `changed` is an ISO 8601 time in UTC."""
 
     key: str
     size: int
@@ -25,7 +25,7 @@ class File:
 
 @dataclass(frozen=True)
 class BucketListing:
-    """The buckets of a store, or a part of one folder; with `more` the store gives the next part."""
+    """The buckets of a store, or one page of a folder; `more` is the continuation token for the next page."""
 
     buckets: list[str]
     folders: list[str]
@@ -34,7 +34,7 @@ class BucketListing:
 
 
 def address(path: str, query: Mapping[str, str]) -> str:
-    """Return path and query in the one spelling that is signed; empty parameters are left out."""
+    """Return the path and query in the canonical form that is signed; empty parameters are left out."""
     query_string = "&".join(f"{name}={quote(value, safe='')}" for name, value in sorted(query.items()) if value)
     return quote(path) + (f"?{query_string}" if query_string else "")
 
@@ -55,7 +55,7 @@ def signed(method: str, host: str, target: str, binding: Mapping[str, str], now:
 
 
 def listing(answer: bytes) -> BucketListing:
-    """Return what an answer to ListBuckets or ListObjectsV2 lists; ValueError for any other."""
+    """Parse a ListBuckets or ListObjectsV2 response; raise ValueError for any other."""
     root = _document(answer)
     if not root.tag.endswith(("ListAllMyBucketsResult", "ListBucketResult")):
         raise ValueError(root.tag)
@@ -71,7 +71,7 @@ def listing(answer: bytes) -> BucketListing:
 
 
 def error_code(answer: bytes) -> str:
-    """Return the code of a refusal, such as AccessDenied; "" when it has none."""
+    """Return the code of an error response, such as AccessDenied; "" when it has none."""
     try:
         return _document(answer).findtext("{*}Code", "")[:60]
     except ValueError:
@@ -80,7 +80,7 @@ def error_code(answer: bytes) -> str:
 
 def _document(answer: bytes) -> ElementTree.Element:
     text = answer.decode()
-    if "<!DOCTYPE" in text or "\0" in text:  # entities, also in UTF-16, can make a short answer fill the memory
+    if "<!DOCTYPE" in text or "\0" in text:  # entity expansion, also in UTF-16, can exhaust the memory
         raise ValueError("DOCTYPE")
     try:
         return ElementTree.fromstring(text)

@@ -1,4 +1,4 @@
-"""Which version of the server a service runs, beside the version of its package."""
+"""The server version that a service runs, as opposed to the version of its package."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ _VERSION = re.compile(r"v?[0-9]+([.-][0-9A-Za-z.+-]*)?")
 
 
 def server_version(definition: Mapping[str, Any], layers: Sequence[Mapping[str, Any]], otherwise: str) -> str:
-    """Return the version the values choose where the package says one stands, else the one its chart brings.
+    """Return the server version set in the values, if the package declares a path for it; else the chart's own.
 
-    `layers` are the values, those that win first. A package says so by a guard or an upgrade on a version.
+    `layers` are the values, highest precedence first. A version guard or an `upgrades` entry declares the path.
     """
     paths = [entry["path"] for entry in definition.get("upgrades") or []]
     paths += [guard["path"] for guard in definition.get("guards") or [] if guard["rule"] in VERSION_RULES]

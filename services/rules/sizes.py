@@ -1,7 +1,7 @@
-"""Sizes of a service: how many nodes each component has, and how large its volumes are. Pure.
+"""Sizes of a service: how many pods each component has, and how large its volumes are. Pure.
 
-A size that Scale has set, or to which a volume has grown, stays when other values change. It changes by Scale, by
-naming it, or with a change of plan that asks for the plan's sizes.
+A size that Scale has set, or to which a volume has grown, is kept when other values change. It changes only through
+Scale, by being set explicitly, or with a change of plan that asks for the plan's sizes.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ KEEP, PLAN = "keep", "plan"
 
 @dataclass(frozen=True)
 class Difference:
-    """A size that differs from a plan's: `kind` is nodes or volume, `now` what it is, `plan` what the plan says."""
+    """A size that differs from the plan's: `kind` is nodes or volume, `now` the current size, `plan` the plan's."""
 
     kind: str
     component: str
@@ -37,7 +37,7 @@ class Difference:
 def with_scaled(
     values: Mapping[str, Any], before: Mapping[str, Any], scaled: Iterable[str], given: Mapping[str, Any] | None
 ) -> Mapping[str, Any]:
-    """Return the values with the sizes that Scale has set taken from those before, unless `given` names them."""
+    """Return the values with the sizes that Scale has set copied from `before`, unless `given` sets them."""
     for path in scaled:
         size = find(before, path)
         if size is not None and not is_named(given, path):
@@ -71,9 +71,9 @@ def with_grown(
 def differences(
     definition: Mapping[str, Any], own: Mapping[str, Any], now: Mapping[str, Any], planned: Mapping[str, Any]
 ) -> list[Difference]:
-    """Return the sizes where a person's custom values stand against a plan; `planned` is merged without custom values.
+    """Return the sizes in which the user's values override a plan; `planned` is merged without the user's values.
 
-    Left out is what the package refuses to change: nodes that cannot go, volumes that would shrink.
+    Changes that the package refuses are left out: pods that cannot be removed, volumes that would shrink.
     """
     found = []
     for rule in conditions.scaling(definition, planned):

@@ -27,7 +27,7 @@ def problem_with_name(stack: str, members: Sequence[str]) -> str | None:
 
 
 def bound_names(values: Mapping[str, Any], paths: Sequence[Sequence[str]] = ()) -> set[str]:
-    """Return the names of Secrets that values are bound with: texts under `bindings` and at other known paths."""
+    """Return the names of the Secrets that the values bind to: strings under `bindings` and at other known paths."""
     found = set(_texts(values.get("bindings")))
     for path in paths:
         node: Any = values
@@ -45,7 +45,7 @@ def _texts(node: Any) -> list[str]:
     return []
 
 
-# What a person should look at first; a service that is not seen is not known to be bad.
+# In order of urgency; "unknown" ranks low because an unobserved service is not known to be unhealthy.
 _WORST_FIRST = ("failed", "degraded", "progressing", "unknown", "suspended", "healthy")
 
 
@@ -58,7 +58,7 @@ def worst(services: Sequence[tuple[str, str, str]]) -> tuple[str, str]:
 
 
 def progress_message(done: Sequence[str], started: Sequence[str], untouched: Sequence[str], verb: str) -> str:
-    """Return the sentences that say how far the work on the members came, such as "db is installed and stays."."""
+    """Return a summary of the progress on the members, such as "db is installed and stays."."""
     sentences = [
         _sentence(done, f"is {verb} and stays", f"are {verb} and stay"),
         _sentence(started, "was started; its page says what is left", "were started; their pages say what is left"),

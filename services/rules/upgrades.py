@@ -1,4 +1,4 @@
-"""The way from one version of a server to another: refused ways, and the commands that follow one. Pure."""
+"""Upgrade paths between server versions: which are refused, and the commands that run after an upgrade. Pure."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.rules.guards import GuardRefusal
 def refusals(
     entries: Sequence[Mapping[str, Any]], old: Mapping[str, Any], new: Mapping[str, Any]
 ) -> list[GuardRefusal]:
-    """Return the ways that the package refuses, with the reason and the way to get there all the same."""
+    """Return the upgrades that the package refuses, each with its reason and an alternative."""
     found = []
     for entry in _taken(entries, old, new):
         if entry["how"] == "refused":
@@ -26,14 +26,14 @@ def refusals(
 def commands_after(
     entries: Sequence[Mapping[str, Any]], old: Mapping[str, Any], new: Mapping[str, Any]
 ) -> list[Mapping[str, Any]]:
-    """Return the commands that follow the ways taken, in their order."""
+    """Return the commands to run after the matching upgrades, in order."""
     return [command for entry in _taken(entries, old, new) for command in entry.get("after") or []]
 
 
 def _taken(
     entries: Sequence[Mapping[str, Any]], old: Mapping[str, Any], new: Mapping[str, Any]
 ) -> list[Mapping[str, Any]]:
-    """Return the first entry of each path whose ranges hold the version before and the one after."""
+    """Return the first entry of each path whose ranges contain the old and the new version."""
     found: dict[str, Mapping[str, Any]] = {}
     for entry in entries:
         path = entry["path"]

@@ -1,4 +1,4 @@
-"""How many services had which version at moments in the past, from what was applied to each."""
+"""Counts the services on each version at past points in time, from the versions applied to each service."""
 
 from __future__ import annotations
 

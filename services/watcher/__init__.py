@@ -1,1 +1,1 @@
-"""The watcher: one asyncio process that sees what is on every cluster and writes only what changed."""
+"""The watcher: one asyncio process that watches every cluster and writes only changes to the database."""

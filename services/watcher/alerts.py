@@ -1,4 +1,4 @@
-"""Alerts while no worker evaluates them: the watcher does it then, and sends what is due."""
+"""Fallback for alerts: while no worker evaluates them, the watcher does and sends the due notices."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ INTERVAL_SECONDS = 10.0
 
 
 async def evaluate_as_fallback() -> None:
-    """Look every few seconds whether a worker evaluates alerts, and do it when none does, until cancelled."""
+    """Check every few seconds whether a worker evaluates alerts, and evaluate them if none does, until cancelled."""
     thread = ThreadPoolExecutor(max_workers=1, thread_name_prefix="alerts")
     loop = asyncio.get_running_loop()
     try:
@@ -29,7 +29,7 @@ async def evaluate_as_fallback() -> None:
 
 
 def evaluate_when_late() -> None:
-    """Evaluate alerts and send what is due, unless a worker did so recently."""
+    """Evaluate alerts and send the due notices, unless a worker did so recently."""
     close_old_connections()
     try:
         if selectors.is_evaluation_late():
@@ -39,7 +39,7 @@ def evaluate_when_late() -> None:
 
 
 def _evaluate() -> None:
-    """Evaluate and send. Sources and senders are imported only now: they take memory, and most watchers need none."""
+    """Evaluate and send. Sources and senders are imported lazily: they use memory and most watchers never need them."""
     from anywhere.alerts import portal  # noqa: F401
     from anywhere.alerts.operations import evaluate, outbox
     from anywhere.clusters import observations as clusters  # noqa: F401

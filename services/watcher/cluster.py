@@ -42,23 +42,23 @@ FETCHES = 4
 
 
 class UpdateSink(Protocol):
-    """Who takes the updates of a cluster."""
+    """Receives the updates of a cluster."""
 
     def on_health(self, update: HealthUpdate, manifest: Manifest | None, digest: str) -> None:
-        """Take what changed of a service."""
+        """Handle a change of a service's health."""
         ...
 
     def on_event(self, event: ServiceEvent) -> None:
-        """Take an event about a service."""
+        """Handle an event about a service."""
         ...
 
     def on_reachability(self, reachability: Reachability) -> None:
-        """Take whether the cluster can be reached."""
+        """Handle a report of the cluster's reachability."""
         ...
 
 
 class ClusterWatch:
-    """All that is done for one cluster. It has its own tasks, connections and waits, so it delays no other."""
+    """Watches one cluster. It has its own tasks, connections and backoff, so it never delays another cluster."""
 
     def __init__(
         self,
@@ -84,17 +84,17 @@ class ClusterWatch:
         self.since = seen[1] or datetime.now(UTC)
         self.stream: ClusterStream | None = None
         self.changed = asyncio.Event()
-        self._new_namespaces: set[str] = set()  # to list: they came while everything is watched
+        self._new_namespaces: set[str] = set()  # added while the watches run; still to be listed
         self._fetching: dict[UUID, asyncio.Task[None]] = {}
         self._slots = asyncio.Semaphore(FETCHES)
         self.evaluated = 0
-        self.sources: list[ObjectSource] = []  # what is followed on this connection
+        self.sources: list[ObjectSource] = []  # the sources followed on this connection
         self._followed_kinds: set[tuple[str, str]] = set()  # kinds of releases that were read on this connection
 
-    # what is to be watched
+    # services to watch
 
     def set_services(self, services: Mapping[UUID, tuple[WatchedService, ShownHealth]]) -> None:
-        """Set the services of this cluster, and drop what is known of others."""
+        """Set the services of this cluster, and drop the state of all other services."""
         new = self.cache.set_services([wanted for wanted, _ in services.values()])
         for service, (_, shown) in services.items():
             self.shown.setdefault(service, shown)
@@ -104,7 +104,7 @@ class ClusterWatch:
         self.changed.set()
 
     def restore(self, known: Mapping[UUID, tuple[Manifest, str]]) -> None:
-        """Take cached manifests of services; the versions in the cluster decide whether they are still right."""
+        """Restore cached manifests; the versions in the cluster decide whether they are still valid."""
         for service, (manifest, digest) in known.items():
             if service in self.shown and service not in self.cache.manifests:
                 self.cache.set_manifest(service, manifest)
@@ -187,7 +187,7 @@ class ClusterWatch:
     # called by followers
 
     def is_relevant(self, kind: str, namespace: str) -> bool:
-        """Return whether a namespace has a service; objects without one always matter."""
+        """Return whether a namespace has a service; cluster-scoped objects are always relevant."""
         return not namespace or namespace in self.cache.namespaces
 
     def on_object(self, kind: str, obj: Kept) -> None:
@@ -206,7 +206,7 @@ class ClusterWatch:
                 self.updates.on_event(ServiceEvent(service, restart, "restart"))
 
     def _is_usual_start(self, event: Kept) -> bool:
-        """Return whether an event only tells that a pod has not started yet."""
+        """Return whether an event only reports that a pod has not started yet."""
         target = event["involvedObject"]
         pod = self.cache.objects.get(("Pod", event["metadata"].get("namespace", ""), target.get("name", "")))
         return pod is not None and is_startup_failure(event) and may_still_start(pod, datetime.now(UTC))
@@ -240,7 +240,7 @@ class ClusterWatch:
         return self.synced >= {source.kind for source in SOURCES}
 
     async def _follow_kind(self, stream: ClusterStream, api_version: str, kind: str) -> None:
-        """Follow a kind that a release brings, if its objects have a state."""
+        """Follow a kind that a release contains, if its objects have a status."""
         wait = self.intervals.reconnect
         while True:
             try:
@@ -248,7 +248,7 @@ class ClusterWatch:
                 break
             except Unauthorized:
                 raise
-            except GatewayError:  # a release may bring the definition of its kinds itself
+            except GatewayError:  # the release may still be installing the CRD itself
                 await asyncio.sleep(wait)
                 wait = min(wait * 2, LONGEST_FORBIDDEN_WAIT)
         if source is not None and kind not in {one.kind for one in self.sources}:
@@ -262,7 +262,7 @@ class ClusterWatch:
                 async with asyncio.timeout(self.intervals.recheck_interval):
                     await self.changed.wait()
                 await asyncio.sleep(self.intervals.batch_delay)
-            if time.monotonic() - rechecked >= self.intervals.recheck_interval:  # also where changes never pause
+            if time.monotonic() - rechecked >= self.intervals.recheck_interval:  # even if changes never pause
                 rechecked = time.monotonic()
                 self.cache.dirty |= {
                     service for service, shown in self.shown.items() if shown.verdict not in ("healthy", "suspended")
@@ -278,7 +278,7 @@ class ClusterWatch:
                 await self._evaluate_dirty()
 
     async def _list_new_namespaces(self) -> None:
-        """List what was in a namespace before it had a service."""
+        """List the objects that existed in a namespace before it had a service."""
         assert self.stream is not None
         namespaces, self._new_namespaces = self._new_namespaces, set()
         for namespace in sorted(namespaces):
@@ -341,7 +341,7 @@ class ClusterWatch:
 
 
 def _first_error(group: ExceptionGroup) -> GatewayError:
-    """Return the error that ended the tasks; what was thrown by an object of an odd shape is a bad answer."""
+    """Return the error that ended the tasks; an exception caused by a malformed object becomes BadResponse."""
     matching, rest = group.split(GatewayError)
     if rest is not None:
         odd, unknown = rest.split((TypeError, AttributeError, KeyError, ValueError, IndexError))

@@ -1,4 +1,4 @@
-"""Listing and watching one kind of one cluster, whatever the server does."""
+"""Lists and watches one kind in one cluster, recovering from server errors."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ PAGE = 500
 WATCH_SECONDS = 290
 QUIET_SECONDS = 150.0
 FIRST_WAIT, LONGEST_WAIT = 0.5, 30.0
-STABLE_SECONDS = 5.0  # a watch that was open this long worked, however it ended
+STABLE_SECONDS = 5.0  # a watch that stayed open this long counts as successful, however it ended
 LONGEST_FORBIDDEN_WAIT = 300.0
 _LIST = "application/json"
 _PARTIAL = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json"
@@ -28,31 +28,31 @@ INITIAL_END = "k8s.io/initial-events-end"
 
 
 class ObjectSink(Protocol):
-    """Who takes the objects that are followed."""
+    """Receives the followed objects."""
 
     def is_relevant(self, kind: str, namespace: str) -> bool:
         """Return whether objects of a kind in a namespace matter."""
         ...
 
     def on_object(self, kind: str, obj: Kept) -> None:
-        """Take an object that was added or changed."""
+        """Handle an object that was added or changed."""
         ...
 
     def on_deleted(self, kind: str, namespace: str, name: str) -> None:
-        """Take that an object was deleted."""
+        """Handle the deletion of an object."""
         ...
 
     def on_listed(self, kind: str, names: set[tuple[str, str]], namespace: str = "") -> None:
-        """Take the names of all objects of a kind, or of those in one namespace."""
+        """Handle a complete list: the names of all objects of a kind, or of those in one namespace."""
         ...
 
     def on_forbidden(self, kind: str) -> None:
-        """Take that the credential may not list a kind."""
+        """Handle the credential not being allowed to list a kind."""
         ...
 
 
 class Follower:
-    """Follows one source: list and watch, or one streaming list where the server knows it."""
+    """Follows one source: list and watch, or a streaming list if the server supports it."""
 
     def __init__(self, stream: ClusterStream, source: ObjectSource, sink: ObjectSink, namespace: str = "") -> None:
         self.stream = stream
@@ -64,10 +64,10 @@ class Follower:
         self._names: set[tuple[str, str]] | None = None
 
     async def run(self) -> None:
-        """Follow until cancelled; errors are waited out, with jitter, and longer only after watches that did not last.
+        """Follow until cancelled; retry after errors with jitter, backing off only after short-lived watches.
 
-        A refusal may last for ever, or for seconds: an API server that has just started refuses everybody until it has
-        read its roles. So it is asked again soon, then more and more rarely.
+        A denial may be permanent or last only seconds: an API server that has just started denies every request until
+        it has loaded its roles. So the request is retried soon, then with exponential backoff.
         """
         wait = forbidden_wait = FIRST_WAIT
         while True:
@@ -90,7 +90,7 @@ class Follower:
                 logger.info(
                     "watcher.watch_ended", extra={"kind": self.source.kind, "code": error.code, "detail": error.detail}
                 )
-            # Without a version not even the first reading came to its end.
+            # Without a version, not even the initial list was completed.
             was_stable = self.version != "" and asyncio.get_running_loop().time() - started > STABLE_SECONDS
             wait = FIRST_WAIT if was_stable or is_expired else min(wait * 2, LONGEST_WAIT)
             await asyncio.sleep(wait * random.uniform(0.5, 1.0))

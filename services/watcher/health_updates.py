@@ -1,4 +1,4 @@
-"""From the cached objects of a cluster to what is written about the health of a service."""
+"""Computes a service's health updates from the cached objects of its cluster."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ REASON_LENGTH = 500
 
 @dataclass
 class ShownHealth:
-    """The health of a service as the database has it; `digest` is that of its objects."""
+    """The health of a service as stored in the database; `digest` is the digest of its objects."""
 
     verdict: str
     code: str
@@ -35,7 +35,7 @@ class ShownHealth:
 
 @dataclass
 class HealthUpdate:
-    """What has to be written about the health of a service."""
+    """A change of a service's health that has to be written to the database."""
 
     service: UUID
     verdict: str
@@ -61,7 +61,7 @@ def evaluate(
     zones: Mapping[str, str],
     forbidden: frozenset[str],
 ) -> HealthUpdate | None:
-    """Return what changed in a service's health, None for nothing; the credential may not list `forbidden` kinds."""
+    """Return the change in a service's health, or None; `forbidden` are the kinds the credential may not list."""
     health, objects = _observe(cache, service, shown, now, zones, forbidden)
     return compare(service, shown, health, objects, now)
 
@@ -69,7 +69,7 @@ def evaluate(
 def compare(
     service: UUID, shown: ShownHealth, health: Health, objects: Mapping[str, Any] | None, now: datetime
 ) -> HealthUpdate | None:
-    """Return how a health differs from the shown one, None when it does not; `shown` is updated."""
+    """Return the update if `health` differs from `shown`, else None; `shown` is updated in place."""
     reason = redact.text(health.reason, limit=REASON_LENGTH)
     digest = shown.digest if objects is None else _digest(objects)
     changed = (health.verdict, health.code, reason) != (shown.verdict, shown.code, shown.reason)
@@ -99,7 +99,7 @@ def _digest(objects: Mapping[str, Any]) -> str:
 
 
 def failed_install(wanted: WatchedService) -> Health | None:
-    """Return the health of a service of which nothing is installed, because its install failed; None for others."""
+    """Return the health of a service whose install failed before anything was installed; None for other services."""
     if wanted.applied or not wanted.failure:
         return None
     return Health(FAILED, "release.install_failed", f"It was not installed: {wanted.failure}")
@@ -133,7 +133,7 @@ def _observe(
     )  # fmt: skip
     was_crashing = shown.verdict in (FAILED, DEGRADED) and shown.code.startswith("container.")
     if was_crashing and health.verdict == PROGRESSING and any(just_restarted(pod, now) for pod in found.pods):
-        health = Health(shown.verdict, shown.code, shown.reason)  # until it stays up: else each restart is a new start
+        health = Health(shown.verdict, shown.code, shown.reason)  # until it stays up; else restarts look like starts
     has_pods = found.pods or any(obj["kind"] in POD_KINDS for obj in found.objects)
     if health == Health(HEALTHY) and not missing and not has_pods:
         health = _health_without_workloads(is_applied)

@@ -1,4 +1,4 @@
-"""The process: which clusters are watched, and how their updates are written."""
+"""The watcher's main loop: starts and stops cluster watches and writes their updates."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ class Watcher:
     # updates of clusters
 
     def on_health(self, update: HealthUpdate, manifest: Manifest | None, digest: str) -> None:
-        """Queue what changed of a service's health; a newer update is merged with the one that waits."""
+        """Queue a change of a service's health, merging it with any pending update."""
         waiting = self._updates.get(update.service)
         if waiting is not None:
             update.verdict_changed = update.verdict_changed or waiting.verdict_changed
@@ -73,7 +73,7 @@ class Watcher:
         self._events.append(event)
 
     def on_reachability(self, reachability: Reachability) -> None:
-        """Queue whether a cluster can be reached; an unchanged answer is written only now and then."""
+        """Queue a cluster's reachability; an unchanged state is written only periodically."""
         new, last = reachability, self._last_reachability.get(reachability.cluster)
         is_same = last is not None and (last.reachable, last.code) == (new.reachable, new.code)
         if is_same and last is not None and (new.at - last.at).total_seconds() < REACHABILITY_SECONDS:
@@ -176,7 +176,7 @@ class Watcher:
                 await asyncio.sleep(self.intervals.sync)
 
     async def _write(self) -> None:
-        """Write what waits; what could not be written waits on."""
+        """Write the queued updates; any that could not be written stay queued."""
         if self._reachability:
             written = list(self._reachability.values())
             await self._db(writer.write, written, writer.write_reachability)
@@ -194,7 +194,7 @@ class Watcher:
             del self._events[: len(events)]
 
     def _cache_manifests(self, updates: list[HealthUpdate]) -> None:
-        """Cache the manifests that written updates were found with."""
+        """Cache the manifests from which the written updates were computed."""
         cached = [one.service for one in updates if one.service in self._cache_entries]
         self.release_cache.store({service: self._cache_entries.pop(service) for service in cached})
 

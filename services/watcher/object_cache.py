@@ -1,4 +1,4 @@
-"""The objects of one cluster, trimmed and in memory: found by name, by owner and by the release they belong to."""
+"""An in-memory cache of one cluster's trimmed objects, indexed by name, by owner and by release."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ class Reference:
 
     @property
     def key(self) -> Key:
-        """Return (kind, namespace, name); what belongs to the whole cluster is in no namespace."""
+        """Return (kind, namespace, name); cluster-scoped objects have an empty namespace."""
         known = kinds.RESOURCES.get((self.api_version, self.kind))
         return self.kind, self.namespace if known is None or known.namespaced else "", self.name
 
@@ -46,7 +46,7 @@ class WatchedService:
     applied: bool
     created_at: Any = None
     failure: str = ""  # why its install failed, when that was the last operation
-    is_unmarked: bool = True  # its release was made by an earlier portal and does not name the service
+    is_unmarked: bool = True  # its release was created by an earlier portal and has no owner label
 
 
 @dataclass
@@ -60,15 +60,15 @@ class Manifest:
 
 @dataclass
 class ObjectCache:
-    """Everything in one cluster that has to do with our services."""
+    """The objects of one cluster that are relevant to the portal's services."""
 
     objects: dict[Key, Kept] = field(default_factory=dict)
     children: dict[Key, set[Key]] = field(default_factory=dict)  # owner -> owned
-    events: dict[Key, dict[str, Kept]] = field(default_factory=dict)  # what they are about -> by uid
+    events: dict[Key, dict[str, Kept]] = field(default_factory=dict)  # involved object -> events by uid
     event_keys: dict[Key, tuple[Key, str]] = field(default_factory=dict)
     releases: dict[tuple[str, str], dict[int, tuple[str, str, str]]] = field(default_factory=dict)
     manifests: dict[UUID, Manifest] = field(default_factory=dict)
-    manifest_kinds: set[tuple[str, str]] = field(default_factory=set)  # (apiVersion, kind) of what releases consist of
+    manifest_kinds: set[tuple[str, str]] = field(default_factory=set)  # (apiVersion, kind) of the releases' objects
     service_by_object: dict[Key, UUID] = field(default_factory=dict)
     services: dict[UUID, WatchedService] = field(default_factory=dict)
     by_release: dict[tuple[str, str], UUID] = field(default_factory=dict)
@@ -105,7 +105,7 @@ class ObjectCache:
     # objects
 
     def put(self, kind: str, obj: Kept) -> UUID | None:
-        """Store an object, and return the service that it changes, None for none (yet)."""
+        """Store an object, and return the service it affects; None if there is none (yet)."""
         meta = obj["metadata"]
         key = (kind, meta.get("namespace", ""), meta["name"])
         if kind == RELEASE:
@@ -237,9 +237,9 @@ class ObjectCache:
         return service
 
     def newest(self, service: UUID) -> tuple[int, str, str] | None:
-        """Return (revision, status, resourceVersion) of a service's release, None when the cluster has none of it.
+        """Return (revision, status, resourceVersion) of a service's release, None when the cluster does not have it.
 
-        One of the same name may have another owner, and its health is not the service's.
+        A release of the same name may have another owner; its health is then not the service's.
         """
         wanted = self.services.get(service)
         known = self.releases.get((wanted.namespace, wanted.name)) if wanted else None
@@ -254,7 +254,7 @@ class ObjectCache:
     # what belongs to a service
 
     def objects_of(self, service: UUID) -> CachedObjects:
-        """Return everything live that belongs to a service."""
+        """Return all live objects that belong to a service."""
         manifest = self.manifests[service]
         found = CachedObjects()
         waiting: list[Key] = []
@@ -304,13 +304,13 @@ class ObjectCache:
 
 
 def _is_expected(reference: Reference) -> bool:
-    """Return whether an object that is not in the cache is missing in the cluster, and missed there."""
+    """Return whether an object's absence from the cache means it is missing: its kind is watched and awaited."""
     row = kinds.find(reference.api_version, reference.kind)
     return row is not None and row.watched and row.awaited
 
 
 def _is_unchanged(old: Kept, new: Kept) -> bool:
-    """Return whether a newer version of an object changes nothing that is kept: some are written every few seconds."""
+    """Return whether a new version of an object changes no cached field; some are rewritten every few seconds."""
     versions = ({**obj, "metadata": {**obj["metadata"], "resourceVersion": ""}} for obj in (old, new))
     return next(versions) == next(versions)
 

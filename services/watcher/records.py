@@ -1,4 +1,4 @@
-"""What the database says has to be watched, read cheaply and often."""
+"""Cheap, frequent database queries for the clusters and services to watch."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class WatchTarget:
 
 
 def stamp_of_services() -> str:
-    """Return a text that changes whenever the set of services to watch does; one cheap query."""
+    """Return a string that changes whenever the set of services to watch does; one cheap query."""
     close_old_connections()
     with connection.cursor() as cursor:
         cursor.execute(
@@ -71,7 +71,7 @@ def targets() -> list[WatchTarget]:
 
 
 def access_for(cluster: UUID) -> ClusterAccess | AppError:
-    """Return how to reach a cluster, or why that is not known."""
+    """Return the access to a cluster, or the error that prevents it."""
     close_old_connections()
     try:
         return access_of(Cluster.objects.get(pk=cluster))
@@ -82,7 +82,7 @@ def access_for(cluster: UUID) -> ClusterAccess | AppError:
 
 
 def services_by_cluster(clusters: Iterable[UUID]) -> dict[UUID, list[tuple[WatchedService, ShownHealth]]]:
-    """Return the services to watch, by cluster, with what the database shows of them."""
+    """Return the services to watch, by cluster, each with its stored health."""
     close_old_connections()
     found: dict[UUID, list[tuple[WatchedService, ShownHealth]]] = {cluster: [] for cluster in clusters}
     revisions = Revision.objects.filter(service=OuterRef("pk"))
@@ -103,7 +103,7 @@ def services_by_cluster(clusters: Iterable[UUID]) -> dict[UUID, list[tuple[Watch
 
 
 def _failure(state: str | None, kind: str | None, title: Any) -> str:
-    """Return why nothing is installed, empty unless the last operation was to install it and failed."""
+    """Return why the install failed; "" unless the last operation was a failed install."""
     if state != "failed" or kind not in INSTALLS:
         return ""
     return sentence(str(title or "The operation failed"))

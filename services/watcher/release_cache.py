@@ -1,4 +1,4 @@
-"""A cache in Valkey that outlives a restart of the watcher: it only saves reading releases again."""
+"""A Valkey cache that survives watcher restarts; its only purpose is to avoid reading releases again."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ BATCH = 500
 
 
 class ReleaseCache:
-    """Caches each service's manifest and the digest of what was written of it, and publishes live changes."""
+    """Caches each service's manifest and the digest of its last written objects."""
 
     def __init__(self, url: str | None = None) -> None:
         url = settings.REDIS_URL if url is None else url
@@ -50,7 +50,7 @@ class ReleaseCache:
             return [None] * len(keys)
 
     def store(self, entries: Mapping[UUID, tuple[Manifest, str]]) -> None:
-        """Cache the entries, unless Valkey is away."""
+        """Cache the entries, unless Valkey is unavailable."""
         if self.client is None or not entries:
             return
         try:

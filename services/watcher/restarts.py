@@ -1,4 +1,4 @@
-"""Restarts of containers, noticed as the status of their pod changes; nothing more is held for it."""
+"""Detects container restarts from changes in a pod's status, without keeping extra state."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from anywhere.lib.times import format_time
 
 
 def restarts(before: Kept | None, pod: Kept) -> list[dict[str, Any]]:
-    """Return an event for each container that was started again since `before`, in the form of a cluster's events.
+    """Return an event, shaped like a Kubernetes Event, for each container that restarted since `before`.
 
-    Without `before` it is the last restart, where the pod still tells of it. The id is the same however often it is
-    noticed.
+    Without `before`, only the last restart is reported, if the pod's status still shows it. A restart always gets the
+    same id, however often it is detected.
     """
     known = {text_at(one, "name"): one for one in mappings_at(before or {}, "status", "containerStatuses")}
     found = []

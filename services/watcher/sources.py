@@ -1,4 +1,4 @@
-"""What the watcher reads of a cluster: the kinds that are watched everywhere, and those that a release brings."""
+"""What the watcher reads from a cluster: the kinds that are always watched, and further kinds used by releases."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ RELEASE = "Release"  # Helm's record of a revision: a Secret, of which only the 
 
 @dataclass(frozen=True)
 class ObjectSource:
-    """Where the objects of a kind are read, and what is kept of them. `partial`: their metadata only."""
+    """Where to read the objects of a kind, and how to trim them. `partial`: read their metadata only."""
 
     kind: str
     resource: Resource
@@ -26,12 +26,12 @@ class ObjectSource:
     partial: bool = False
 
     def trimmed(self, obj: Mapping[str, Any]) -> Kept:
-        """Return what is kept of an object; the items of a list do not say what they are."""
+        """Return the trimmed object, adding apiVersion and kind, which list items lack."""
         return self.trim({"apiVersion": self.resource.api_version, "kind": self.kind, **obj})
 
 
 def trim_release(obj: Mapping[str, Any]) -> Kept:
-    """Return what is kept of Helm's record of a revision."""
+    """Return the trimmed form of Helm's record of a revision."""
     labels = (obj.get("metadata") or {}).get("labels") or {}
     release = health_inputs.pick(labels, "name", "version", "status", OWNER_LABEL)
     return {"metadata": health_inputs.metadata(obj), "release": release}
@@ -50,9 +50,10 @@ SOURCES = (
 
 
 async def source_for(stream: ClusterStream, api_version: str, kind: str) -> ObjectSource | None:
-    """Return where the objects of a kind are read, None when their state says nothing about health.
+    """Return the source for a kind, None when the status of its objects says nothing about health.
 
-    The cluster is asked about kinds that Kubernetes does not have itself; of these, only namespaced ones are followed.
+    Kinds that are not built into Kubernetes are looked up by API discovery; of these, only namespaced kinds are
+    followed.
     """
     row = kinds.find(api_version, kind)
     if row is not None:

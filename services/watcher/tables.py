@@ -1,4 +1,4 @@
-"""The apps as this process needs them: their tables and nothing that web and workers register."""
+"""Minimal app configs for the watcher: models only, without what the web and worker processes register."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ class ServiceTables(AppConfig):
 
 
 def set_up() -> None:
-    """Set up Django with the tables only, in half the memory."""
+    """Set up Django with the models only, which halves its memory use."""
     own = [
         f"{__name__}.{one.__name__}"
         for one in (AccountTables, OperationTables, AlertTables, ClusterTables, CatalogTables, ServiceTables)

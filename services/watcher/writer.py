@@ -1,4 +1,4 @@
-"""Writing what changed: services' health, clusters' reachability, sightings; in batches, from one thread."""
+"""Writes service health, cluster reachability and sightings to the database, in batches and from one thread."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ LEVELS = {"healthy": "info", "progressing": "info", "suspended": "info", "degrad
 
 @dataclass(frozen=True)
 class Reachability:
-    """What is known of a cluster's reachability now."""
+    """The current reachability of a cluster."""
 
     cluster: UUID
     reachable: bool
@@ -42,7 +42,7 @@ class Reachability:
 
 @dataclass(frozen=True)
 class ServiceEvent:
-    """A cluster's event about a service, or what the watcher tells in the same form."""
+    """A Kubernetes Event about a service, or an event that the watcher generates in the same form."""
 
     service: UUID
     event: Mapping[str, Any]
@@ -53,9 +53,10 @@ Row = TypeVar("Row", HealthUpdate, ServiceEvent, Reachability)
 
 
 def write(rows: Sequence[Row], by: Callable[[Sequence[Row]], None]) -> None:
-    """Write the rows, together if possible; one that the database refuses stops no other.
+    """Write the rows in one batch if possible; a row that the database rejects does not block the others.
 
-    That happens with odd texts from clusters: the row is written without the characters no database keeps, or left out.
+    Invalid text from a cluster causes this: the row is retried without the characters that the database cannot store,
+    or else dropped.
     """
     try:
         by(rows)
@@ -120,7 +121,7 @@ def _sighting(update: HealthUpdate) -> Sighting:
 
 
 def write_events(events: Sequence[ServiceEvent]) -> None:
-    """Write events as sightings; a repeated one is counted and not added."""
+    """Write events as sightings; a repeated event updates the count of its existing row."""
     if not events:
         return
     close_old_connections()
@@ -173,13 +174,13 @@ def write_reachability(clusters: Sequence[Reachability]) -> None:
 
 
 def mark_observed(clusters: Sequence[UUID], at: datetime) -> None:
-    """Write that the services of clusters that are watched without a gap were observed."""
+    """Set `observed_at` on the services of continuously watched clusters."""
     close_old_connections()
     Service.objects.filter(cluster_id__in=list(clusters), state=ServiceState.PRESENT).update(observed_at=at)
 
 
 def write_heartbeat() -> None:
-    """Write that this process is alive."""
+    """Record a heartbeat for this process."""
     close_old_connections()
     process_heartbeats.record(f"watcher@{socket.gethostname()}:{os.getpid()}", "watcher")
 

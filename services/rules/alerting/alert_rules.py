@@ -15,13 +15,13 @@ from services.rules.metrics import fence
 from services.rules.metrics.panels import fill_in
 
 SEVERITIES = {"critical": "critical", "page": "critical", "warning": "warning", "info": "info"}
-OF_THE_CLUSTER = ("kubelet_", "container_", "kube_", "node_")  # metrics that are there without the service's own
-MAX_RULES = 50  # of a service
+OF_THE_CLUSTER = ("kubelet_", "container_", "kube_", "node_")  # available without the service's own metrics
+MAX_RULES = 50  # per service
 
 
 @dataclass(frozen=True)
 class ServiceScope:
-    """Where a service is. `others` are the names of other organizations' services in its namespace."""
+    """A service's namespace and name. `others` are the names of other organizations' services in that namespace."""
 
     namespace: str
     name: str
@@ -38,9 +38,9 @@ class Rule:
     summary: str
     help: str = ""
     labels: Mapping[str, str] = field(default_factory=dict)
-    seconds: float = 0.0  # how long the expression holds before the alert fires
-    is_of_cluster: bool = False  # it reads only what the cluster measures of every service
-    reads_objects: bool = False  # it reads numbers that only kube-state-metrics makes of the cluster's objects
+    seconds: float = 0.0  # how long the expression must be true before the alert fires
+    is_of_cluster: bool = False  # reads only metrics that the cluster collects for every service
+    reads_objects: bool = False  # reads metrics that only kube-state-metrics provides
     problem: str = ""
 
 
@@ -55,7 +55,7 @@ def of_package(alerts: Iterable[Mapping[str, Any]], place: ServiceScope) -> list
 
 
 def of_objects(objects: Iterable[Mapping[str, Any]], place: ServiceScope) -> list[Rule]:
-    """Return the rules of PrometheusRule objects. An expression that names no namespace gets that of the service."""
+    """Return the rules of PrometheusRule objects. Expressions without a namespace are confined to the service's."""
     found: dict[str, Rule] = {}
     for one in _alerts(objects):
         base, number = str(one["alert"])[:100], 2
@@ -74,7 +74,7 @@ def of_objects(objects: Iterable[Mapping[str, Any]], place: ServiceScope) -> lis
 
 
 def severity_of(labels: Mapping[str, str]) -> str:
-    """Return the severity that the label of a rule stands for; a warning when it is not known."""
+    """Return the severity for a rule's `severity` label; "warning" for an unknown value."""
     return SEVERITIES.get(labels.get("severity", "").lower(), "warning")
 
 
@@ -89,7 +89,7 @@ def _texts(given: Any) -> dict[str, str]:
 
 
 def _checked(rule: Rule, lasts: str, place: ServiceScope, *, confine: bool = False) -> Rule:
-    """Return the rule with what its expression reads, or with the reason why it is not evaluated."""
+    """Return the rule with flags for the metrics it reads, or with the reason why it cannot be evaluated."""
     try:
         expression = promql.confine(rule.expression, place.namespace) if confine else rule.expression
         fence.check(expression, place.namespace, place.name, place.others)

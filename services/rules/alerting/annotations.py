@@ -1,7 +1,7 @@
-"""Renders the template words of alert annotations as Prometheus does. The result is text, whatever labels contain.
+"""Renders alert annotation templates as Prometheus does. The result is plain text, whatever the labels contain.
 
-`{{ $labels.pod }}`, `{{ $value }}` and the functions that format a number are known. Anything else stays as it is
-written: a reader learns more from the template than from nothing.
+`{{ $labels.pod }}`, `{{ $value }}` and the number formatting functions are supported. Anything else is left as written,
+because the raw template tells the reader more than an empty string.
 """
 
 from __future__ import annotations
@@ -29,9 +29,9 @@ def render(template: str, labels: Mapping[str, str], value: float) -> str:
 
 
 def _evaluate(code: str, labels: Mapping[str, str], value: float) -> str | None:
-    """Return what the code in a block gives, None when it is not known."""
+    """Return the result of a template block, None when its syntax is not supported."""
     first, *functions = (part.strip() for part in code.split("|"))
-    if " " in first:  # `humanize $value` says the same as `$value | humanize`
+    if " " in first:  # `humanize $value` is equivalent to `$value | humanize`
         function, _, first = first.rpartition(" ")
         functions.insert(0, function.strip())
     label = _LABEL.fullmatch(first)
@@ -59,7 +59,7 @@ def _call(function: str, given: float | str) -> str:
 
 
 def number(value: float) -> str:
-    """Return a number as Go prints it: with as few digits as are exact, and an exponent from a million on."""
+    """Return a number as Go prints it: the shortest exact digits, with an exponent from one million up."""
     if not math.isfinite(value):
         return "NaN" if math.isnan(value) else f"{'+' if value > 0 else '-'}Inf"
     exact = Decimal(repr(value)).normalize()

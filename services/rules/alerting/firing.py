@@ -1,7 +1,7 @@
-"""From what an expression gives in each round to whether its alert fires, as Prometheus does it with two differences:
+"""Decides from each round's results whether an alert fires. This follows Prometheus, with two differences:
 
-- time in which nobody could look does not count as time in which the expression held, and
-- an alert whose data are missing continues, and says so.
+- time in which the expression could not be evaluated does not count towards the rule's duration, and
+- an alert whose data is missing stays active and is marked as missing data.
 """
 
 from __future__ import annotations
@@ -10,15 +10,15 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-MAX_SERIES = 20  # of one rule
+MAX_SERIES = 20  # per rule
 Found = tuple[Mapping[str, str], float]  # the labels of a series, and its value
 
 
 @dataclass(frozen=True)
 class Active:
-    """An alert whose expression holds. `series` are {labels, value, since}; times are seconds of the epoch.
+    """An alert whose expression is true. `series` are {labels, value, since}; times are Unix timestamps.
 
-    The value is text, since JSON has no word for NaN.
+    The value is a string because JSON cannot represent NaN.
     """
 
     series: tuple[Mapping[str, Any], ...]
@@ -27,14 +27,14 @@ class Active:
 
     @property
     def since(self) -> float:
-        """Return since when the expression holds."""
+        """Return the time since which the expression has been true."""
         return float(min(one["since"] for one in self.series))
 
 
 def holds(before: Active | None, found: Sequence[Found], seconds: float, now: float, unseen: float = 0.0) -> Active:
-    """Return the alert after its expression gave these series.
+    """Return the alert's state after its expression returned these series.
 
-    `seconds` is how long one has to be there before the alert fires, `unseen` how long nobody had looked.
+    `seconds` is how long a series must be present before the alert fires; `unseen` is the time without evaluation.
     """
     fired = before is not None and before.fires
     known = {_key(one["labels"]): one["since"] + (0 if fired else unseen) for one in before.series} if before else {}
@@ -46,7 +46,7 @@ def holds(before: Active | None, found: Sequence[Found], seconds: float, now: fl
 
 
 def is_missing(before: Active, now: float) -> Active:
-    """Return the alert after neither its expression nor any series that it reads was there."""
+    """Return the alert marked as missing data: neither its expression nor any series it reads gave a result."""
     return before if before.missing_since is not None else replace(before, missing_since=now)
 
 

@@ -1,4 +1,4 @@
-"""Limits of containers for a Prometheus that has none: kube-state-metrics makes them, and often it is not there."""
+"""Supplies container limits when Prometheus lacks them: they come from kube-state-metrics, which is often absent."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from promql_parser import MatchOp, VectorSelector, parse
 from anywhere.lib.quantities import number
 
 METRIC = "kube_pod_container_resource_limits"
-MOST = 20  # series that are put into one expression
-_SELECTOR = re.compile(METRIC + r'\{(?:[^{}"]|"[^"]*")*\}(?!\s*(?:\[|offset\b|@))')  # of now, so no part of the past
+MOST = 20  # series inserted into one expression
+_SELECTOR = re.compile(METRIC + r'\{(?:[^{}"]|"[^"]*")*\}(?!\s*(?:\[|offset\b|@))')  # instant selectors only
 
 
 class ContainerLimit(NamedTuple):
-    """What one container may take of a resource."""
+    """One container's limit for one resource."""
 
     pod: str
     container: str
@@ -35,10 +35,10 @@ def limits_of(pods: Sequence[Mapping[str, Any]]) -> list[ContainerLimit]:
 
 
 def fill_in(expression: str, limits: Sequence[ContainerLimit]) -> str:
-    """Return the checked expression with these limits wherever Prometheus has none. They are of the service's own pods.
+    """Return the validated expression with the limits of the service's pods as a fallback if Prometheus has none.
 
-    Only plain comparisons of container and resource choose among them: the pods are known, and a pattern of a package
-    is never evaluated here.
+    Only equality matchers on container and resource filter the limits: the pods are already known, and a package's
+    regular expression is never evaluated here.
     """
 
     def put(found: re.Match[str]) -> str:
@@ -53,7 +53,7 @@ def fill_in(expression: str, limits: Sequence[ContainerLimit]) -> str:
 
 
 def _vector(limit: ContainerLimit) -> str:
-    """Return PromQL for one series; the names are those of Kubernetes, which need no escape."""
+    """Return PromQL for one series; Kubernetes names need no escaping."""
     text = f"vector({limit.amount})"
     for name, value in (("pod", limit.pod), ("container", limit.container), ("resource", limit.resource)):
         text = f'label_replace({text}, "{name}", "{value}", "", "")'

@@ -1,4 +1,4 @@
-"""What an alert of a rule says."""
+"""The texts of an alert that a rule opens."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def _rendered(template: str, rule: Rule, series: Mapping[str, Any]) -> str:
 
 
 def _cause(rule: Rule, state: Active) -> str:
-    """Return which rule it is, and for what it holds."""
+    """Return a sentence that names the rule and the series for which it is true."""
     named = [
         ", ".join(f"{name} {text}" for name, text in sorted(one["labels"].items()) if name not in HIDDEN_LABELS)
         for one in state.series
@@ -39,5 +39,5 @@ def _cause(rule: Rule, state: Active) -> str:
 
 
 def unknown_since(when: datetime, why: str) -> str:
-    """Return the sentence for an alert that nobody can judge any more."""
+    """Return the sentence for an alert that can no longer be evaluated."""
     return f"{why} since {when:%H:%M} UTC on {when.day} {when:%B}, so it is unknown whether this persists."

@@ -1,4 +1,4 @@
-"""What an export says, whatever the tool: the release, where its chart comes from, and its values without secrets."""
+"""The tool-independent content of an export: the release, its chart source, and its values without secrets."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Object = Mapping[str, Any]
 
 
 class LeftOut(NamedTuple):
-    """A value that is not written out, and the Secret of the release that has it, where one does."""
+    """A value omitted from the export, and the release's Secret that holds it, if any."""
 
     path: str
     secret: str = ""
@@ -23,7 +23,7 @@ class LeftOut(NamedTuple):
 
 
 class Ignored(NamedTuple):
-    """Places of an object that differ when the chart is rendered again without its secrets, as JSON pointers."""
+    """JSON pointers to the fields of an object that differ when the chart is rendered without its secrets."""
 
     group: str
     kind: str
@@ -45,7 +45,7 @@ class ReleaseDescription:
 
 
 class ShellCommand(NamedTuple):
-    """Something to run in a shell, and why."""
+    """A shell command and a title that says what it is for."""
 
     title: str
     text: str
@@ -53,7 +53,7 @@ class ShellCommand(NamedTuple):
 
 @dataclass(frozen=True)
 class Export:
-    """A file for a tool, the commands that go with it, and what else a person has to know."""
+    """A file for a tool, the commands that go with it, and notes for the user."""
 
     file_name: str
     text: str
@@ -62,9 +62,9 @@ class Export:
 
 
 def places_of_secrets(values: Mapping[str, Any], paths: Iterable[str]) -> list[str]:
-    """Return the paths to leave out: those of the secrets, and a whole list where one is inside of it.
+    """Return the paths to omit: each secret's path, or the path of the whole list if the secret is inside a list.
 
-    Helm replaces lists as a whole, so a list without its secrets would take them away.
+    Helm replaces lists as a whole, so applying a list without its secrets would remove them.
     """
     found: dict[str, None] = {}
     for path in paths:
@@ -79,7 +79,7 @@ def places_of_secrets(values: Mapping[str, Any], paths: Iterable[str]) -> list[s
 
 
 def without(values: Mapping[str, Any], paths: Iterable[str]) -> dict[str, Any]:
-    """Return the values without these, and without the maps that become empty by it."""
+    """Return the values without these paths, and without maps that become empty as a result."""
     result = dict(values)
     for path in paths:
         result = _without(result, keys_of(path))
@@ -96,7 +96,7 @@ def _without(values: Mapping[str, Any], keys: Sequence[str]) -> dict[str, Any]:
 
 
 def secret_with(objects: Iterable[Object], value: Any) -> tuple[str, str]:
-    """Return name and key of the first Secret that has this text, ("", "") when none has."""
+    """Return the name and key of the first Secret that contains this value, ("", "") when none does."""
     for obj in objects:
         if obj.get("kind") == "Secret":
             for key, text in _data(obj).items():
@@ -116,7 +116,7 @@ def _data(secret: Object) -> dict[str, Any]:
 
 
 def differences(with_secrets: Iterable[Object], without_secrets: Iterable[Object]) -> list[Ignored]:
-    """Return where objects differ between two renderings of a chart; one that only one of them has is left out."""
+    """Return the fields that differ between two renderings of a chart; objects in only one rendering are skipped."""
     others = {_key(obj): obj for obj in without_secrets}
     found = []
     for obj in with_secrets:
@@ -135,7 +135,7 @@ def _key(obj: Object) -> tuple[str, str, str]:
 def _pointers(one: Any, other: Any, path: str = "") -> Iterable[str]:
     if isinstance(one, Mapping) and isinstance(other, Mapping):
         for key in dict.fromkeys([*one, *other]):
-            # in the cluster a Secret has `data` alone
+            # a Secret in the cluster has only `data`
             name = "data" if not path and key == "stringData" else str(key).replace("~", "~0").replace("/", "~1")
             if key in one and key in other:
                 yield from _pointers(one[key], other[key], f"{path}/{name}")
@@ -149,7 +149,7 @@ def _pointers(one: Any, other: Any, path: str = "") -> Iterable[str]:
 
 
 def nested(paths: Iterable[str]) -> dict[str, Any]:
-    """Return the paths as maps in one another, each ending in its own path."""
+    """Return the paths as nested maps in which each leaf's value is its own path."""
     found: dict[str, Any] = {}
     for path in paths:
         found = put(found, path, path)

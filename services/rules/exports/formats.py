@@ -1,4 +1,4 @@
-"""The files of the four tools, made from one description. What each tool reads is in its own documentation."""
+"""Builds the export files for the four tools from one description. See each tool's documentation for its format."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def helm(release: ReleaseDescription) -> Export:
 
 
 def argocd(release: ReleaseDescription) -> Export:
-    """Return an Application. Argo CD renders without secrets, so what depends on them stays as it is in the cluster."""
+    """Return an Application. Argo CD renders without secrets, so fields derived from them keep their live values."""
     source = release.source
     spec: dict[str, Any] = {
         "project": "default",
@@ -146,7 +146,7 @@ def flux(release: ReleaseDescription) -> Export:
 
 
 def terraform(release: ReleaseDescription) -> Export:
-    """Return a helm_release and the import of the one that runs. It fits versions 2 and 3 of the provider."""
+    """Return a helm_release and an import block for the running release; works with provider versions 2 and 3."""
     source, name = release.source, _identifier(release.name)
     arguments = {
         "name": release.name,
@@ -162,7 +162,7 @@ def terraform(release: ReleaseDescription) -> Export:
         lines += ["", *(f"  {variable} = var.{variable}" for variable in variables)]
     values = _heredoc(to_yaml(dict(release.values)))
     if release.left_out:
-        variable = f"{name.replace('-', '_')}_secret_values"  # a shell sets it, which takes no dashes
+        variable = f"{name.replace('-', '_')}_secret_values"  # shell variables cannot contain dashes
         variables.append(variable)
         commands.append(ShellCommand("Set what is left out", f'export TF_VAR_{variable}="$({_read_secrets(release)})"'))
         lines += ["", f"  values = [var.{variable}, {values}]"]
@@ -189,7 +189,7 @@ def _one_hand(release: ReleaseDescription, tool: str) -> str:
 
 
 def _head(release: ReleaseDescription) -> str:
-    """Return comments: that the repository has another chart by now, and what is not in the file."""
+    """Return the header comments: whether the repository's archive has changed, and which values are omitted."""
     lines = []
     if release.source.kept_digest:
         lines += [
@@ -208,7 +208,7 @@ def _left_out_text(one: LeftOut) -> str:
 
 
 def _read_secrets(release: ReleaseDescription) -> str:
-    """Return the command that reads what is left out from the release, as values."""
+    """Return the command that reads the omitted values from the release."""
     picked = _jq(nested(one.path for one in release.left_out))
     read = f"helm get values {release.name} --namespace {release.namespace} --output json"
     return f"{read} | jq {shlex.quote(picked)}"
@@ -235,7 +235,7 @@ def _quoted(text: str) -> str:
 
 
 def _heredoc(text: str) -> str:
-    """Return a text as Terraform has it over several lines, under a mark that is not a line of it."""
+    """Return the text as a Terraform heredoc, with a delimiter that is not one of its lines."""
     mark, lines = "YAML", {line.strip() for line in text.splitlines()}
     while mark in lines:
         mark += "_"

@@ -1,4 +1,4 @@
-"""Text of log lines as it may be shown: secrets are masked, and no character drives a terminal or hides another."""
+"""Sanitizes log lines: masks secrets and neutralizes characters that control a terminal or hide other text."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from collections.abc import Iterable
 
 from anywhere.lib import redact
 
-LONGEST_SECRET = 64 * 1024  # characters; of a longer one only its lines are masked
-SHORTEST_PART = 8  # characters of one line of a secret that has several
-KEY_LINES = 100  # of a private key at most
+LONGEST_SECRET = 64 * 1024  # characters; a longer secret is masked only line by line
+SHORTEST_PART = 8  # minimum length for masking one line of a multi-line secret
+KEY_LINES = 100  # maximum lines of a private key
 
 _COLOUR = re.compile(r"\x1b\[[0-9;:]*m")
 _UNSAFE = re.compile("[\x00-\x08\x0a-\x1f\x7f-\x9f\u200b-\u200f\u2028-\u202e\u2066-\u2069]")
@@ -17,7 +17,7 @@ _KEY_BEGINS, _KEY_ENDS = re.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----"), "----
 
 
 class Cleaner:
-    """Cleans the lines of one log, one after the other: a private key may go over many of them."""
+    """Cleans the lines of one log in sequence, because a private key can span many lines."""
 
     def __init__(self, secrets: Iterable[str] = ()) -> None:
         parts = {part for secret in secrets for part in _parts(secret) if len(part) >= redact.MIN_SECRET_LENGTH}
@@ -27,12 +27,12 @@ class Cleaner:
         self._key_lines_left = 0
 
     def expect_repeats(self) -> None:
-        """Count the lines of a private key that has begun again, as some of them may come again."""
+        """Restart the line count of a private key in progress, since some of its lines may be sent again."""
         if self._key_lines_left:
             self._key_lines_left = KEY_LINES
 
     def clean_all(self, texts: list[str]) -> list[str]:
-        """Return the next lines cleaned. Most need nothing, and one search of them all is much quicker to tell so."""
+        """Return the next lines cleaned. Most need no cleaning, which one search over them all detects faster."""
         joined = " ".join(texts)
         if self._key_lines_left or not redact.is_plain(joined) or any(form in joined for form in self._forms):
             return [self.clean(text) for text in texts]
@@ -54,7 +54,7 @@ class Cleaner:
 
 
 def _parts(secret: str) -> list[str]:
-    """Return a secret, and each of its lines where it has several: a log shows them one by one."""
+    """Return a secret and, if it has several lines, each line too, since a log shows them separately."""
     lines = [line.strip() for line in secret.splitlines()]
     return [secret, *(line for line in lines if len(line) >= SHORTEST_PART)] if len(lines) > 1 else [secret]
 

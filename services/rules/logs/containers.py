@@ -1,4 +1,4 @@
-"""The containers of pods as far as their logs go: which runs can be read, and which are wanted."""
+"""The containers of pods for reading logs: which runs are available, and which to read."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ class ContainerRun:
 
     id: str
     ended: str = ""  # by the node's clock in whole seconds, "" while it lasts
-    is_previous: bool = False  # how its log is asked for
+    is_previous: bool = False  # whether its log is requested with `previous=true`
 
 
 @dataclass(frozen=True)
 class Container:
-    """One container of a pod, as the pod's status tells."""
+    """One container of a pod, as reported in the pod's status."""
 
     pod: str
     name: str
@@ -35,9 +35,9 @@ class Container:
     restarts: int = 0
     is_failing: bool = False
     message: str = ""  # why there is nothing to read yet
-    run: ContainerRun | None = None  # the newest one that began
+    run: ContainerRun | None = None  # the latest run that started
     previous: ContainerRun | None = (
-        None  # the one before the last restart; until a container starts again, the newest one
+        None  # the run before the last restart; the latest run until the container starts again
     )
 
     @property
@@ -46,7 +46,7 @@ class Container:
         return self.pod, self.name
 
     def document(self, problem: str = "") -> dict[str, Any]:
-        """Return it as the API shows it; `problem` tells why its log cannot be read."""
+        """Return the container as the API shows it; `problem` says why its log cannot be read."""
         return {
             "pod": self.pod, "container": self.name, "state": self.state, "reason": self.reason,
             "restarts": self.restarts, "failing": self.is_failing, "has_previous": self.previous is not None,
@@ -56,8 +56,8 @@ class Container:
     def wanted_runs(self, known: Collection[str], start: str) -> list[ContainerRun]:
         """Return the runs to read, oldest first.
 
-        The previous one is wanted when it was not read to its end: it is known and the newest one is not, it ended
-        after `start`, or it tells why the container fails.
+        The previous run is included if it was not read to its end (it is in `known` and the latest run is not, or it
+        ended after `start`), or if it shows why the container is failing.
         """
         if self.run is None:
             return []
@@ -69,7 +69,7 @@ class Container:
 
 
 def containers_of(pod: Raw, now: datetime) -> list[Container]:
-    """Return the containers of a pod, those that run at its start after the others."""
+    """Return the containers of a pod, init containers last."""
     cause = pod_health.cause(pod, now)
     found = []
     for kind in ("containers", "initContainers"):
@@ -83,7 +83,7 @@ def containers_of(pod: Raw, now: datetime) -> list[Container]:
 
 
 def _crashed_recently(status: Raw, now: datetime) -> bool:
-    """Return whether a container runs again after an error: one in a crash loop does, for moments."""
+    """Return whether a container recently exited with an error; in a crash loop it runs again only briefly."""
     ended = mapping_at(status, "lastState", "terminated")
     return number_at(ended, "exitCode") != 0 and elapsed(now, parse_time(ended.get("finishedAt"))) < pod_health.RECENT
 
@@ -92,10 +92,10 @@ def _container(pod: Raw, name: str, status: Raw, is_failing: bool, cause: str) -
     running, ended = mapping_at(status, "state", "running"), mapping_at(status, "state", "terminated")
     previous = _run(mapping_at(status, "lastState", "terminated"), is_previous=True)
     run = _run({"containerID": status.get("containerID")}) if running else _run(ended)
-    if run is None and previous is not None:  # it waits for its next start: the newest log is that of the last one
+    if run is None and previous is not None:  # waiting to restart: the latest log is that of the last run
         run = ContainerRun(previous.id, previous.ended)
     elif run is not None and number_at(ended, "exitCode") != 0 and text_at(pod, "spec", "restartPolicy") != "Never":
-        previous = run  # it is started again at once, and its node has removed the run before
+        previous = run  # it restarts immediately, and the node has removed the earlier run
     return Container(
         pod=name_of(pod),
         name=name,
@@ -110,11 +110,11 @@ def _container(pod: Raw, name: str, status: Raw, is_failing: bool, cause: str) -
 
 
 def _run(state: Raw, *, is_previous: bool = False) -> ContainerRun | None:
-    """Return the run of a state; None when no container was made, so that there is no log."""
+    """Return the run for a container state; None when no container was created, so there is no log."""
     found = _ID.match(text_at(state, "containerID").rpartition("/")[2])
     return ContainerRun(found[0], text_at(state, "finishedAt")[:19], is_previous) if found else None
 
 
 def in_order(containers: Collection[Container]) -> list[Container]:
-    """Return the containers, those that fail first, then by name and number."""
+    """Return the containers, failing ones first, then by pod name and ordinal."""
     return sorted(containers, key=lambda one: (not one.is_failing, ordinal_key(one.pod)))

@@ -1,4 +1,4 @@
-"""How many lines a service has logged, and how many of them are errors, by parts of a span of time."""
+"""Counts a service's log lines and errors per time bucket."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from services.rules.logs.levels import level_of
 from services.rules.logs.lines import LineCutter, split_time
 from services.rules.metrics.grid import Grid
 
-KEPT_BYTES = 256  # of a line: its time, and the begin, which names the level
-FEWEST_ERRORS = 5  # in a part, to be a spike
-TIMES_USUAL = 5  # as many as usual, to be a spike
+KEPT_BYTES = 256  # per line: the timestamp and the start of the text, which has the level
+FEWEST_ERRORS = 5  # minimum errors in a bucket for a spike
+TIMES_USUAL = 5  # minimum multiple of the usual count for a spike
 
 
 class LogCounts:
-    """Lines and errors on a grid of times. `known_from` and `known_to` limit what was read."""
+    """Line and error counts on a time grid. `known_from` and `known_to` bound the range that was read."""
 
     def __init__(self, grid: Grid) -> None:
         self.grid = grid
@@ -29,11 +29,11 @@ class LogCounts:
 
     @property
     def known_from(self) -> int | None:
-        """Return from when on all lines were counted, None when there was none."""
+        """Return the time from which all lines were counted, None when there were no lines."""
         return None if self._first is None else max(self._first, self._cut_from)
 
     def place_of(self, time: str) -> int:
-        """Return the place of a line's time in the grid; it may lie outside."""
+        """Return the grid index of a line's timestamp; it may be out of range."""
         minute = time[:17] + ("00" if time[17:19] < "30" else "30")
         if minute not in self._places:
             moment = require_time(minute).timestamp()
@@ -41,24 +41,24 @@ class LogCounts:
         return self._places[minute]
 
     def add(self, place: int, level: str) -> None:
-        """Take a line."""
+        """Count a line in the bucket at index `place`."""
         if 0 <= place < len(self.lines):
             self.lines[place] += 1
             self.errors[place] += level == "error"
 
     def begin(self, place: int, *, is_cut: bool) -> None:
-        """Take where the first line of a log was; with `is_cut` there were more before it."""
+        """Record the bucket of a log's first line; `is_cut` means that earlier lines were not read."""
         moment = self.grid.start + place * self.grid.step
         self._first = moment if self._first is None else min(moment, self._first)
         if is_cut:
             self._cut_from = max(self._cut_from, moment + self.grid.step)
 
     def end(self, place: int) -> None:
-        """Take that a log was not read beyond a place."""
+        """Record that a log was not read beyond this bucket."""
         self.known_to = min(self.known_to, self.grid.start + place * self.grid.step)
 
     def document(self) -> dict[str, Any]:
-        """Return {step, times, lines, errors, known_from, known_to}; null where nobody knows how many there were."""
+        """Return {step, times, lines, errors, known_from, known_to}; unknown counts are null."""
         begin = self.known_from
         known = [begin is not None and begin <= at < self.known_to for at in self.grid.times]
         return {
@@ -73,7 +73,7 @@ class LogCounts:
 
 @dataclass
 class CountedLog:
-    """Counts the lines of one log as its bytes come."""
+    """Counts the lines of one log as its bytes arrive."""
 
     counts: LogCounts
 
@@ -85,7 +85,7 @@ class CountedLog:
         self._level = ""
 
     def feed(self, chunk: bytes) -> bool:
-        """Take bytes, and return whether lines that are still to come can matter."""
+        """Count the lines in a chunk, and return whether later lines can still fall within the grid."""
         for raw, _ in self._cutter.feed(chunk):
             time, text = split_time(raw.decode("utf-8", "replace"))
             self._level = level_of(text, self._level)
@@ -99,7 +99,7 @@ class CountedLog:
 
 
 def spikes(document: dict[str, Any]) -> list[dict[str, int]]:
-    """Return [{at, until, count, usual}]: when there were many more errors than usual."""
+    """Return [{at, until, count, usual}] for the periods with many more errors than usual."""
     counts = [count for count in document["errors"] if count is not None]
     usual = int(median(counts)) if counts else 0
     least = max(FEWEST_ERRORS, usual * TIMES_USUAL)

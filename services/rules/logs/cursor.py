@@ -1,4 +1,4 @@
-"""Where a reader of logs is: the last line given of each run of a container, as a short text."""
+"""A log reader's position: the last line delivered from each container run, encoded as a short string."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 
 from anywhere.lib.times import require_time
 
-_SLACK = timedelta(milliseconds=1)  # output and errors of one container are written almost in the order of their times
+_SLACK = timedelta(milliseconds=1)  # a container's stdout and stderr are only roughly in timestamp order
 _DIGITS = str.maketrans("", "", "-T:.Z")
 _PART = re.compile(r"([0-9a-f]{12})-(\d{23})-(\d{1,6})-(\d{23})?", re.ASCII)
 _SINCE = re.compile(r"\d{1,11}", re.ASCII)
@@ -24,26 +24,26 @@ class Position:
     latest: str = ""
 
     def add(self, time: str) -> None:
-        """Take the time of the next line, "" for one without."""
+        """Advance to the next line's timestamp, "" for a line without one."""
         if time:
             self.ties = self.ties + 1 if time == self.last else 1
             self.last = time
-            if time > self.latest:  # noqa: PLR1730  # for each line; max takes several times as long
+            if time > self.latest:  # noqa: PLR1730  # runs for each line; max() is several times slower
                 self.latest = time
 
     def copy(self) -> Position:
-        """Return a position of its own."""
+        """Return an independent copy."""
         return Position(self.last, self.ties, self.latest)
 
     @property
     def moment(self) -> datetime:
-        """Return from when on the lines after this one have to be asked for."""
+        """Return the time from which to request the lines after this position."""
         return require_time(self.last[:26]) - _SLACK
 
 
 @dataclass(frozen=True)
 class Cursor:
-    """The positions by run, and `since`: the lines of all other runs are wanted from then on."""
+    """The positions by run, and `since`: the start time for all other runs."""
 
     since: int  # seconds since 1970, 0 for all
     positions: Mapping[str, Position]
@@ -58,7 +58,7 @@ def _packed(run: str, at: Position) -> str:
 
 
 def parse_cursor(text: str) -> Cursor | None:
-    """Return the cursor that a text is, None when it is none."""
+    """Parse a cursor; return None when the text is not a valid cursor."""
     since, *parts = text.split(".")
     found = [_PART.fullmatch(part) for part in parts]
     if not _SINCE.fullmatch(since):

@@ -1,4 +1,4 @@
-"""The level that a line of a log gives itself: error, warning, info or debug."""
+"""Detects the level of a log line: error, warning, info or debug."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ _NAMES = (
 )
 _LEVEL_OF = {name: level for level, names in zip(LEVELS, _NAMES, strict=True) for name in names}
 _ANY = "|".join(_LEVEL_OF)
-_SEARCHED = 160  # characters: a level stands at the beginning
+_SEARCHED = 160  # characters; the level is near the start of a line
 
 _CAPITALS = re.compile(rf"({_ANY})(?![A-Za-z])")
 _FIELD = re.compile(rf"(?i:(?:level|lvl|severity)[\"']?[=:]\s?[\"']?({_ANY})(?![a-z]))")
 _BRACKET = re.compile(rf"[\[<]((?i:{_ANY}))[\]>]")
 _SENTENCE = re.compile(r"(?:^|\s)([Ee]rror|[Ww]arning|[Ff]atal|panic):")
-_MARKED = (("=", _FIELD), ('":', _FIELD), ("[", _BRACKET), ("<", _BRACKET), (":", _SENTENCE))  # each needs its mark
+_MARKED = (("=", _FIELD), ('":', _FIELD), ("[", _BRACKET), ("<", _BRACKET), (":", _SENTENCE))  # (required text, regex)
 _KLOG = re.compile(r"([EFWID])\d{4} \d\d:")  # the format of Kubernetes' own programs
 _KLOG_LEVELS = {"E": "error", "F": "error", "W": "warning", "I": "info", "D": "debug"}
 
@@ -27,7 +27,7 @@ _KLOG_LEVELS = {"E": "error", "F": "error", "W": "warning", "I": "info", "D": "d
 def level_of(text: str, before: str = "") -> str:
     """Return a line's level, "" where it names none.
 
-    `before` is the level of the line before: an indented line, such as those of a stack trace, continues with it.
+    `before` is the previous line's level, which an indented line, as in a stack trace, inherits.
     """
     if not text or text.startswith((" ", "\t", "Caused by:")):
         return before

@@ -1,4 +1,4 @@
-"""Lines of one run of a container, cut from the bytes that its node sends; those a reader has already are left out."""
+"""Splits the log stream of one container run into lines, skipping lines that the reader already has."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from services.rules.logs.cleaning import Cleaner
 from services.rules.logs.cursor import Position
 from services.rules.logs.levels import level_of
 
-LONGEST = 16 * 1024  # of one line; the rest is counted, never held
+LONGEST = 16 * 1024  # per line; the excess is counted but not stored
 _END_SLACK = timedelta(seconds=2)  # the end is reported in whole seconds, and the last line may be written after it
 _REMOVED = "unable to retrieve container logs for "  # what a kubelet sends in place of the log, with status 200
-_TIME = 31  # bytes that the node writes before the text
+_TIME = 31  # bytes of the timestamp that the node writes before the text
 _FRACTION = re.compile(r"[^.]*\.(\d+)")
 
 
 class LogSource(NamedTuple):
-    """Whose lines these are. `run` tells the runs of a container apart: each restart begins a new log."""
+    """The origin of log lines. `run` distinguishes a container's runs: each restart begins a new log."""
 
     pod: str
     container: str
@@ -29,17 +29,17 @@ class LogSource(NamedTuple):
 
 
 class Line(NamedTuple):
-    """One line. `order` is its place among other logs: never before the line ahead of it in its own log."""
+    """One log line. `order` is its sort key across logs; it never decreases within one log."""
 
     order: str
-    time: str  # as its node wrote it, in UTC with nine digits; "" for words of the node itself
+    time: str  # the node's timestamp, in UTC with nanoseconds; "" for the node's own messages
     source: LogSource
     text: str
     level: str
 
 
 class LineCutter:
-    """Cuts bytes into lines. Memory stays at one chunk and `most` bytes of the line that has begun."""
+    """Splits bytes into lines. Memory use is limited to one chunk plus `most` bytes of the unfinished line."""
 
     def __init__(self, most: int) -> None:
         self.most = most
@@ -57,21 +57,21 @@ class LineCutter:
 
     @property
     def has_rest(self) -> bool:
-        """Return whether a line has begun."""
+        """Return whether an unfinished line is buffered."""
         return bool(self._rest)
 
 
 class Log:
-    """The log of one run as it is read: it continues where it was left when it is asked for again."""
+    """The log of one run while it is read; a repeated request resumes after the last line read."""
 
     def __init__(self, source: LogSource, secrets: Iterable[str] = (), position: Position | None = None) -> None:
         self.source = source
         self.position = position.copy() if position else Position()
-        self.has_gap = False  # the last line one had was not there any more
+        self.has_gap = False  # the last line read was no longer on the node
         self.is_removed = False  # the node has no log of this run any more
         self._cleaner = Cleaner(secrets)
         self._level = ""
-        self._first_after_gap = ""  # the time of that line
+        self._first_after_gap = ""  # the timestamp of the first line after the gap
         self._earlier_runs: Sequence[Log] = ()
         self.begin()
 
@@ -84,10 +84,10 @@ class Log:
         self._earlier_runs = [log for log in earlier_runs if log._first_after_gap]
 
     def begin(self, ended: str = "") -> None:
-        """Take that the next bytes are those of a new answer, which may repeat what one has.
+        """Start a new response, which may repeat lines that were already read.
 
-        `ended` is the second in which the run ended. A node that has started the container again meanwhile answers with
-        the log of the next run: its lines are left out.
+        `ended` is the second in which the run ended. If the node has restarted the container in the meantime, it
+        responds with the next run's log, whose lines are skipped.
         """
         self._until = second_prefix(require_time(ended) + _END_SLACK) if ended else ""
         self._cleaner.expect_repeats()
@@ -128,7 +128,7 @@ class Log:
         self._earlier_runs = ()
 
     def _is_known(self, time: str, sought: Position) -> bool:
-        """Return whether the reader has a line; the first one that is new ends the search."""
+        """Return whether the reader already has a line; the first new line ends the search."""
         if self._met == sought.ties:
             self._sought = None
             return False
@@ -145,11 +145,11 @@ def _shorten(text: str, left_out: int) -> str:
 
 
 def split_time(line: str) -> tuple[str, str]:
-    """Return a line's time in its one form, and its text; nodes write their own zone, and some fewer digits."""
+    """Return a line's normalized timestamp and its text; nodes use their own time zone, and some fewer digits."""
     time, _, text = line.partition(" ")
     if len(time) == 30 and time[29] == "Z" and time[10] == "T":
         return time, text
-    try:  # not parse_time: what names no zone is the container's own text
+    try:  # not parse_time: a timestamp without a zone is part of the container's own output
         moment = datetime.fromisoformat(time) if len(time) > 18 and time[10] == "T" else None
     except ValueError:
         moment = None
@@ -162,7 +162,7 @@ def split_time(line: str) -> tuple[str, str]:
 
 @dataclass(frozen=True)
 class LineFilter:
-    """Which lines are wanted: those with a text in them, whatever its case, and of some levels."""
+    """Filters lines by level and by a case-insensitive substring."""
 
     text: str = ""
     levels: frozenset[str] = frozenset()
@@ -171,7 +171,7 @@ class LineFilter:
         return bool(self.text or self.levels)
 
     def choose(self, lines: Sequence[Line]) -> Sequence[Line]:
-        """Return the lines that are wanted."""
+        """Return the matching lines."""
         if self.levels:
             lines = [line for line in lines if line.level in self.levels]
         if self.text:

@@ -1,4 +1,4 @@
-"""Lines of several logs in order of time, within limits."""
+"""Merges the lines of several logs in time order, with bounded memory."""
 
 from __future__ import annotations
 
@@ -10,20 +10,20 @@ from operator import attrgetter
 from services.rules.logs.lines import Line
 
 LATE = 0.5  # seconds a line waits for older ones of other logs
-MOST = 4 * 1024 * 1024  # characters held for one reader, and one part more
-LEAST = 200  # characters that a shorter line counts for: its time and its objects take about as much memory
+MOST = 4 * 1024 * 1024  # characters buffered for one reader; may be exceeded by one chunk
+LEAST = 200  # minimum characters counted per line: its timestamp and objects take about that much memory
 by_order = attrgetter("order")
 
 
 class HeldLines:
-    """Lines between logs and a reader who may be slower. Whoever adds some waits for space, or drops the oldest."""
+    """A buffer between the logs and a possibly slower reader. Producers wait for space or drop the oldest lines."""
 
     def __init__(self, late: float = LATE, most: int = MOST) -> None:
         self.late, self.most = late, most
         self.skipped = 0
         self._lines: list[Line] = []
         self._size = 0
-        self._heard: deque[tuple[float, str]] = deque()  # when the newest time so far was heard
+        self._heard: deque[tuple[float, str]] = deque()  # (arrival time, newest timestamp so far)
 
     def __len__(self) -> int:
         return len(self._lines)
@@ -34,7 +34,7 @@ class HeldLines:
         return self._size < self.most
 
     def add(self, lines: Sequence[Line], now: float) -> None:
-        """Take lines of one log, in their order."""
+        """Add lines of one log, in order."""
         if not lines:
             return
         self._lines += lines
@@ -44,7 +44,7 @@ class HeldLines:
             self._heard.append((now, newest))
 
     def drop_oldest(self) -> None:
-        """Free space, and count what is lost."""
+        """Drop the oldest lines to free space, and count them as skipped."""
         self._lines.sort(key=by_order)
         count = 0
         while self._size > self.most * 3 // 4:
@@ -56,7 +56,7 @@ class HeldLines:
             self._heard.popleft()
 
     def take(self, now: float, is_alone: bool = False) -> list[Line]:
-        """Return the lines that need not wait any more, in order; those of the only log never wait."""
+        """Remove and return the lines that have waited long enough, in order; with a single log nothing waits."""
         ripe = ""
         while self._heard and (is_alone or self._heard[0][0] <= now - self.late):
             ripe = self._heard.popleft()[1]
@@ -74,7 +74,7 @@ def _size(lines: Iterable[Line]) -> int:
 
 
 class LastLines:
-    """The last lines of all, at most `count`, and no more than fit into `most` characters."""
+    """Keeps the most recent lines: at most `count` lines and `most` characters."""
 
     def __init__(self, count: int, most: int = MOST) -> None:
         self.count, self.most = count, most
@@ -85,18 +85,18 @@ class LastLines:
         return len(self._lines)
 
     def add(self, line: Line) -> None:
-        """Take the next line."""
+        """Add the next line."""
         self._lines.append(line)
         self._size += _size([line])
         while len(self._lines) > self.count or self._size > self.most:
             self._size -= _size([self._lines.popleft()])
 
     def last(self, count: int) -> list[Line]:
-        """Return the last ones of them."""
+        """Return the last `count` lines."""
         return list(self._lines)[max(0, len(self._lines) - count) :]
 
 
 def share(failing: LastLines, others: LastLines, count: int) -> list[Line]:
-    """Return `count` lines in order: those of failing containers have a right to half of the places."""
+    """Return `count` lines in order, reserving half of them for failing containers."""
     places = min(len(failing), max(count // 2, count - len(others)))
     return sorted([*failing.last(places), *others.last(count - places)], key=by_order)

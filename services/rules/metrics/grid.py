@@ -1,4 +1,4 @@
-"""The times of a plot, rounded so that asking again soon is the same question, and series laid on them."""
+"""The time grid of a plot, rounded so that requests close in time are identical, and series aligned to it."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ Values = list[float | None]
 
 @dataclass(frozen=True)
 class Grid:
-    """Times from `start` to `end`, both among them, in seconds since 1970."""
+    """Times from `start` to `end` inclusive, in seconds since 1970."""
 
     start: int
     end: int
@@ -36,7 +36,7 @@ class Grid:
         return list(range(self.start, self.end + 1, self.step))
 
     def align(self, points: Sequence[Sequence[Any]]) -> Values:
-        """Return a value for each time of [time, "value"] pairs, None where there is none or no finite number."""
+        """Return one value per grid time from [time, "value"] pairs; None for missing or non-finite values."""
         times = range(self.start, self.end + 1, self.step)
         values: Values = [None] * len(times)
         if points and points[0][0] in times:  # the usual case: one run of finite numbers, which are parsed at once
@@ -53,7 +53,7 @@ class Grid:
 
 
 def _finite_numbers(points: Sequence[Sequence[Any]]) -> Values:
-    """Return the values of the points; none when one is not a finite number, which JSON does not have."""
+    """Return the values of the points; [] if any is not a finite number, which JSON cannot represent."""
     try:
         numbers = orjson.loads(f"[{','.join([text for _, text in points])}]")
         return numbers if len(numbers) == len(points) and math.isfinite(sum(numbers)) else []

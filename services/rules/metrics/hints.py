@@ -15,7 +15,7 @@ NEEDS_SELECTOR = (
 
 
 def why_empty(values: Mapping[str, Any], *, may_be_overlooked: bool) -> dict[str, str] | None:
-    """Return {code, detail, setting} by the merged values of a service; None when there is nothing to do.
+    """Return {code, detail, setting} based on a service's merged values; None when there is nothing to do.
 
     `may_be_overlooked`: a Prometheus that the portal did not set up knows the pods, but none of their own metrics.
     """

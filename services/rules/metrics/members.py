@@ -1,4 +1,4 @@
-"""Which pods and volumes are a service's, also those that are gone: by the names that its workloads give them."""
+"""Identifies a service's pods and volumes, including deleted ones, by the names that its workloads give them."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class Members:
 
 
 def members_of(objects_seen: Mapping[str, Any]) -> Members:
-    """Return the members of a service by the objects that were seen of it last."""
+    """Return the members of a service from its last seen objects."""
     patterns: list[str] = []
     for workload in objects_seen.get("workloads") or []:
         if suffix := pod_name_suffix(workload["kind"]) if workload["name"] else None:
@@ -37,10 +37,10 @@ def members_of(objects_seen: Mapping[str, Any]) -> Members:
 
 
 def any_of(names: Sequence[str]) -> str:
-    """Return the regular expression that fits exactly these names."""
+    """Return the regular expression that matches exactly these names."""
     return "|".join(_plain(name) for name in names)
 
 
 def _plain(name: str) -> str:
-    """Return the pattern of a name; `[.]`, as a backslash would need another one in PromQL."""
+    """Return a name as a pattern; dots become `[.]` because a backslash would need escaping in PromQL."""
     return name.replace(".", "[.]")

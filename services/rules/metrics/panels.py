@@ -1,4 +1,4 @@
-"""The panels of a service's metrics: those of every service, then those that its package brings."""
+"""The panels of a service's metrics: the common panels, then those that its package defines."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from services.rules.metrics.members import Members, any_of
 
 SCRAPE_SECONDS = 30
 UNITS = ("count", "bytes", "percent", "perSecond", "seconds", "cores", "bytesPerSecond")
-SIZE_OF = "Size of "  # and the name of a claim: what its series in the panel `disk` is called
+SIZE_OF = "Size of "  # followed by a claim's name: the label of its size series in the `disk` panel
 KINDS = ("line", "area", "stat", "bar")
 
 
 @dataclass(frozen=True)
 class Query:
-    """What is asked, and what its series are called: {{name}} stands for a label."""
+    """A PromQL expression and the legend template of its series, in which {{name}} stands for a label."""
 
     label: str
     expression: str
@@ -40,11 +40,11 @@ class Panel:
 def common_panels(namespace: str, members: Members, step: int) -> list[Panel]:
     """Return the panels that every service has; `disk` only where it has volumes."""
     pods = f'namespace="{namespace}", pod=~"{members.pods}"'
-    running = f'{pods}, container!="", container!="POD"'  # what some kubelets add up beside the containers
+    running = f'{pods}, container!="", container!="POD"'  # excludes the totals that some kubelets also report
     span = max(4 * SCRAPE_SECONDS, step)  # a rate needs several values
     whole = f'{pods}, container=""'
-    # A Prometheus that was there before may read the numbers of a container twice, at two addresses of its node, and
-    # count it as another one after each restart. Some nodes tell them of whole pods only.
+    # A pre-existing Prometheus may scrape a container's metrics twice, from two endpoints of its node, and treat the
+    # container as a new series after each restart. Some nodes report metrics only for whole pods.
     cpu = (
         f"sum by (pod) (max by (pod, container) (rate(container_cpu_usage_seconds_total{{{running}}}[{span}s])))"
         f" or max by (pod) (rate(container_cpu_usage_seconds_total{{{whole}}}[{span}s]))"
@@ -97,5 +97,5 @@ def fill_in(expression: str, namespace: str, release: str) -> str:
 
 
 def series_label(template: str, labels: Mapping[str, str]) -> str:
-    """Return what a series is called: the template with the series' own labels in it."""
+    """Return a series' legend: the template with the series' labels filled in."""
     return re.sub(r"\{\{\s*(\w+)\s*\}\}", lambda found: labels.get(found[1], ""), template).strip() or "value"
