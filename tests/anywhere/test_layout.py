@@ -1,4 +1,4 @@
-"""The layout of the code: `platform` is a source root that hides nothing, and a name means one thing."""
+"""Tests of the code layout: the source root `platform` shadows no module, and each name has one meaning."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def test_the_image_installs_opentelemetry_in_the_versions_that_are_tested():
 
 
 def test_nothing_that_git_ignores_is_kept_in_it():
-    """A run leaves the work tree as it was cloned."""
+    """A run leaves the work tree unchanged."""
     listing = ["git", "-C", str(settings.ROOT), "ls-files", "--cached", "--ignored", "--exclude-standard"]
     listed = subprocess.run(listing, capture_output=True, text=True, check=False)
     if "not a git repository" in listed.stderr:
@@ -73,7 +73,7 @@ def test_no_two_classes_have_one_name(python_nodes):
 
 
 def test_the_docstring_of_a_function_begins_with_a_verb(python_nodes):
-    """Write "Return …" or what is done. Scripts of charts are left out: a change there restarts users' pods."""
+    """Write "Return …" or an imperative. Chart scripts are exempt: changing them restarts users' pods."""
     found = [
         f"{path}:{node.lineno}"
         for path, node in python_nodes
@@ -85,7 +85,7 @@ def test_the_docstring_of_a_function_begins_with_a_verb(python_nodes):
 
 
 def test_nothing_in_python_is_called_said(python_nodes):
-    """Call it what it is: a message, the output, corrections."""
+    """Use a specific name instead, such as message, output or corrections."""
     names = {
         (str(path), getattr(node, key, None)) for path, node in python_nodes for key in ("id", "arg", "attr", "name")
     }

@@ -1,4 +1,4 @@
-"""Every address and method, and who may use it. A new address needs a line here."""
+"""Every endpoint and method, and who may use it. A new endpoint needs a line here."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ PUBLIC, SIGNED_IN, VIEW, CHANGE, OWN = "public", "signed in", "viewer", "member"
 ADMINISTRATOR, INVITED = "administrator of the portal", "the invited person"
 
 CASES: dict[tuple[str, str], str] = {
-    # the description
+    # the OpenAPI document
     ("openapi.json", "get"): PUBLIC,
     ("openapi.yaml", "get"): PUBLIC,
     # the portal itself
@@ -225,7 +225,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/objects/", "get"): VIEW,
 }
 BY_NAME, BY_PROVIDER = "catalog/packages/<slug:package>/", "providers/<slug:provider>/packages/<slug:package>/"
-# The same views answer where the provider is named, too.
+# The same views also serve the URLs that include the provider.
 EVERY = CASES | {(path.replace(BY_NAME, BY_PROVIDER), how): who for (path, how), who in CASES.items()}
 
 

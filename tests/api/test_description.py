@@ -1,4 +1,4 @@
-"""Schemathesis finds nothing: a running portal answers whatever its own description allows, and refuses the rest."""
+"""Schemathesis checks that a running portal accepts what its OpenAPI document allows and rejects the rest."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from tests.support.portal import EMAIL, PASSWORD, running_portal
 
 pytestmark = pytest.mark.long
 
-SECONDS = 90  # for all addresses; what is not reached by then is left for another day
-# They would end the token that the run uses, or connect to clusters.
+SECONDS = 90  # for all endpoints; any not reached by then are skipped in this run
+# These would revoke the token that the run uses, or connect to clusters.
 LEFT_OUT = ("account_change_password", "tokens_delete", "clusters_register", "clusters_replace_credential")
 
 

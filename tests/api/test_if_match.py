@@ -1,4 +1,4 @@
-"""If-Match on what has no generation: a stale ETag changes nothing."""
+"""Tests of If-Match on resources without a generation: a stale ETag changes nothing."""
 
 from __future__ import annotations
 

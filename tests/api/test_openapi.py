@@ -1,4 +1,4 @@
-"""The committed OpenAPI document is what the code says, and the code keeps to it."""
+"""The committed OpenAPI document matches the code, and responses conform to it."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def _one_connection():
 
 
 def fill(case, names):
-    """Put the world's own ids into the address, so that more than 404 is seen."""
+    """Put the ids of existing objects into the URL, so that responses other than 404 are tested."""
     kind = case.operation.path.removeprefix("/api/v1/").split("/")[0]
     nouns = {"clusters": "cluster", "services": "service", "operations": "operation", "stacks": "stack"}
     for name in case.path_parameters or {}:
@@ -102,7 +102,7 @@ def test_whatever_is_sent_the_answer_is_as_documented(operation, world, token):
     @hypothesis_settings(max_examples=5, deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
     def ask(case):
         fill(case, world.names)
-        # Nothing between the application and this test would unpack an answer.
+        # Nothing between the application and this test would decompress a response.
         answer = case.call(headers={"Authorization": f"Bearer {token}", "Accept-Encoding": "identity"})
         assert answer.status_code not in (500, 501), answer.text[:600]
         case.validate_response(answer, checks=CHECKS)

@@ -1,4 +1,4 @@
-"""Event streams are told only to those who may see what they tell of."""
+"""Event streams send events only to users who may see the objects concerned."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Every address × every kind of person: what is not yours looks as if it were not there."""
+"""Every endpoint × every kind of user: other tenants' objects look as if they did not exist."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def routes(patterns: Any = None, prefix: str = "") -> Iterator[tuple[str, Any]]:
 
 
 def declared() -> set[tuple[str, str]]:
-    """Return (address, method) of everything under /api/, with every variable's name left out."""
+    """Return (path, method) of every route under /api/, without the names of path parameters."""
     found = set()
     for path, view in routes():
         kind = getattr(view, "cls", None)
@@ -87,7 +87,7 @@ def test_a_stranger_gets_404_whether_it_is_there_or_not(world, path, method):
     there = ask(world.people["stranger"], method, path, world.names)
     not_there = ask(world.people["stranger"], method, path, dict.fromkeys(world.names, NOWHERE))
     named = [world.names[name] for name in re.findall(r"<\w+:(\w+)>", path)]
-    # An answer may repeat what the address names, and that alone may differ.
+    # A response may echo the names in the URL; nothing else may differ.
     assert there.status_code == 404
     assert without(there, named) == without(not_there, [NOWHERE])
 
@@ -166,7 +166,7 @@ def test_a_service_cannot_be_put_on_a_cluster_of_another_organization(world):
     assert world.names["cluster"] not in preflight.content.decode()
 
 
-OF_OTHERS = ("organizations/<slug:org>/alerts/received/",)  # Alertmanager decides which fields its message has
+OF_OTHERS = ("organizations/<slug:org>/alerts/received/",)  # Alertmanager defines the fields of its payload
 WRITES = [
     pytest.param(path, method, id=f"{method} {path}")
     for path, method in EVERY

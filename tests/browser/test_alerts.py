@@ -17,7 +17,7 @@ from tests.support.waiting import wait_for
 from tests.support.wording import area_text
 
 PATIENT = 60_000
-LONG = 180_000  # a cause has to last before it is an alert, and its end before it is resolved
+LONG = 180_000  # a cause must persist before its alert opens, and stay away before it resolves
 
 
 class Receiver(ThreadingHTTPServer):
@@ -29,24 +29,24 @@ class Receiver(ThreadingHTTPServer):
 
     @property
     def address(self) -> str:
-        """Return where it listens."""
+        """Return the receiver's URL."""
         return f"http://127.0.0.1:{self.server_port}/alerts"
 
 
 class Taker(BaseHTTPRequestHandler):
-    """Takes each message."""
+    """The request handler that records each message."""
 
     server: Receiver
 
     def do_POST(self) -> None:
-        """Keep the message."""
+        """Record the message."""
         body = self.rfile.read(int(self.headers["Content-Length"]))
         self.server.messages.append(json.loads(body))
         self.send_response(204)
         self.end_headers()
 
     def log_message(self, *_: Any) -> None:
-        """Say nothing."""
+        """Suppress request logging."""
 
 
 @pytest.fixture
@@ -89,7 +89,7 @@ def test_a_failure_is_told_shown_acknowledged_and_resolved(
     [title] = [alert["title"] for alert in alerts if alert["severity"] == "critical"]
     expect(critical).to_contain_text(title)
     expect(all_well).to_have_count(0)
-    delivered = critical.locator(".notices:has(> time)", has_text="On call")  # only what was sent has a time
+    delivered = critical.locator(".notices:has(> time)", has_text="On call")  # only sent notices have a time
     expect(delivered.first).to_be_visible(timeout=PATIENT)
     wait_for(lambda: title in json.dumps(receiver.messages), "the webhook hears of it", 60)
     critical.get_by_role("button", name=f"Acknowledge {title}").click()

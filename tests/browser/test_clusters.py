@@ -16,7 +16,7 @@ PATIENT = 60_000
 
 @pytest.fixture(scope="module")
 def org(api: Any) -> str:
-    """Return an organization of these tests' own."""
+    """Return an organization used only by these tests."""
     return str(api.organization("clusters"))
 
 

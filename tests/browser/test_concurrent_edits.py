@@ -123,7 +123,7 @@ def test_the_channel_that_a_service_follows_does_too(sit: Callable[..., Seat], a
     page.get_by_role("button", name="Undo").click()
     wait_for(lambda: api.call("GET", address) == {"channel": ""}, "it follows none again", 60)
 
-    choice.select_option("edge")  # passed on the way, as with arrow keys
+    choice.select_option("edge")  # briefly selected, as with arrow keys
     choice.select_option("stable")
     expect(page.get_by_text(area_text("services", "serviceTexts.follows", "site", "stable"))).to_be_visible(
         timeout=WAIT

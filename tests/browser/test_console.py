@@ -1,4 +1,4 @@
-"""A console of a service in the browser: typed into, left by keyboard, cut and opened again."""
+"""Tests of a service's console in the browser: typing, leaving by keyboard, disconnecting and reopening."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ PATIENT = 60_000
 
 @pytest.fixture(scope="module")
 def service(api: Any) -> str:
-    """Return the address of the console of a service."""
+    """Return the URL of a service's console."""
     org = api.organization("consoles")
     done = api.finished(api.install(org, "postgresql", "orders", api.practice(org, "rehearsal")))
     return f"/o/{org}/services/{done['subject']['id']}/console"

@@ -1,4 +1,4 @@
-"""A publisher drops an archive, corrects a field and the login, and publishes; others see it so."""
+"""A publisher uploads an archive, corrects a field and the login, and publishes; others see the corrections."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ kind: Secret
 metadata: {name: "{{ .Release.Name }}-web"}
 stringData: {admin-password: first-canary, backup-password: second-canary}
 """
-WAIT = 30_000  # milliseconds, as the portal's answers take on a busy machine
+WAIT = 30_000  # milliseconds; the portal responds slowly on a busy machine
 
 
 def test_what_a_publisher_corrects_is_what_others_install_and_connect_to(api: Any, sit: Callable[..., Seat]) -> None:

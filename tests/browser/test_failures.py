@@ -1,4 +1,4 @@
-"""What the browser shows when something goes wrong, and the ways out."""
+"""Tests of how the browser shows failures and the actions it offers to recover."""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ FIELD = "Hook timeout in seconds"
 
 
 def send(page: Page, button: Locator, path: str, seconds: int) -> Any:
-    """Return the operation that the button starts with this limit, after it has refused one that is none."""
+    """Check that an invalid limit disables the button, then submit this limit and return the operation."""
     page.get_by_label(FIELD).fill("soon")
     expect(button).to_be_disabled()
     page.get_by_label(FIELD).fill(str(seconds))

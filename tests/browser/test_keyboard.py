@@ -26,7 +26,7 @@ def org(api: Any) -> str:
 
 
 def tab_to(page: Page, name: str, limit: int = 60) -> None:
-    """Press Tab until what has the focus is called so."""
+    """Press Tab until the focused element has this name."""
     seen = []
     for _ in range(limit):
         page.keyboard.press("Tab")
@@ -161,4 +161,4 @@ def test_entries_of_a_menu_are_large_enough_to_hit(sit: Callable[..., Seat], org
     entry = page.get_by_role("menuitem", name="Account and tokens")
     expect(entry).to_be_visible()
     box = entry.bounding_box()
-    assert box is not None and box["height"] >= 28  # with its padding, whichever style sheet came last
+    assert box is not None and box["height"] >= 28  # including padding, whichever style sheet loaded last

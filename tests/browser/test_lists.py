@@ -1,4 +1,4 @@
-"""Lists in the browser: they follow what happens, are quiet while nothing does, and act on several services."""
+"""Tests of lists in the browser: live updates, little traffic when idle, and bulk actions on services."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from tests.support.browser import Seat
 from tests.support.wording import area_text, exported, verdict_word
 
 PATIENT = 60_000
-MOST_BYTES = 20_000  # a minute, of a page that nobody touches while nothing happens
-MOST_REQUESTS = 2  # of one address in that minute; the clock of a page also runs while the test waits
-SAMPLED = re.compile(r"/(metrics|status)/")  # measurements, which are read by a timer
+MOST_BYTES = 20_000  # per minute, for an idle page
+MOST_REQUESTS = 2  # per URL in that minute; the page's timers also run while the test waits
+SAMPLED = re.compile(r"/(metrics|status)/")  # metrics, which are polled on a timer
 
 
 @pytest.fixture(scope="module")
 def org(api: Any) -> str:
-    """Return an organization with two services that have come to rest."""
+    """Return an organization with two services that have settled."""
     made = str(api.organization("lists"))
     cluster = api.practice(made, "shelf")
     for operation in [api.install(made, "valkey", name, cluster) for name in ("cache-one", "cache-two")]:
@@ -43,7 +43,7 @@ def test_a_list_follows_what_others_do(sit: Callable[..., Seat], api: Any, org: 
 
 
 def record_traffic(page: Page) -> tuple[list[int], Counter[str]]:
-    """Return the bytes that a page loads from now on, and its requests by address."""
+    """Return the bytes that a page loads from now on, and its requests by URL."""
     loaded: list[int] = []
     requests: Counter[str] = Counter()
     network = page.context.new_cdp_session(page)

@@ -1,4 +1,4 @@
-"""The logs of a service in the browser: several pods in one view, live, searched, paused; a crash leads there."""
+"""Tests of logs in the browser: several pods in one view, live, search, pause, and the link from a crash."""
 
 from __future__ import annotations
 

@@ -34,7 +34,7 @@ def test_from_practising_to_uninstalling(sit: Callable[..., Seat], api: Any) -> 
 
 
 def ends(page: Page, title: str) -> None:
-    """Return when the operation's page says so."""
+    """Wait until the operation's page shows this outcome."""
     expect(page.get_by_role("heading", level=1)).to_have_text(title, timeout=PATIENT)
 
 
@@ -158,7 +158,7 @@ def test_a_package_that_is_clicked_right_after_typing_is_opened(sit: Callable[..
     page.context.new_cdp_session(page).send("Network.emulateNetworkConditions", slow)
     page.get_by_label("Search the catalogue").fill("kafka")
     page.get_by_role("main").get_by_role("link", name=re.compile("Apache Kafka|^Kafka")).first.click()
-    page.wait_for_timeout(2 * SECONDS)  # longer than the search waits for more letters
+    page.wait_for_timeout(2 * SECONDS)  # longer than the search's debounce delay
     expect(page.get_by_role("link", name="Install Apache Kafka")).to_be_visible(timeout=10 * SECONDS)
     opened = next(number for number, url in enumerate(went) if url.endswith("/catalogue/kafka"))
     assert went[opened + 1 :] == [], "the search does not lead back"

@@ -1,4 +1,4 @@
-"""The metrics of a service in the browser: plots of simulated series, one cursor, tables, a range in the address."""
+"""Tests of metrics in the browser: plots of simulated series, a shared cursor, tables, the range in the URL."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Every page: no complaint of the browser, usable by everyone, in both schemes, wide and narrow, without jumping."""
+"""Every page is free of browser errors and layout shifts, and accessible, in both colour schemes and widths."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ PAGES = {
     "usage and prices": "/p/anywhere/usage",
     "page that is not there": "/o/{org}/nowhere",
 }
-# A select does not scroll, so a copy of it that holds only the option says how much room the option needs.
+# A select does not scroll, so the width that an option needs is measured on a copy with only that option.
 CUT_OFF_OPTIONS = """(selects) => selects.flatMap((select) => [...select.options].filter((option) => {
     const copy = select.cloneNode()
     copy.append(option.cloneNode(true))
@@ -80,7 +80,7 @@ CUT_OFF_OPTIONS = """(selects) => selects.flatMap((select) => [...select.options
 
 @pytest.fixture(scope="module")
 def places(api: Any, portal: Portal, tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
-    """Return the names and ids in the addresses: an organization with services in several states, and an empty one."""
+    """Return the names and ids for the URLs: an organization with services in several states, and an empty one."""
     org, empty = api.organization("all-pages"), api.organization("nothing-here")
     cluster = api.practice(org, "playground")
     started = [

@@ -1,4 +1,4 @@
-"""A provider publishes as a CI job does, and sees the install of another organization; then it drops an archive."""
+"""A provider publishes as a CI job, sees another organization's install, then uploads an archive."""
 
 from __future__ import annotations
 

@@ -23,7 +23,7 @@ CHART = "apiVersion: v2\nname: shop\nversion: {version}\nappVersion: '1'\ndescri
 
 @pytest.fixture(scope="module")
 def portal() -> Iterator[Portal]:
-    """Return a portal of its own, whose worker is killed."""
+    """Return a dedicated portal, because its worker gets killed."""
     with running_portal() as started:
         yield started
 

@@ -1,4 +1,4 @@
-"""The web page of a service in a tab of its own: opened from the portal, by its address, and when it may not be."""
+"""Tests of opening a service's web page in its own tab: from the portal, by URL, and without permission."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.support.waiting import wait_for
 PATIENT = 60_000
 AT_ITS_OWN_HOST = re.compile(r"^http://notes-[a-z0-9]+\.apps\.localhost:\d+/lab$")
 
-# What a script of a page may try with another address: read it, send it something, show it.
+# What a page's script can attempt against another URL: read it, send data to it, embed it.
 TRY = """
 async (address) => {
   const read = await fetch(address, { credentials: 'include' }).then((answer) => answer.text(), () => 'refused')
@@ -46,13 +46,13 @@ def service(api: Any) -> dict[str, str]:
 
 
 def is_shown(page: Page) -> None:
-    """Expect what a practice cluster has in place of JupyterLab."""
+    """Expect the placeholder that a practice cluster serves instead of JupyterLab."""
     expect(page.get_by_role("heading", name=ports.TITLE)).to_be_visible(timeout=PATIENT)
     expect(page).to_have_url(AT_ITS_OWN_HOST)
 
 
 def handshake(page: Page, address: str) -> int:
-    """Return the status that a WebSocket of the page gets; Chromium tells that of a refusal in its console alone."""
+    """Return the status of the page's WebSocket handshake; Chromium reports a rejection only in its console."""
     messages: list[str] = []
     page.on("console", lambda message: messages.append(message.text))
     if page.evaluate(TALK, address):
@@ -115,7 +115,7 @@ def test_a_page_reaches_neither_another_page_nor_the_portal(sit: Callable[..., S
         met = [(one.request.method, one.status) for one in answers if one.url == address]
         assert met == [("POST", status), ("GET", status)], "Chromium keeps the answer to the first GET to itself"
 
-    # 502: the gate has passed it on, and what stands in for the service on a practice cluster takes no WebSockets.
+    # 502: the gate forwarded the request, but the practice cluster's placeholder service does not accept WebSockets.
     assert (handshake(other, other.url), handshake(own, other.url)) == (502, 403)
     service = here.page.url.split("/services/")[1].split("/")[0]
     console = f"{here.address}/api/v1/services/{service}/console/?console=shell"

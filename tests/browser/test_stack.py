@@ -1,4 +1,4 @@
-"""A stack in the browser on a practice cluster: from its card to three services, a failure mended, and away again."""
+"""Tests of a stack in the browser on a practice cluster: install three services, fix a failure, uninstall."""
 
 from __future__ import annotations
 

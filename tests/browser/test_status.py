@@ -1,4 +1,4 @@
-"""An administrator sees how the portal itself runs, and the page goes on by itself."""
+"""An administrator sees the portal's status, and the page refreshes automatically."""
 
 from __future__ import annotations
 
@@ -18,6 +18,6 @@ def test_an_administrator_finds_the_state_of_the_portal_and_it_stays_current(sit
     for kind in ("web@", "events@", "worker@", "watcher@", "beat"):
         processes.get_by_text(kind).first.wait_for()
     with page.expect_response(lambda response: response.url.endswith("/api/v1/status/")) as answer:
-        pass  # nobody does anything
+        pass  # no user interaction
     assert answer.value.ok
     assert seat.troubles == []

@@ -1,4 +1,4 @@
-"""The timeline of a service in the browser: an install as it comes, a moment, its link, a part of the time."""
+"""Tests of a service's timeline in the browser: a live install, a selected moment, its link, a time range."""
 
 from __future__ import annotations
 

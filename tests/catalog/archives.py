@@ -48,7 +48,7 @@ def tar(entries: Iterable[tuple[tarfile.TarInfo, bytes]]) -> bytes:
 
 
 def chart(files: dict[str, str | bytes] | None = None, name: str = "web", metadata: str = CHART) -> bytes:
-    """Return the archive of a small chart, with files added or (by None) left out."""
+    """Return the archive of a small chart with these files added; None omits a file."""
     found: dict[str, str | bytes | None] = {
         "Chart.yaml": metadata,
         "values.yaml": VALUES,

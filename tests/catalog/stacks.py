@@ -24,7 +24,7 @@ STACK: dict[str, Any] = {
 
 
 def stack(**changes: Any) -> dict[str, Any]:
-    """Return the stack with other values at its top."""
+    """Return the stack with these top-level keys replaced."""
     return {**copy.deepcopy(STACK), **changes}
 
 

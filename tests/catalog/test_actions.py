@@ -217,7 +217,7 @@ def test_the_bundled_charts_are_published_once_with_what_each_plan_asks_for(char
         assert len(version.plans) >= 3
         assert sum(plan["recommended"] for plan in version.plans) == 1
         assert version.schema["properties"]
-        stays = version.package.name != "spark-job"  # a run keeps nothing: no pod and no secret of its own
+        stays = version.package.name != "spark-job"  # a job has no lasting pod or secret of its own
         assert all((plan["requests"]["memory"] > 0) is stays for plan in version.plans)
         assert bool(version.secret_paths) is (version.package.name not in ("spark-job", "model-server", "monitoring"))
 
@@ -262,7 +262,7 @@ def test_a_value_is_advised_only_where_one_may_help(template, is_advised):
 
 @pytest.fixture
 def offered(provider):
-    """Publish `store` and `app`, and give the folder of stacks beside them."""
+    """Publish `store` and `app`, and return the stacks folder next to them."""
     from tests.services.operations.conftest import CHART as STORE
     from tests.services.operations.conftest import PACKAGE, SCHEMA, TEMPLATE, VALUES
 

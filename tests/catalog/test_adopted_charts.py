@@ -1,4 +1,4 @@
-"""The chart of a release that somebody else installed becomes a version of the right package."""
+"""The chart of an adopted release becomes a version of the right package."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The catalogue as people browse it: one card a name, what is nearest first, badges and facets."""
+"""Tests of browsing the catalogue: one card per name, ordering, badges and facets."""
 
 from __future__ import annotations
 

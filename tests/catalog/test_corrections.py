@@ -85,7 +85,7 @@ def test_the_notes_of_a_chart_name_a_login_that_no_template_makes(provider, sett
     version = publish_archive(provider, chart({"templates/NOTES.txt": notes}))
     assert version.reach["access"]["login"]["password"] == {"secret": "{release}-first", "key": "password"}
     files = [path.stem for path in Path(settings.CHART_CACHE).glob("*.tgz")]
-    assert files == [version.digest]  # and not the copy that renders the notes
+    assert files == [version.digest]  # without the copy used to render the notes
 
 
 def test_a_corrected_card_is_what_the_catalogue_shows(web, publisher):

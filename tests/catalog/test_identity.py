@@ -1,4 +1,4 @@
-"""A package is its provider and its name; a name alone is enough while it is clear."""
+"""A package is identified by provider and name; the name alone suffices while it is unambiguous."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def person() -> User:
 
 
 def offered(*names: str, **fields: Any) -> None:
-    """Have packages `store` of these providers; those that begin with `repo` are repositories."""
+    """Create a package `store` for each provider; providers whose name begins with `repo` are repositories."""
     for slug in names:
         provider = factories.provider(slug=slug)
         Provider.objects.filter(pk=provider.pk).update(is_repository=slug.startswith("repo"))

@@ -155,7 +155,7 @@ def test_a_service_is_offered_the_version_of_its_channel(web, publisher, consume
     publisher.post(f"{WEB}channels/", {"name": "stable", "version": "2.0.0"}, format="json")
     assert consumer.get(address).json()["update"] == {"version": "2.0.0"}
     service.refresh_from_db()
-    assert (service.version.version, service.generation) == ("1.0.0", 1)  # nothing is applied by itself
+    assert (service.version.version, service.generation) == ("1.0.0", 1)  # nothing is applied automatically
     assert publisher.delete(f"{WEB}channels/stable/").status_code == 204
     assert consumer.get(address).json()["channel"] is None
 

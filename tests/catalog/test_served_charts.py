@@ -1,4 +1,4 @@
-"""A provider's charts as a Helm repository: who sees what in the index, and the archives beside it."""
+"""Tests of serving a provider's charts as a Helm repository: visibility in the index, and the archives."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def people():
 
 @pytest.fixture
 def provider(people):
-    """Return a provider with a public package of three versions and one of its organization alone."""
+    """Return a provider with a public package of three versions and a package private to its organization."""
     made = factories.provider(factories.organization("acme", owner=people["alice"]), "acme")
     for number in ("1.0.0", "1.1.0", "2.0.0"):
         publish_archive(made, chart(metadata=CHART.replace("1.0.0", number)), listing=Listing.PUBLIC)
@@ -79,7 +79,7 @@ def test_a_provider_without_anything_for_a_person_is_not_there(provider, people)
 
 def test_an_entry_names_the_archive_and_its_digest(provider, people):
     entry = yaml.safe_load(get(people["bob"]).content)["entries"]["web"][0]
-    archive = get(people["bob"], entry["urls"][0], Accept="application/gzip,application/octet-stream")  # as Helm asks
+    archive = get(people["bob"], entry["urls"][0], Accept="application/gzip,application/octet-stream")  # Helm's header
     assert digest(archive.content) == entry["digest"]
     assert (entry["appVersion"], entry["apiVersion"]) == ("2.1", "v2")
 
@@ -103,7 +103,7 @@ def test_a_user_name_and_a_token_sign_in(provider, people, client):
         assert (refused.status_code, refused["WWW-Authenticate"]) == (401, 'Basic realm="anywhere"')
         assert json.loads(refused.content)["code"] == "auth.sign_in_needed"
     account = client.get("/api/v1/account/", headers={"Authorization": f"Basic {token}"})
-    assert account.status_code == 401  # nowhere else
+    assert account.status_code == 401  # not accepted anywhere else
 
 
 def test_a_chart_of_a_repository_comes_from_there(provider, people):

@@ -1,4 +1,4 @@
-"""CI jobs publish with the token of their run, for one provider, and do nothing else."""
+"""CI jobs can publish for one provider with their run's token, and can do nothing else."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A packed chart and what can be asked of it."""
+"""A packed chart, with helpers to render and inspect it."""
 
 import os
 import re
@@ -21,18 +21,18 @@ CHARTS = tuple(sorted(path.parent.name for path in ROOT.glob("*/package.yaml")))
 
 @cache
 def cases(name: str) -> dict:
-    """The values a chart is tried with: fixed, restarts, quiet, refused, and what it is allowed beside the rules."""
+    """Return a chart's test cases: fixed, restarts, quiet, refused, and its exemptions from the rules."""
     return yaml.load((CASES / f"{name}.yaml").read_text(), yaml.CSafeLoader)
 
 
 @cache
 def default_values(name: str) -> dict:
-    """What stands in a chart's values.yaml."""
+    """Return the contents of a chart's values.yaml."""
     return yaml.load((ROOT / name / "values.yaml").read_text(), yaml.CSafeLoader)
 
 
 def has(name: str, values: Mapping, unknown: bool = False) -> bool:
-    """Whether the chart has all these values; with `unknown`, whether it has those that the last names stand in."""
+    """Return whether the chart defines all these values; with `unknown`, only their parent maps must exist."""
 
     def found(here: object, wanted: Mapping) -> bool:
         if not isinstance(here, Mapping):
@@ -44,7 +44,7 @@ def has(name: str, values: Mapping, unknown: bool = False) -> bool:
 
 
 def find_helm() -> str:
-    """The path of a Helm of version 4, from ANYWHERE_HELM, the portal's home or PATH."""
+    """Return the path of Helm 4, from ANYWHERE_HELM, the portal's home or PATH."""
     home = Path(os.environ.get("ANYWHERE_HOME", REPOSITORY / ".anywhere"))
     for candidate in (
         os.environ.get("ANYWHERE_HELM"),
@@ -69,7 +69,7 @@ class Chart:
     package: dict
 
     def run(self, *arguments: str | Path) -> subprocess.CompletedProcess[str]:
-        """What Helm answers; nothing is raised."""
+        """Run Helm and return the result; do not raise on failure."""
         return subprocess.run(
             [self.helm, *map(str, arguments)], check=False, capture_output=True, text=True, timeout=60,
             env={**os.environ, "LANG": QUICK_LOCALE},
@@ -78,55 +78,55 @@ class Chart:
     def template(
         self, *files: Path, release: str = "shop", more: Sequence[str] = ()
     ) -> subprocess.CompletedProcess[str]:
-        """Helm's answer to rendering the chart with these files of values."""
+        """Return the result of `helm template` with these values files."""
         values = [part for file in [*self.base(), *files] for part in ("--values", file)]
         return self.run("template", release, self.path, "--namespace", "apps", *more, *values)
 
     def render(self, *files: Path, release: str = "shop", more: Sequence[str] = ()) -> list[dict]:
-        """The objects the chart makes of these files of values."""
+        """Return the objects that the chart renders with these values files."""
         answer = self.template(*files, release=release, more=more)
         assert answer.returncode == 0, answer.stderr
         return documents(answer.stdout)
 
     def base(self) -> list[Path]:
-        """The values without which the chart cannot render, if there are any: ci/required-values.yaml."""
+        """Return the values that the chart needs in order to render, if any: ci/required-values.yaml."""
         return [file for file in [self.path / "ci/required-values.yaml"] if file.is_file()]
 
     def examples(self) -> list[Path]:
-        """The files of values that must always render: ci and the plans."""
+        """Return the values files that must always render: those in ci/ and the plans."""
         return sorted(self.path.glob("ci/*-values.yaml")) + sorted(self.path.glob("plans/*.yaml"))
 
     @cached_property
     def texts(self) -> dict[str, str]:
-        """What Helm makes of every example, by the name of its file: rendered once."""
+        """Return the rendered text of every example by file name; cached."""
         answers = {file.name: self.template(file) for file in self.examples()}
         assert not any(answer.returncode for answer in answers.values()), answers
         return {name: answer.stdout for name, answer in answers.items()}
 
     @cached_property
     def rendered(self) -> dict[str, list[dict]]:
-        """The objects of every example, by the name of its file: to be looked at and not changed."""
+        """Return the objects of every example by file name; callers must not modify them."""
         return {name: documents(text) for name, text in self.texts.items()}
 
     @property
     def defaults(self) -> list[dict]:
-        """The objects it makes when nothing is asked for: to be looked at and not changed."""
+        """Return the objects rendered with default values; callers must not modify them."""
         return self.rendered["default-values.yaml"]
 
     def cases(self) -> dict:
-        """The values it is tried with."""
+        """Return the chart's test cases."""
         return cases(self.name)
 
     def leaves(self) -> list[tuple[str, dict]]:
-        """Every value with its schema, by its dotted path."""
+        """Return every value with its schema, by its dotted path."""
         return list(leaves(self.schema))
 
     def alerts(self) -> list[dict]:
-        """The alerts of monitoring/alerts.yaml."""
+        """Return the alerts of monitoring/alerts.yaml."""
         return yaml.safe_load((self.path / "monitoring/alerts.yaml").read_text())["alerts"]
 
     def property(self, path: str) -> dict | None:
-        """The schema of the value at this dotted path."""
+        """Return the schema of the value at this dotted path."""
         node = self.schema
         for part in path.split("."):
             node = node.get("properties", {}).get(part)
@@ -136,19 +136,19 @@ class Chart:
 
 
 def documents(text: str) -> list[dict]:
-    """The objects in a text."""
+    """Return the objects in a YAML text."""
     return [document for document in yaml.load_all(text, yaml.CSafeLoader) if document]
 
 
 def only(objects: list[dict], kind: str) -> dict:
-    """The one object of this kind."""
+    """Return the one object of this kind."""
     found = [item for item in objects if item["kind"] == kind]
     assert len(found) == 1, [item["metadata"]["name"] for item in found]
     return found[0]
 
 
 def pod_specs(objects: list[dict]) -> Iterator[tuple[str, dict]]:
-    """The name and the pod of everything that runs one."""
+    """Return the name and pod spec of every object that runs a pod."""
     for item in objects:
         if item["kind"] == "Pod":
             yield item["metadata"]["name"], item["spec"]
@@ -159,23 +159,23 @@ def pod_specs(objects: list[dict]) -> Iterator[tuple[str, dict]]:
 
 
 def told_pods(objects: list[dict]) -> list[dict]:
-    """The pods that a program makes after a text in a ConfigMap; it gives them their resources itself."""
+    """Return the pod specs stored as templates in ConfigMaps; the program that creates them sets their resources."""
     texts = [text for item in of_kind(objects, "ConfigMap") for text in item["data"].values()]
     return [yaml.safe_load(text)["spec"] for text in texts if re.search("^kind: Pod$", text, re.MULTILINE)]
 
 
 def containers(pod: Mapping) -> list[dict]:
-    """Every container of a pod, those that begin it too."""
+    """Return all containers of a pod, including init containers."""
     return [*pod.get("initContainers", []), *pod["containers"]]
 
 
 def of_kind(objects: list[dict], *kinds: str) -> list[dict]:
-    """The objects of these kinds."""
+    """Return the objects of these kinds."""
     return [item for item in objects if item["kind"] in kinds]
 
 
 def leaves(schema: Mapping, path: str = "") -> Iterator[tuple[str, dict]]:
-    """Every property of a schema with its dotted path."""
+    """Return every property of a schema with its dotted path."""
     for name, node in schema.get("properties", {}).items():
         here = f"{path}.{name}" if path else name
         yield here, node

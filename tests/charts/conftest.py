@@ -13,13 +13,13 @@ from tests.charts.chart import CHARTS, ROOT, Chart, find_helm
 
 @pytest.fixture(scope="session")
 def helm() -> str:
-    """The path of the Helm binary; without one these tests cannot say anything, so they fail."""
+    """Return the path of the Helm binary; fail if there is none, since these tests depend on it."""
     return find_helm()
 
 
 @pytest.fixture(scope="session")
 def packed(tmp_path_factory: pytest.TempPathFactory, helm: str) -> Callable[[str], Chart]:
-    """A chart by its name, with the library it shares vendored into charts/."""
+    """Return a function that packs a chart by name, with the shared library vendored into charts/."""
     target = tmp_path_factory.mktemp("charts")
     for name in CHARTS:
         shutil.copytree(ROOT / name, target / name)
@@ -40,13 +40,13 @@ def packed(tmp_path_factory: pytest.TempPathFactory, helm: str) -> Callable[[str
 
 @pytest.fixture(params=CHARTS)
 def chart(request: pytest.FixtureRequest, packed: Callable[[str], Chart]) -> Chart:
-    """Each of our charts in turn."""
+    """Return each of our charts in turn."""
     return packed(request.param)
 
 
 @pytest.fixture
 def write_values(tmp_path: Path) -> Callable[[dict], Path]:
-    """Writes values to a file and gives its path."""
+    """Return a function that writes values to a file and returns its path."""
 
     def write(values: dict) -> Path:
         path = tmp_path / "values.yaml"

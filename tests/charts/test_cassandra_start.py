@@ -1,4 +1,4 @@
-"""The start of a Cassandra node: whom it asks for the ring, and in which rack it is."""
+"""Tests of a Cassandra node's start script: its seeds and its rack."""
 
 import subprocess
 from collections.abc import Callable
@@ -15,7 +15,7 @@ FOLDERS = ("/settings", "/etc/cassandra", "/var/lib/cassandra")
 
 @pytest.fixture
 def start(tmp_path: Path) -> Callable[..., dict[str, str]]:
-    """Starts a node in folders of its own, with a server that only ends; gives what its files say."""
+    """Return a function that starts a node in temporary folders with a stub server and returns its configuration."""
     script = SCRIPT.read_text()
     for folder in FOLDERS:
         (tmp_path / folder[1:]).mkdir(parents=True)
@@ -30,7 +30,7 @@ def start(tmp_path: Path) -> Callable[..., dict[str, str]]:
     def run(ordinal: int, joined: bool, racks: int = 1, zone: str = "", is_alone: bool = False) -> dict[str, str]:
         if joined:
             (data / "joined").touch()
-        else:  # where there is a ring is asked of the others: here it is known
+        else:  # normally the other nodes are asked whether a ring exists; here that is known
             assert "[ -e $data/joined ] || enter" in script.replace(str(tmp_path), "")
         text = script if joined or is_alone else script.replace("[ -e $data/joined ] || enter", ":")
         environment = {

@@ -1,4 +1,4 @@
-"""Names and values of somebody who means harm, or knows no better: what they make is valid, or they are refused."""
+"""Hostile or careless names and values either render valid objects or are rejected."""
 
 import json
 import re
@@ -18,7 +18,7 @@ LABEL = re.compile(r"([A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?)?")
 ENDS = {"StatefulSet": "-0", "Deployment": "-6d4cf56db6-x7k2p", "Job": "-x7k2p"}
 OPERATOR = ("--api-versions", "monitoring.coreos.com/v1")
 
-# Words that YAML reads as something else than text when nobody writes them in quotes.
+# Words that YAML does not parse as strings unless they are quoted.
 WORDS: dict[str, list[dict]] = {
     "cassandra": [{"datacenter": "NO", "keyspace": "on", "auth": {"username": "yes"}}],
     "object-store": [
@@ -57,7 +57,7 @@ WORDS: dict[str, list[dict]] = {
 
 
 def check(objects: list[dict]) -> None:
-    """Fails for an object that Kubernetes would refuse."""
+    """Fail if Kubernetes would reject the object."""
     for item in objects:
         validate(item, "1.36")
         metadata = item["metadata"]
@@ -107,7 +107,7 @@ def test_the_program_and_its_arguments_come_as_they_are(packed: Callable, write_
 
 
 def expanded(text: str) -> str:
-    """What Kubernetes makes of a word of a command: $$ is a dollar, $(NAME) a variable."""
+    """Expand a command argument as Kubernetes does: $$ is a dollar sign, $(NAME) a variable."""
     return re.sub(r"\$\$|\$\(([A-Z_]+)\)", lambda found: "$" if found[0] == "$$" else f"<{found[1]}>", text)
 
 
@@ -123,7 +123,7 @@ def _base(chart: Chart) -> list:
 
 
 def paths(values: Mapping, here: tuple[str, ...] = ()) -> Iterator[tuple[str, ...]]:
-    """The way to every value that values.yaml has."""
+    """Return the path of every value in values.yaml."""
     for key, value in values.items():
         yield (*here, key)
         if isinstance(value, Mapping):
@@ -156,7 +156,7 @@ for pattern in json.load(sys.stdin):
 
 
 def patterns(node: object) -> Iterator[str]:
-    """Every pattern of a schema."""
+    """Return every pattern of a schema."""
     if isinstance(node, Mapping):
         if isinstance(node.get("pattern"), str):
             yield node["pattern"]
@@ -194,7 +194,7 @@ def test_alerts_and_panels_leave_the_pods_of_a_release_with_a_longer_name_alone(
 
 
 def pods_of(chart: Chart, release: str) -> set[str]:
-    """The names that the pods of a release may have."""
+    """Return the names that the pods of a release may have."""
     found = set()
     for file in ("small", "standard"):
         for item in of_kind(chart.render(chart.path / f"plans/{file}.yaml", release=release), *ENDS):

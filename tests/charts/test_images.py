@@ -16,7 +16,7 @@ from tests.charts.chart import REPOSITORY
 
 @pytest.fixture(scope="module")
 def images() -> ModuleType:
-    """The script as a module."""
+    """Return the script, imported as a module."""
     spec = importlib.util.spec_from_file_location("images", REPOSITORY / "scripts/images.py")
     module = sys.modules["images"] = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
@@ -24,7 +24,7 @@ def images() -> ModuleType:
 
 
 class Registry(BaseHTTPRequestHandler):
-    """A registry that wants a token, and gives tags in two pages."""
+    """A registry that requires a token and returns tags in two pages."""
 
     def do_GET(self) -> None:
         if self.path.startswith("/token?"):
@@ -44,7 +44,7 @@ class Registry(BaseHTTPRequestHandler):
         return self.answer(404, {})
 
     def answer(self, code: int, body: dict, headers: dict[str, str] | None = None) -> None:
-        """Sends a document."""
+        """Send a document."""
         data = json.dumps(body).encode()
         self.send_response(code)
         for name, value in {"Content-Length": str(len(data)), **(headers or {})}.items():
@@ -53,12 +53,12 @@ class Registry(BaseHTTPRequestHandler):
         self.wfile.write(data)
 
     def log_message(self, *_: object) -> None:
-        """Keeps quiet."""
+        """Suppress request logging."""
 
 
 @pytest.fixture
 def registry() -> Iterator[str]:
-    """The address of the registry."""
+    """Return the address of the registry."""
     server = ThreadingHTTPServer(("127.0.0.1", 0), Registry)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     yield f"http://127.0.0.1:{server.server_address[1]}"

@@ -1,4 +1,4 @@
-"""The program that keeps JupyterLab's home folder in an object store, against one that says what it is told to say."""
+"""Tests of the program that backs up JupyterLab's home folder, against a scripted object store."""
 
 import fcntl
 import http.server
@@ -26,7 +26,7 @@ pytestmark = pytest.mark.long
 
 FILES = ROOT / "jupyter/files"
 FOLDER, SECRET = "team", "not-to-be-told-0001"
-# The tests may run as a user who reads everything.
+# The tests may run as a user who can read every file.
 SCAN = """
 import os
 scan = os.scandir
@@ -40,7 +40,7 @@ OLD = [f"{FOLDER}/2026-01-0{day}T00-00-00-000000Z.tar.gz" for day in (1, 2, 3)]
 
 
 class Store(http.server.BaseHTTPRequestHandler):
-    """As much of S3 as is asked for; what is to go wrong stands in the server's `wrong`."""
+    """A minimal S3 server; the server's `wrong` attribute lists the faults to inject."""
 
     def log_message(self, *words: object) -> None:
         pass
@@ -124,7 +124,7 @@ class Store(http.server.BaseHTTPRequestHandler):
 
 @pytest.fixture
 def server() -> Iterator[http.server.ThreadingHTTPServer]:
-    """A store with nothing in it."""
+    """Return an empty object store."""
     made = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Store)
     made.files, made.parts, made.begun, made.wrong, made.asked = {}, {}, {}, {}, []
     threading.Thread(target=made.serve_forever, daemon=True).start()
@@ -134,7 +134,7 @@ def server() -> Iterator[http.server.ThreadingHTTPServer]:
 
 @pytest.fixture
 def command(server: http.server.ThreadingHTTPServer, tmp_path: Path) -> Callable[..., list[str]]:
-    """The program with small parts and no patience, for a home folder and where it brings copies back from."""
+    """Return a builder of the program's command, with small parts and short waits, for a home and a restore source."""
     binding = tmp_path / "binding"
     binding.mkdir()
     entries = {"endpoint": f"http://127.0.0.1:{server.server_port}", "bucket": "data", "access-key-id": "app"}
@@ -156,7 +156,7 @@ def command(server: http.server.ThreadingHTTPServer, tmp_path: Path) -> Callable
 
 @pytest.fixture
 def home(tmp_path: Path) -> Path:
-    """A home folder with a little of everything."""
+    """Return a home folder with files of many kinds."""
     made = tmp_path / "home"
     (made / "venv/bin").mkdir(parents=True)
     (made / "venv/bin/python").symlink_to("/opt/conda/bin/python")
@@ -174,7 +174,7 @@ def home(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def run(command: Callable[..., list[str]], home: Path) -> Callable[..., subprocess.CompletedProcess[str]]:
-    """What the program answers."""
+    """Return a function that runs the program and returns the result."""
 
     def ran(*words: str, code: int = 0, folder: Path = home, **more: str) -> subprocess.CompletedProcess[str]:
         environment = {**os.environ, "HOME": str(folder)}
@@ -286,7 +286,7 @@ def test_parts_that_were_left_yesterday_go_and_those_of_now_stay(
 
 
 def copy_of(files: dict[str, bytes], links: list[tuple[str, str]]) -> bytes:
-    """An archive as somebody else may have made it."""
+    """Return an archive as a third party might have created it."""
     whole = io.BytesIO()
     with tarfile.open(fileobj=whole, mode="w:gz") as archive:
         for name, content in files.items():
@@ -331,7 +331,7 @@ def test_two_are_not_brought_back_at_once(run: Callable, server: http.server.Thr
 
 
 def test_deep_folders_are_no_trouble(run: Callable, server: http.server.ThreadingHTTPServer) -> None:
-    # In a place of its own: what tidies up after the tests goes down into folders by calling itself.
+    # Use a separate folder, because the tests' cleanup descends into folders recursively.
     folder = Path(tempfile.mkdtemp())
     here = os.open(folder, os.O_RDONLY)
     try:

@@ -1,4 +1,4 @@
-"""The files of Kafka's chart: which replicas its plan moves, and what outlives the release."""
+"""Tests of the Kafka chart's files: which replicas its reassignment plan moves, and what outlives the release."""
 
 import json
 import shutil
@@ -18,7 +18,7 @@ Topics = dict[str, Replicas]
 
 
 def plan(verb: str, nodes: int, before: Topics, zones: str = "") -> subprocess.CompletedProcess[str]:
-    """What the plan answers to topics whose partitions have these replicas; `zones` has a letter for each node."""
+    """Return the plan for topics whose partitions have these replicas; `zones` has a letter for each node."""
     lines = []
     for topic, partitions in before.items():
         lines.append(
@@ -39,7 +39,7 @@ def plan(verb: str, nodes: int, before: Topics, zones: str = "") -> subprocess.C
 
 
 def all_after(verb: str, nodes: int, before: Topics, zones: str = "") -> Topics:
-    """The replicas of all topics once the plan is carried out."""
+    """Return the replicas of all topics once the plan is carried out."""
     answer = plan(verb, nodes, before, zones)
     assert answer.returncode == 0, answer.stderr
     found = {topic: [list(ids) for ids in partitions] for topic, partitions in before.items()}
@@ -49,24 +49,24 @@ def all_after(verb: str, nodes: int, before: Topics, zones: str = "") -> Topics:
 
 
 def after(verb: str, nodes: int, before: Replicas, zones: str = "") -> Replicas:
-    """The replicas of one topic once the plan is carried out."""
+    """Return the replicas of one topic once the plan is carried out."""
     return all_after(verb, nodes, {"orders": before}, zones)["orders"]
 
 
 def counts(replicas: Replicas, nodes: int) -> dict[int, int]:
-    """How many replicas each of the nodes has."""
+    """Return the number of replicas on each node."""
     found = Counter(dict.fromkeys(range(FIRST, FIRST + nodes), 0))
     found.update(node for ids in replicas for node in ids)
     return found
 
 
 def moves(before: Replicas, then: Replicas) -> int:
-    """How many replicas change their node."""
+    """Return the number of replicas that move to another node."""
     return sum(len(set(new) - set(old)) for old, new in zip(before, then, strict=True))
 
 
 def circle(partitions: int, nodes: int, replicas: int = 3) -> Replicas:
-    """Partitions as Kafka lays them: one node further each."""
+    """Return partitions assigned round-robin, as Kafka assigns them."""
     return [[FIRST + (number + step) % nodes for step in range(replicas)] for number in range(partitions)]
 
 

@@ -1,4 +1,4 @@
-"""The start of a Kafka node: what it makes of its volume, and when a controller founds a cluster."""
+"""Tests of a Kafka node's start script: how it treats its volume, and when a controller bootstraps a cluster."""
 
 import contextlib
 import os
@@ -16,7 +16,7 @@ from tests.charts.chart import ROOT
 pytestmark = pytest.mark.long
 
 SCRIPT = ROOT / "kafka/files/start.sh"
-FOLDERS = ("/tmp/", "/etc/kafka", "/var/lib/kafka", "/opt/kafka")  # /tmp/ first: the new places lie there
+FOLDERS = ("/tmp/", "/etc/kafka", "/var/lib/kafka", "/opt/kafka")  # /tmp/ first: the replacement paths are under it
 NOBODY_KNOWS = "kafka-1.nowhere.invalid:9093"
 
 STUBBORN = "trap 'echo told' TERM; echo server; while :; do /bin/sleep 0.1; done"  # a server that waits for controllers
@@ -38,7 +38,7 @@ def answer_on(server: socket.socket) -> None:
 
 @contextlib.contextmanager
 def listening() -> Iterator[socket.socket]:
-    """A server that takes every connection and closes it."""
+    """Yield a server that accepts and closes every connection."""
     with socket.create_server(("127.0.0.1", 0)) as server:
         threading.Thread(target=answer_on, args=(server,), daemon=True).start()
         yield server
@@ -57,7 +57,7 @@ def formatted(data: Path) -> None:
 
 @pytest.fixture
 def start(tmp_path: Path, inner: socket.socket) -> Start:
-    """Runs the script with folders of its own and programs of Kafka that say what they were asked; no wait lasts."""
+    """Return a function that runs the script in temporary folders, with stub Kafka programs and without waits."""
     script = SCRIPT.read_text()
     for folder in FOLDERS:
         script = script.replace(folder, f"{tmp_path}{folder}")
@@ -80,7 +80,7 @@ def start(tmp_path: Path, inner: socket.socket) -> Start:
         patience: float = 10,
         handed_over: bool = False,
     ) -> subprocess.CompletedProcess[str]:
-        """`seconds` later the script alone is told to end, `patience` later all of it is killed (code -9)."""
+        """Send SIGTERM to the script after `seconds`; kill all its processes (code -9) after `patience`."""
         program(tmp_path / "opt/kafka/bin/kafka-server-start.sh", server)
         if handed_over:
             inner.shutdown(socket.SHUT_RDWR)
@@ -115,7 +115,7 @@ def start(tmp_path: Path, inner: socket.socket) -> Start:
 
 @pytest.fixture
 def refuses() -> Iterator[str]:
-    """An address that is there, at which nobody listens."""
+    """Return an address that refuses connections."""
     with socket.socket() as held:
         held.bind(("127.0.0.1", 0))
         yield f"127.0.0.1:{held.getsockname()[1]}"
@@ -129,7 +129,7 @@ def listens() -> Iterator[str]:
 
 @pytest.fixture
 def silent() -> Iterator[str]:
-    """An address at which somebody listens who takes no further connection and refuses none."""
+    """Return an address whose listener neither accepts nor refuses further connections."""
     with contextlib.ExitStack() as stack:
         server = stack.enter_context(socket.create_server(("127.0.0.1", 0), backlog=0))
         for _ in range(4):
@@ -141,7 +141,7 @@ def silent() -> Iterator[str]:
 
 @pytest.fixture
 def inner() -> Iterator[socket.socket]:
-    """The inner port of the node, at which it listens until it has handed over."""
+    """Return the node's internal port, on which it listens until it has handed over."""
     with listening() as server:
         yield server
 
@@ -178,7 +178,7 @@ def test_a_controller_without_data_joins_when_another_one_listens(start: Start, 
 
 def test_a_controller_founds_nothing_while_another_one_is_not_known(start: Start, refuses: str) -> None:
     answer = start(refuses, NOBODY_KNOWS, seconds=4)
-    assert answer.returncode == 128 + signal.SIGTERM, answer.stderr  # it still waited when it was told to end
+    assert answer.returncode == 128 + signal.SIGTERM, answer.stderr  # it was still waiting at SIGTERM
     assert answer.stdout == ""
     assert answer.stderr.count("waiting for all other controllers to respond") == 1
 

@@ -1,7 +1,7 @@
-"""Every metric that alerts and panels read is one that the exporter beside the server offers.
+"""Every metric used by alerts and panels is exposed by the server's exporter.
 
-`exported/` holds the names that a Prometheus of the package monitoring had of each chart on a real cluster, and of the
-cluster itself.
+`exported/` holds the metric names that the Prometheus of the package `monitoring` collected on a real cluster, for each
+chart and for the cluster itself.
 """
 
 from __future__ import annotations

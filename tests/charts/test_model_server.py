@@ -1,4 +1,4 @@
-"""What a change of weights touches, and what the router is told."""
+"""Tests of which pods a change of weights affects, and of the router's configuration."""
 
 from collections.abc import Callable
 
@@ -10,13 +10,13 @@ from tests.charts.chart import Chart, of_kind
 
 @pytest.fixture
 def server(packed: Callable[[str], Chart]) -> Chart:
-    """The chart of the model server."""
+    """Return the chart of the model server."""
     return packed("model-server")
 
 
 @pytest.fixture
 def shared(server: Chart, write_values: Callable) -> Callable[..., dict[str, dict]]:
-    """The pods by name for these weights of the versions 1, 2 and so on."""
+    """Return the pods by name for these weights of the versions 1, 2 and so on."""
 
     def render(*weights: int, **more: object) -> dict[str, dict]:
         models = [
@@ -41,7 +41,7 @@ def test_copies_of_each_version_are_scaled_where_they_are_not_by_load(server: Ch
 
 
 def nginx(pods: dict[str, dict]) -> str:
-    """The router's configuration."""
+    """Return the router's configuration."""
     return pods["shop"]["spec"]["containers"][0]["env"][0]["value"]
 
 

@@ -1,4 +1,4 @@
-"""package.yaml, plans, values and schema of each chart agree with each other."""
+"""The package.yaml, plans, values and schema of each chart are consistent."""
 
 import importlib.util
 import json
@@ -37,7 +37,7 @@ MONITORING = json.loads((REPOSITORY / "catalog/rules/monitoring.schema.json").re
 
 
 def value_at(values: dict, path: str) -> object:
-    """The value at a dotted path; raises KeyError when there is none."""
+    """Return the value at a dotted path; raises KeyError when there is none."""
     for part in path.split("."):
         values = values[part]
     return values
@@ -167,7 +167,7 @@ def test_each_plan_changes_values_that_exist_and_the_small_one_is_small(chart: C
 
 
 def laid(below: dict, above: dict) -> dict:
-    """Values with others laid over them."""
+    """Return the values merged with overrides."""
     both = {key: laid(below[key], above[key]) for key in below.keys() & above.keys() if isinstance(above[key], dict)}
     return {**below, **above, **both}
 
@@ -182,12 +182,12 @@ def test_the_small_plan_is_small(chart: Chart) -> None:
 
 
 def millicores(text: str) -> int:
-    """A quantity of CPU in thousandths of a core."""
+    """Return a quantity of CPU in thousandths of a core."""
     return int(text[:-1]) if text.endswith("m") else int(float(text) * 1000)
 
 
 def mebibytes(text: str) -> int:
-    """A quantity of memory in MiB."""
+    """Return a quantity of memory in MiB."""
     return int(float(text[:-2]) * {"Mi": 1, "Gi": 1024}[text[-2:]])
 
 
@@ -254,7 +254,7 @@ def test_every_pattern_says_in_words_what_it_takes_with_an_example_that_fits(cha
 
 
 def nodes(schema: object) -> Iterator[Mapping]:
-    """Every schema within a schema, but for those that are conditions or say words."""
+    """Yield every subschema, except conditions, defaults and examples."""
     if isinstance(schema, Mapping):
         yield schema
         for key, child in schema.items():
@@ -283,15 +283,15 @@ def test_costs_are_what_the_objects_ask_for(chart: Chart) -> None:
 
 
 def values_of(chart: Chart, file: Path) -> dict:
-    """The values the chart sees with an example."""
+    """Return the chart's effective values for an example."""
     layers = [yaml.safe_load(each.read_text()) or {} for each in [*chart.base(), file]]
     return merge([("chart", chart.values), *(("example", layer) for layer in layers)]).values
 
 
 def job_of_spark(objects: list[dict]) -> list[dict]:
-    """The pods of a Spark job: its driver, and the executors which that makes by its settings; elsewhere none.
+    """Return the pods of a Spark job: the driver and the executors that it creates; none for other charts.
 
-    Other Jobs come and go beside a service, and do not count.
+    Other Jobs are transient and do not count.
     """
     if not told_pods(objects):
         return []

@@ -1,4 +1,4 @@
-"""Values that would not work are refused before anything is made, in words a person understands."""
+"""Invalid values are rejected before anything is created, with an understandable message."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -47,7 +47,7 @@ def test_every_chart_has_enough_cases(name: str) -> None:
     assert len({case["case"] for _, case in _of(name)}) >= ALL_AT_LEAST
 
 
-# Words of a refusal of each kind.
+# The pattern of the error message for each kind of invalid value.
 KINDS = {
     "a wrong type": r"got \w+, want",
     "an impossible size": r"/persistence|/resources|too little|minimum",

@@ -1,4 +1,4 @@
-"""What every chart makes: valid objects, restricted pods, stable selectors, no secret in the open."""
+"""Every chart renders valid objects, restricted pods, stable selectors and no exposed secret."""
 
 import base64
 import json
@@ -55,7 +55,7 @@ def test_it_says_from_which_kubernetes_on_it_works(chart: Chart) -> None:
 @pytest.mark.long
 def test_it_renders_alike_for_the_oldest_and_the_latest_kubernetes(chart: Chart, version: str) -> None:
     def names(objects: list[dict]) -> list[str]:
-        # A Job's name ends with a digest of what it does, which holds generated passwords.
+        # A Job's name ends with a digest of its spec, which includes generated passwords.
         return [f"{item['kind']} {re.sub(DIGEST, '', item['metadata']['name'])}" for item in objects]
 
     objects = chart.render(chart.path / "plans/small.yaml", more=("--kube-version", version))
@@ -83,7 +83,7 @@ def test_what_a_person_is_told_names_the_binding_secret_and_holds_no_secret(char
 
 
 def assert_restricted(pod: dict) -> None:
-    """The pod obeys what the cluster asks of a restricted namespace, and more."""
+    """Assert that the pod meets the restricted Pod Security Standard and our stricter rules."""
     context = pod["securityContext"]
     assert context["runAsNonRoot"] is True and context["runAsUser"] > 0
     assert context["fsGroupChangePolicy"] == "OnRootMismatch"
@@ -169,7 +169,7 @@ def test_what_is_to_be_done_before_a_server_stops_is_done(chart: Chart) -> None:
 
 
 def workloads(chart: Chart) -> list[dict]:
-    """What keeps pods running, in every example."""
+    """Return the long-running workloads of every example."""
     return [item for objects in chart.rendered.values() for item in of_kind(objects, *WORKLOADS)]
 
 
@@ -185,7 +185,7 @@ def test_a_pod_that_is_not_well_does_not_block_a_drain(chart: Chart) -> None:
     for objects in chart.rendered.values():
         budgets = [item["spec"] for item in of_kind(objects, "PodDisruptionBudget")]
         assert all(b["maxUnavailable"] == 1 and b["unhealthyPodEvictionPolicy"] == "AlwaysAllow" for b in budgets)
-        # A Deployment of one pod, such as Spark Connect, has none: a drain moves that pod, with or without a budget.
+        # A single-pod Deployment, such as Spark Connect, has no budget: a drain evicts that pod either way.
         sets = of_kind(objects, "StatefulSet")
         several = [each for each in of_kind(objects, "Deployment") if each["spec"].get("replicas", 2) > 1]
         for item in [*sets, *several]:
@@ -317,7 +317,7 @@ def test_given_secrets_make_the_same_objects_every_time(chart: Chart, write_valu
 
 
 def test_what_the_portal_makes_leaves_nothing_to_chance(chart: Chart, write_values: Callable) -> None:
-    """So that a plan, which is rendered without a look at the cluster, shows no change that will not be."""
+    """Rendering is deterministic, so a plan, which is rendered without cluster lookups, shows no false change."""
     made = overlay([put({}, path, make_secret(kind)) for path, kind in generated_secrets(chart.schema)])
     for example in chart.examples():
         files = [example, write_values(made)]

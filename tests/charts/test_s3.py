@@ -1,4 +1,4 @@
-"""What JupyterLab and the model server speak S3 with: one text in both charts, signed as boto signs it."""
+"""Tests of the S3 client of JupyterLab and the model server: identical in both charts, and signs as boto does."""
 
 import base64
 import http.server
@@ -25,7 +25,7 @@ QUERIES = [{}, {"uploads": ""}, {"list-type": "2", "prefix": "a b/ü", "continua
 
 @pytest.fixture
 def binding(tmp_path: Path) -> Path:
-    """A folder for the entries of a binding."""
+    """Return a folder for the entries of a binding."""
     entries = {"endpoint": "store:8333", "region": "eu-1", "access-key-id": "app", "secret-access-key": "s/e+c"}
     for key, value in entries.items():
         (tmp_path / key).write_text(value)
@@ -34,7 +34,7 @@ def binding(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def s3(binding: Path) -> ModuleType:
-    """The file, for the entries of the binding."""
+    """Return the S3 client file, configured with the binding's entries."""
     spec = importlib.util.spec_from_file_location("s3", FILES[0])
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
@@ -77,7 +77,7 @@ def test_the_bucket_stands_in_the_host_where_the_binding_says_so(s3: ModuleType,
 
 
 class Hello(http.server.BaseHTTPRequestHandler):
-    """Answers anything."""
+    """Responds to every request."""
 
     def do_GET(self) -> None:
         self.send_response(200)
@@ -95,7 +95,7 @@ def authority() -> Authority:
 
 @pytest.fixture
 def server(authority: Authority, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """The address of a server with a certificate of the authority."""
+    """Return the address of a server whose certificate is signed by the test CA."""
     folder = tmp_path_factory.mktemp("tls")
     for name, content in authority.secret_data([], ["127.0.0.1"]).items():
         (folder / name).write_bytes(base64.b64decode(content))

@@ -1,4 +1,4 @@
-"""The files of the Spark charts: one text in both, and a fetcher that takes only what was tested."""
+"""Tests of the Spark charts' files: identical in both, with a fetcher that accepts only the tested jars."""
 
 import hashlib
 import http.server
@@ -114,7 +114,7 @@ def test_an_executor_of_a_job_gets_no_token_and_no_root(packed: Callable[[str], 
 
 @pytest.fixture
 def repository(tmp_path: Path) -> Iterator[tuple[str, Path]]:
-    """A Maven repository with one jar, and the list that names it."""
+    """Return a Maven repository with one jar, and the list that names the jar."""
     jar = tmp_path / "served/org/example/one/1.0/one-1.0.jar"
     jar.parent.mkdir(parents=True)
     jar.write_bytes(b"a jar")
@@ -127,7 +127,7 @@ def repository(tmp_path: Path) -> Iterator[tuple[str, Path]]:
             super().__init__(*arguments, directory=str(tmp_path / "served"), **named)
 
         def log_message(self, *_: object) -> None:
-            """Says nothing."""
+            """Suppress request logging."""
 
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Served)
     threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -136,7 +136,7 @@ def repository(tmp_path: Path) -> Iterator[tuple[str, Path]]:
 
 
 def fetch(address: str, listing: Path, folder: Path, *purposes: str) -> subprocess.CompletedProcess[str]:
-    """What the fetcher answers."""
+    """Run the fetcher and return the result."""
     folder.mkdir(exist_ok=True)
     command = [sys.executable, FILES / "fetch.py", listing, address, folder, *purposes]
     return subprocess.run([*map(str, command)], check=False, capture_output=True, text=True, timeout=60)

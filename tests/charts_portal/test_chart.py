@@ -1,4 +1,4 @@
-"""The portal's own chart: renders, fits the schemas of Kubernetes, runs unprivileged, refuses odd values."""
+"""The portal's own chart renders, matches the Kubernetes schemas, runs unprivileged and rejects bad values."""
 
 from __future__ import annotations
 
@@ -171,7 +171,7 @@ def test_the_ingress_leads_to_the_reverse_proxy_under_the_public_name(helm: Path
 
 
 def behind(manifests: list[Manifest], rule: Manifest, path: str) -> str:
-    """Return the process that answers a path of an ingress rule."""
+    """Return the process that serves a path of an ingress rule."""
     backend = next(one["backend"] for one in rule["http"]["paths"] if one["path"] == path)
     service = one(manifests, "Service", backend["service"]["name"])
     return service["spec"]["selector"]["app.kubernetes.io/component"]

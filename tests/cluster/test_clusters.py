@@ -38,7 +38,7 @@ def admin_kubeconfig() -> str:
 
 @pytest.fixture
 def admin(admin_kubeconfig: str) -> Iterator[KubernetesGateway]:
-    """Return the cluster as its administrator sees it."""
+    """Return the cluster, accessed as its administrator."""
     record = rules.parse(admin_kubeconfig, now=timezone.now())
     with connect(access_with(Cluster(), {**endpoint_from_record(record), **record.secret()})) as gateways:
         yield gateways.kubernetes
@@ -56,7 +56,7 @@ def acme(alice: Any) -> Any:
 
 @pytest.fixture
 def space(admin: KubernetesGateway) -> Iterator[str]:
-    """Return a namespace of this test's own."""
+    """Return a dedicated namespace for this test."""
     name = f"clusters-{uuid.uuid4().hex[:8]}"
     admin.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
     yield name

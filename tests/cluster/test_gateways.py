@@ -1,4 +1,4 @@
-"""The gateways' promises, kept on a real cluster."""
+"""Contract tests of the gateways on a real cluster."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ pytestmark = pytest.mark.cluster
 
 @pytest.fixture
 def access(settings: Any, tmp_path: Path) -> ClusterAccess:
-    """Return how to reach the cluster of KUBECONFIG."""
+    """Return the access details of the cluster in KUBECONFIG."""
     settings.RUN_DIR, settings.CHART_CACHE = tmp_path / "run", tmp_path / "charts"
     record = rules.parse(Path(os.environ["KUBECONFIG"]).read_text(), now=timezone.now())
     return access_with(Cluster(), {**endpoint_from_record(record), **record.secret()})
@@ -61,21 +61,21 @@ def chart(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def make_busy() -> MakeBusy:
-    """Return what makes a revision look as if its worker was lost."""
+    """Return a function that makes a revision look as if its worker had died."""
     return store_as_pending
 
 
 class TestKubernetesClient(KubernetesContract):
-    """The HTTP gateway beside a real API server."""
+    """The HTTP gateway against a real API server."""
 
 
 class TestPodPorts(PortContract):
-    """Ports of pods beside a real API server."""
+    """Pod port forwarding against a real API server."""
 
 
 class TestPyhelm3(RealHelmContract):
-    """The Helm gateway beside a real API server."""
+    """The Helm gateway against a real API server."""
 
 
 class TestAdmission(AdmissionContract):
-    """Dry runs beside a real API server."""
+    """Dry runs against a real API server."""

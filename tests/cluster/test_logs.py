@@ -1,4 +1,4 @@
-"""Logs beside a real cluster: a crash is shown at once, and nothing is lost or told twice over cuts."""
+"""Tests of logs on a real cluster: a crash is shown at once, and disconnects neither lose nor repeat lines."""
 
 from __future__ import annotations
 
@@ -96,7 +96,7 @@ async def reader_of(service: Service, query: str = "") -> Reader:
 
 
 class Relay:
-    """A line to the cluster that can be cut."""
+    """A relay to the cluster whose connections can be cut."""
 
     def __init__(self, host: str, port: int) -> None:
         self.host, self.port = host, port
@@ -104,7 +104,7 @@ class Relay:
         self.is_cut = False
 
     async def carry(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        """Carry one connection both ways."""
+        """Relay one connection in both directions."""
         if self.is_cut:
             writer.transport.abort()
             return

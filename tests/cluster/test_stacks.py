@@ -36,11 +36,11 @@ Install = Callable[..., tuple[Stack, Operation]]
 
 
 class Killed(BaseException):
-    """The worker is gone."""
+    """Simulates the death of the worker."""
 
 
 def work_all(operation: Operation, seconds: float = 600) -> Operation:
-    """Return the operation once it has ended; one worker takes whatever is due, and is replaced when it is killed."""
+    """Return the operation once it has ended; one worker runs all due operations and is replaced when killed."""
     ends = time.monotonic() + seconds
     while time.monotonic() < ends:
         operation.refresh_from_db()
@@ -57,7 +57,7 @@ def work_all(operation: Operation, seconds: float = 600) -> Operation:
 
 @pytest.fixture
 def admin() -> Iterator[KubernetesGateway]:
-    """Return the cluster as its administrator sees it."""
+    """Return the cluster, accessed as its administrator."""
     record = rules.parse(Path(os.environ["KUBECONFIG"]).read_text(), now=timezone.now())
     with connect(access_with(Cluster(), {**endpoint_from_record(record), **record.secret()})) as gateways:
         yield gateways.kubernetes
@@ -65,7 +65,7 @@ def admin() -> Iterator[KubernetesGateway]:
 
 @pytest.fixture
 def install(settings: Any, tmp_path: Path, admin: KubernetesGateway) -> Iterator[Install]:
-    """Return a function that asks for a stack `shop-stack` in a namespace of this test's own."""
+    """Return a function that requests the stack `shop-stack` in a dedicated namespace."""
     settings.CHART_CACHE = tmp_path / "cache"
     settings.OPERATION_LEASE_SECONDS, settings.OPERATION_HEARTBEAT_SECONDS = 6, 1
     alice = factories.user()

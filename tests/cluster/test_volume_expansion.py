@@ -1,4 +1,4 @@
-"""Volumes that grow on a real cluster: the set is made anew around its pods, which run on, and Helm owns it again."""
+"""Volume expansion on a real cluster: the StatefulSet is recreated, its pods keep running, and Helm owns it again."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ IMAGE = "docker.io/library/busybox:1.38.0"
 
 @pytest.fixture
 def access(settings: Any, tmp_path: Path) -> ClusterAccess:
-    """Return how to reach the cluster of KUBECONFIG."""
+    """Return the access details of the cluster in KUBECONFIG."""
     settings.RUN_DIR, settings.CHART_CACHE = tmp_path / "run", tmp_path / "charts"
     record = rules.parse(Path(os.environ["KUBECONFIG"]).read_text(), now=timezone.now())
     return access_with(Cluster(), {**endpoint_from_record(record), **record.secret()})
@@ -83,7 +83,7 @@ def test_pods_run_on_while_their_set_is_made_anew(
     assert pods() == before
 
     assert gateways.helm.install_or_upgrade(request("2Gi")).status == "deployed"
-    time.sleep(5)  # a rollout would have begun
+    time.sleep(5)  # long enough for a rollout to have begun
     assert pods() == before
     assert gateways.kubernetes.get(ref)["metadata"]["uid"] == new["metadata"]["uid"]
     for number in range(2):

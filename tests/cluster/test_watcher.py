@@ -1,4 +1,4 @@
-"""The watcher and the rules of health beside a real cluster: the causes in its own words."""
+"""Tests of the watcher and the health rules on a real cluster, with the cluster's own failure messages."""
 
 from __future__ import annotations
 
@@ -87,7 +87,7 @@ Check = Callable[[str, str], None]
 
 @pytest.fixture
 def check(service: Service, gateways: Gateways) -> Check:
-    """Return a check that both the rules and the watcher come to a cause, the watcher soon after the cluster knows."""
+    """Return a check that the rules find a cause, and that the watcher reports it soon afterwards."""
 
     def check_cause(code: str, words: str) -> None:
         ends = time.monotonic() + SECONDS_TO_KNOW
@@ -116,7 +116,7 @@ def _install(service: Service, gateways: Gateways, chart: Path, **values: Any) -
     Service.objects.filter(pk=service.pk).update(applied_generation=1)
 
 
-@pytest.mark.slow  # the whole way, with the portal beside it, is among the failures
+@pytest.mark.slow  # the end-to-end case with the portal is among the failure tests
 def test_an_image_that_does_not_exist(
     service: Service, gateways: Gateways, watcher: Running, check: Check, tmp_path: Path
 ) -> None:
@@ -153,7 +153,7 @@ def test_a_namespace_whose_quota_is_used_up(
     check("quota.nothing_allowed", "The quota small allows no pods in this namespace")
 
 
-@pytest.mark.slow  # a pod is given up only after it crashed several times, each later than the one before
+@pytest.mark.slow  # a pod counts as failed only after several crashes with growing back-off
 def test_a_container_that_ends_at_once(
     service: Service, gateways: Gateways, watcher: Running, check: Check, tmp_path: Path
 ) -> None:

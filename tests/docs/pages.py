@@ -1,4 +1,4 @@
-"""The pages of the documentation, and the commands that stand in them."""
+"""The documentation pages and the commands in them."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def _joined(text: str) -> list[str]:
 
 
 def _words(text: str) -> list[str]:
-    """Return the words of a command, also of one with […] around what may be left out."""
+    """Return the words of a command, which may have […] around optional parts."""
     plain = re.sub(r"[\[\]]", " ", text) if re.search(r" \[[-A-Z]", text) else text
     try:
         return shlex.split(plain.replace("…", ""), comments=True)

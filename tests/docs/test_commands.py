@@ -1,4 +1,4 @@
-"""The commands that stand in the documentation exist, with their options."""
+"""The commands in the documentation exist, with their options."""
 
 import importlib.util
 import json
@@ -22,7 +22,7 @@ def options_of(command):
 
 
 def wrong_in_anywhere(words):
-    """What the command `anywhere` does not know of these words: a command or an option."""
+    """Return the subcommand or option among these words that `anywhere` does not know."""
     command, options = COMMAND, options_of(COMMAND) | {"--help"}
     for word in words:
         if word.startswith("-") and word != "-":
@@ -39,7 +39,7 @@ def wrong_in_anywhere(words):
 
 
 def wrong(words):
-    """What is not there of a command's words."""
+    """Return the parts of a command that do not exist."""
     program, *rest = words
     program = program.rpartition("/")[2]
     if program == "anywhere":

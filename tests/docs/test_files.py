@@ -1,4 +1,4 @@
-"""The files and folders that the documentation names are there."""
+"""The files and folders that the documentation names exist."""
 
 import re
 
@@ -13,13 +13,13 @@ FOR_CONTRIBUTORS = {"CONTRIBUTING.md", "docs/architecture.md", "docs/how-to/deve
 
 
 def paths(page):
-    """The paths that a page names; elsewhere a path without a suffix may be an address of the REST API."""
+    """Return the paths that a page names; on other pages a path without a suffix may be a REST API endpoint."""
     found = [code for code in CODE.findall(prose(page)) if PATH.match(code)]
     return [path for path in found if SUFFIX.search(path) or name(page) in FOR_CONTRIBUTORS]
 
 
 def is_there(path):
-    """Whether there is such a file or folder; `<name>` and NAME stand for any name."""
+    """Return whether such a file or folder exists; `<name>` and NAME match any name."""
     return any(ROOT.glob(re.sub(r"<[^>]*>|\b[A-Z]+\b", "*", path).rstrip("/")))
 
 

@@ -1,4 +1,4 @@
-"""What people read has one word for each thing: connect a cluster, retry, and nodes that are machines."""
+"""User-facing text uses one term per concept: connect a cluster, retry, and node only for a machine."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ MACHINES = re.compile(
 
 
 def python_sentences(path: Path) -> Iterator[str]:
-    """Yield the strings of several words; docstrings are for those who read the code."""
+    """Yield the multi-word strings, except docstrings, which only developers read."""
     nodes = list(ast.walk(ast.parse(path.read_text())))
     docstrings = {id(node.value) for node in nodes if isinstance(node, ast.Expr)}
     for node in nodes:
@@ -67,7 +67,7 @@ def test_neither_the_docs_nor_the_help_of_commands_and_api_say_look_after():
 
 
 def texts(data: Any, key: str = "") -> Iterator[str]:
-    """Yield what forms and pages show of a schema, a package or a stack."""
+    """Yield the user-facing texts of a schema, a package or a stack."""
     if isinstance(data, dict):
         for inner, value in data.items():
             yield from texts(value, inner)

@@ -1,4 +1,4 @@
-"""Every link of the documentation leads to a file and heading that is there."""
+"""Every link in the documentation points to an existing file and heading."""
 
 import re
 
@@ -10,7 +10,7 @@ LINK = re.compile(r"\]\(([^)\s]+)\)")
 
 
 def anchors(page):
-    """The names that GitHub gives to headings, and those that stand in the page."""
+    """Return the anchors that GitHub generates for headings, and the page's explicit anchors."""
     text = re.sub(r"\[([^\]]*)\]\([^)]*\)", r"\1", prose(page))
     headings = re.findall(r"^#+ (.+)$", text, re.M)
     made = {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}

@@ -1,4 +1,4 @@
-"""The reference pages say what the code does: settings with their defaults, roles, the command."""
+"""The reference pages match the code: settings and their defaults, roles, and the CLI."""
 
 import ast
 import re
@@ -15,18 +15,18 @@ SETTINGS = (REFERENCE / "settings.md").read_text()
 ROLES = (REFERENCE / "roles.md").read_text()
 VARIABLE = re.compile(r"(?:ANYWHERE_[A-Z_]+[A-Z]|DATABASE_URL|REDIS_URL)$")
 READERS = {"text", "words", "number", "flag"}
-OF_THE_TESTS = {"ANYWHERE_TEST_DATABASE", "ANYWHERE_SUPERVISED"}  # nobody sets these
+OF_THE_TESTS = {"ANYWHERE_TEST_DATABASE", "ANYWHERE_SUPERVISED"}  # not set by users
 
 
 def nodes():
-    """Every node of the source."""
+    """Return every AST node of the source."""
     for folder in ("platform", "catalog", "metering", "rollouts", "services", "support"):
         for path in sorted((ROOT / folder).rglob("*.py")):
             yield from ast.walk(ast.parse(path.read_text()))
 
 
 def table(text):
-    """The second cell of each row that begins with a variable, by its name."""
+    """Return the second cell of each row that begins with a variable, by variable name."""
     rows = re.findall(r"^\| `([A-Z_]+)`(?:, `[A-Z_]+`)* \| ([^|]+) \|", text, re.M)
     return {name: cell.strip("` ") for name, cell in rows}
 
@@ -55,7 +55,7 @@ def test_defaults_are_those_of_the_code():
 
 
 def address(method, path):
-    """An address without the names of what stands between its braces."""
+    """Return the method and path without the names of path parameters."""
     return f"{method.upper()} {re.sub(r'[{<][^}>]*[}>]', '{}', path)}"
 
 

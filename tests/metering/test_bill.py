@@ -39,17 +39,17 @@ LONG_AGO = datetime(2026, 1, 1, tzinfo=UTC)
         ([span(at(1), at(2))], [tariff(LONG_AGO, per_hour="0.5")], {"EUR": Decimal("12.00")}),
         # the part before the month is in the bill of the month before
         ([span(LONG_AGO, at(1, 2))], [tariff(LONG_AGO, per_hour="1")], {"EUR": Decimal("2.00")}),
-        # a price of the plan goes before that of all plans
+        # a plan's own price takes precedence over the price for all plans
         ([span(at(1), at(1, 1))], [tariff(LONG_AGO, per_hour="1"), tariff(LONG_AGO, "small", per_hour="3")],
          {"EUR": Decimal("3.00")}),
-        # a new price holds from its moment on, also in the middle of a span
+        # a new price applies from its start time, even in the middle of a span
         ([span(at(1), at(1, 10))], [tariff(LONG_AGO, per_hour="1"), tariff(at(1, 4), per_hour="2")],
          {"EUR": Decimal("16.00")}),
         ([span(at(1), at(1, 10))], [tariff(at(1, 4), per_hour="1")], {"EUR": Decimal("6.00")}),
         ([span(at(1), at(1, 2), cpu=1.5, memory=4 * GIB, storage=730 * GIB)],
          [tariff(LONG_AGO, per_cpu_hour="1", per_memory_hour="0.25", per_storage_month="0.1")],
          {"EUR": Decimal("5.20")}),
-        # only the storage of kept data costs
+        # only the storage of kept data is billed
         ([span(at(1), at(1, 1), "", is_installed=False, storage=730 * GIB)],
          [tariff(LONG_AGO, per_hour="9", per_storage_month="1")], {"EUR": Decimal("1.00")}),
         ([span(at(1), at(2), is_free=True)], [tariff(LONG_AGO, per_hour="1")], {}),

@@ -22,7 +22,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def signed_in(monkeypatch):
-    """Have the command ask this process in place of a server."""
+    """Make the CLI call this process instead of a server."""
     person = factories.user()
     organization = factories.organization("beta", owner=person)
     portal = factories.client(person)

@@ -1,4 +1,4 @@
-"""What is recorded of services while they change."""
+"""Tests of recording usage while services change."""
 
 from datetime import timedelta
 

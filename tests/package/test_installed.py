@@ -1,4 +1,4 @@
-"""The package as people install it: into an empty environment, run outside any checkout, used by its own command."""
+"""Tests of the Python package as users install it: in an empty environment, outside any checkout, through its CLI."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ OF_THE_CHECKOUT = ("ANYWHERE_", "DATABASE_URL", "REDIS_URL", "DJANGO_", "PYTHON"
 
 
 def clean_environment(**more: str) -> dict[str, str]:
-    """Return what a person's shell has: nothing of this checkout, not its Node or Helm either."""
+    """Return a user's shell environment: nothing from this checkout, including its Node and Helm."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith(OF_THE_CHECKOUT)}
     path = [folder for folder in os.environ["PATH"].split(os.pathsep) if not folder.startswith(str(ROOT))]
     return {**kept, "PATH": os.pathsep.join(path), **more}
@@ -48,7 +48,7 @@ class Environment:
         return self.run(self.folder / "venv" / "bin" / "python", "-m", "pip", *arguments, **environment).stdout
 
     def run(self, *command: str | Path, code: int = 0, **environment: str) -> subprocess.CompletedProcess[str]:
-        """Run a command in the folder; it must end with the code."""
+        """Run a command in the folder and assert its exit code."""
         done = subprocess.run(
             command, cwd=self.folder, env=clean_environment(**environment), capture_output=True, text=True, check=False
         )
@@ -58,7 +58,7 @@ class Environment:
 
 @pytest.fixture(scope="module")
 def new_environment() -> Iterator[Callable[[], Environment]]:
-    """Return a maker of empty environments, where every account may look."""
+    """Return a factory of empty environments that every account can read."""
     with tempfile.TemporaryDirectory(prefix="anywhere-package-", dir="/tmp") as top:
         Path(top).chmod(0o755)
 
@@ -73,14 +73,14 @@ def new_environment() -> Iterator[Callable[[], Environment]]:
 
 @pytest.fixture(scope="module")
 def from_git(new_environment: Callable[[], Environment]) -> Environment:
-    """Return an environment with the package from the repository's address."""
+    """Return an environment with the package installed from the repository's URL."""
     made = new_environment()
     made.pip("install", REPOSITORY)
     return made
 
 
 def started(environment: Environment) -> Portal:
-    """Return a portal begun by `anywhere up`, its data where a person's data lies."""
+    """Return a portal started by `anywhere up`, with its data in the user's default location."""
     data = environment.folder / "data"
     return Portal(
         data / "anywhere",
@@ -93,7 +93,7 @@ def started(environment: Environment) -> Portal:
 
 
 def use(portal: Portal, environment: Environment, folder: Path) -> None:
-    """Install PostgreSQL on a practice cluster with the installed command, and look at it."""
+    """Install PostgreSQL on a practice cluster with the installed CLI, and inspect it."""
     anywhere = CommandLine(portal, folder, environment.command)
     assert anywhere.json("clusters", "add", "try", "--practice")["is_practice"] is True
     anywhere.run("install", "postgresql", "orders", "--cluster", "try", "--wait")
@@ -140,7 +140,7 @@ def test_a_built_wheel_runs_and_installs_a_service(new_environment: Callable[[],
 
 
 def test_without_its_package_no_practice_cluster_is_offered(from_git: Environment, tmp_path: Path) -> None:
-    """The portal is the one that had one: what is left of it can be seen and removed."""
+    """This portal had a practice cluster before; its remains can still be seen and removed."""
     wheel = wheel_of(from_git, "without", ANYWHERE_PRACTICE="0")
     assert not [name for name in ZipFile(wheel).namelist() if name.startswith("practice/")]
     from_git.pip("uninstall", "--yes", "anywhere")

@@ -21,7 +21,7 @@ JSON = "application/json"
 
 @dataclass(frozen=True)
 class Reply:
-    """What the API answered."""
+    """A response of the API."""
 
     code: int
     body: Any
@@ -39,14 +39,14 @@ class Session:
         self.context = ssl.create_default_context(cadata=base64.b64decode(authority).decode())
 
     def open(self, method: str, path: str, body: Any = None, kind: str = JSON, **headers: str) -> Any:
-        """The open answer to a request; raises HTTPError for refusals."""
+        """Return the open response to a request; raise HTTPError for error statuses."""
         data = body if isinstance(body, bytes | None) else json.dumps(body).encode()
         given = {"Authorization": f"Bearer {self.token}", "Content-Type": kind, "User-Agent": "tests/1.0"}
         request = urllib.request.Request(self.server + path, data, given | headers, method=method)
         return urllib.request.urlopen(request, timeout=20, context=self.context)
 
     def call(self, method: str, path: str, body: Any = None, kind: str = JSON, **headers: str) -> Reply:
-        """The answer to a request, refusal or not."""
+        """Return the response to a request, whatever its status."""
         try:
             with self.open(method, path, body, kind, **headers) as answer:
                 text = answer.read()
@@ -57,13 +57,13 @@ class Session:
             return Reply(refusal.code, json.loads(refusal.read() or b"{}"))
 
     def get(self, path: str) -> Any:
-        """The document at a path."""
+        """Return the document at a path."""
         reply = self.call("GET", path)
         assert reply.code == 200, reply
         return reply.body
 
     def make(self, path: str, body: Any) -> Any:
-        """The object made at a path."""
+        """Create an object at a path and return it."""
         reply = self.call("POST", path, body)
         assert reply.code == 201, reply
         return reply.body
@@ -73,11 +73,11 @@ class Session:
         return client.configure(self.home, self.id, **values)
 
     def pods(self, namespace: str = "default") -> list[Any]:
-        """The pods of a namespace."""
+        """Return the pods of a namespace."""
         return self.get(f"/api/v1/namespaces/{namespace}/pods")["items"]
 
     def events(self, reason: str, namespace: str = "default") -> list[str]:
-        """The messages of the events with a reason."""
+        """Return the messages of the events with a reason."""
         return [
             e["message"] for e in self.get(f"/api/v1/namespaces/{namespace}/events")["items"] if e["reason"] == reason
         ]
@@ -90,7 +90,7 @@ class Helm:
         self._program, self._session = program, session
 
     def __call__(self, *words: str, ok: bool = True) -> str:
-        """What helm printed; fails unless it ended as expected."""
+        """Return helm's output; fail unless it exits as expected."""
         folder = self._session.kubeconfig.parent
         environment = {"KUBECONFIG": str(self._session.kubeconfig), "HOME": str(folder)}
         done = subprocess.run(
@@ -103,7 +103,7 @@ class Helm:
 def workload(
     name: str, replicas: int = 1, kind: str = "Deployment", image: str = "docker.io/library/nginx:1.29", **spec: Any
 ) -> dict[str, Any]:
-    """A small workload."""
+    """Return a small workload."""
     labels = {"app": name}
     return {
         "apiVersion": "apps/v1",

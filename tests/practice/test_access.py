@@ -1,4 +1,4 @@
-"""Who may do what in a practice cluster."""
+"""Tests of authorization in a practice cluster."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ MAPS = "/api/v1/namespaces/default/configmaps"
 
 
 def account(practice: Session, name: str, rules: list[dict[str, Any]], cluster_wide: bool = False) -> dict[str, str]:
-    """A service account with rules; gives the header of its token."""
+    """Create a service account with these rules and return the header with its token."""
     practice.make("/api/v1/namespaces/default/serviceaccounts", {"metadata": {"name": name}})
     kind, role, binding = (
         ("ClusterRole", f"{RBAC}/clusterroles", f"{RBAC}/clusterrolebindings")

@@ -1,4 +1,4 @@
-"""What happens in a practice cluster without anybody's hand."""
+"""Tests of the controllers of a practice cluster."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ MERGE = "application/merge-patch+json"
 
 
 def waiting(practice: Session) -> dict[str, str]:
-    """Why the containers of the first pod wait."""
+    """Return the reasons why the first pod's containers are waiting."""
     rows = (practice.pods() or [{}])[0].get("status", {}).get("containerStatuses") or [{"state": {}}]
     return rows[0]["state"].get("waiting", {})
 
 
 def ready(practice: Session, path: str, count: int) -> dict[str, Any]:
-    """A workload once so many of its pods are ready and all are of its newest revision."""
+    """Return a workload once this many of its pods are ready and all are of its newest revision."""
 
     def done() -> Any:
         found = practice.get(path)

@@ -50,7 +50,7 @@ spec:
 
 
 def stateful_chart(folder: Path) -> str:
-    """A chart with a StatefulSet, a Secret and a hook."""
+    """Return a chart with a StatefulSet, a Secret and a hook."""
     (folder / "templates").mkdir(parents=True)
     (folder / "Chart.yaml").write_text("apiVersion: v2\nname: stateful\nversion: 1.0.0\n")
     (folder / "values.yaml").write_text("replicas: 2\nlevel: low\npassword: abc\nhookCode: 0\n")
@@ -59,7 +59,7 @@ def stateful_chart(folder: Path) -> str:
 
 
 def status_of(run_helm: Helm, name: str) -> str:
-    """The status helm shows of a release."""
+    """Return the status that helm shows for a release."""
     return json.loads(run_helm("status", name, "-o", "json"))["info"]["status"]
 
 

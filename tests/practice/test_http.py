@@ -1,4 +1,4 @@
-"""The API's manners: versions, refusals, pages, watches and patches."""
+"""Tests of the API's HTTP behaviour: versions, errors, pagination, watches and patches."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
 
 
 def config(name: str, labels: dict[str, str] | None = None, **data: str) -> dict[str, Any]:
-    """A ConfigMap."""
+    """Return a ConfigMap."""
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name, "labels": labels or {}}, "data": data}
 
 
@@ -137,7 +137,7 @@ def test_metadata_alone_can_be_asked_for(practice: Session) -> None:
 
 
 def lines(practice: Session, query: str, count: int) -> list[dict[str, Any]]:
-    """The first events of a watch of ConfigMaps."""
+    """Return the first events of a watch of ConfigMaps."""
     with practice.open("GET", f"{MAPS}?watch=true&timeoutSeconds=5&{query}") as answer:
         return [json.loads(answer.readline()) for _ in range(count)]
 

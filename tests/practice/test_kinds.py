@@ -1,4 +1,4 @@
-"""The practice cluster plays the server, so it has its own list of what it serves: it agrees with the registry."""
+"""The practice cluster has its own list of served kinds, as a real server does; it matches the registry."""
 
 from __future__ import annotations
 

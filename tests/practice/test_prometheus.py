@@ -18,14 +18,14 @@ CPU = 'sum by (pod) (rate(container_cpu_usage_seconds_total{namespace="default",
 
 
 def ask(practice: Session, expression: str, **times: int) -> list:
-    """The series of an expression."""
+    """Return the series of an expression."""
     now = int(time.time())
     query = {"query": expression, "start": now - 3600, "end": now, "step": 30} | times
     return practice.get(f"{PROXY}/query_range?{urlencode(query)}")["data"]["result"]
 
 
 def started(practice: Session, name: str = "web", **spec) -> None:
-    """Return when the pods of a new StatefulSet run."""
+    """Wait until the pods of a new StatefulSet run."""
     practice.make("/apis/apps/v1/namespaces/default/statefulsets", workload(name, 2, "StatefulSet", **spec))
     wait_for(lambda: sum(pod["status"].get("phase") == "Running" for pod in practice.pods()) >= 2)
 

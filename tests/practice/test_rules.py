@@ -1,4 +1,4 @@
-"""The parts of the practice cluster that only compute."""
+"""Tests of the practice cluster's pure functions."""
 
 from __future__ import annotations
 
@@ -122,7 +122,7 @@ def test_a_json_patch_that_does_not_fit_is_refused() -> None:
 
 
 def deployment(**containers: list[Any]) -> dict[str, Any]:
-    """A Deployment with containers by name and their environment."""
+    """Return a Deployment with containers by name and their environment."""
     return {
         "apiVersion": "apps/v1",
         "kind": "Deployment",
@@ -167,7 +167,7 @@ def test_an_update_takes_fields_over() -> None:
 
 
 def field(number: int, value: bytes) -> bytes:
-    """One length-delimited protobuf field (values below 128 bytes)."""
+    """Return one length-delimited protobuf field (values below 128 bytes)."""
     return bytes([number << 3 | 2, len(value)]) + value
 
 

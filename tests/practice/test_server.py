@@ -1,4 +1,4 @@
-"""The practice server as a process: restarts, faults on purpose, the administrator's API."""
+"""Tests of the practice server as a process: restarts, injected faults, the administrator's API."""
 
 from __future__ import annotations
 

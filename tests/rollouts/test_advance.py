@@ -1,4 +1,4 @@
-"""Rollouts over rows: upgrades are requested for real, and the test says how they end."""
+"""Tests of rollouts on the database: upgrades are really requested, and each test decides their outcome."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ class World:
         return sum(version is not None for version in found)
 
     def turn(self, rollout: Rollout, end: Callable[[Operation], None], minutes: float = 1) -> Rollout:
-        """Advance the rollout, let the upgrades that have begun end, and go on with the clock."""
+        """Advance the rollout, finish the upgrades that have begun, and advance the clock."""
         advance(rollout.pk, self.now)
         for operation in Operation.objects.filter(kind__in=("change", "rollback"), state="queued"):
             end(operation)
@@ -395,7 +395,7 @@ def test_a_rollout_is_on_the_stream_of_its_provider_and_an_offer_on_that_of_its_
     assert announced() == own | offered
     advance(rollout.pk, world.now)
     assert announced() == set()
-    advance(rollout.pk, world.now + 2 * WATCH)  # the upgrades count as working; no row of a service changes
+    advance(rollout.pk, world.now + 2 * WATCH)  # the upgrades count as working; no service row changes
     assert announced() == own | offered | {(provider, "audit", AuditEntry.objects.get(action="rollout.finish").pk)}
     AuditEntry.objects.all().delete()
     choose_updates(world.services[0], world.consumer, automatic=False, window=None)

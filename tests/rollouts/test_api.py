@@ -73,7 +73,7 @@ def test_the_list_takes_as_many_queries_for_many_rollouts(publisher, consumer, d
     start(publisher)
     with CaptureQueriesContext(connection) as one:
         assert totals() == {"shop": 0}
-    wanted = len(one)  # the next request forgets them
+    wanted = len(one)  # the next request resets the query log
     for name in ("cart", "desk", "shelf"):
         assert start(publisher, package=name).status_code == 201
     with django_assert_num_queries(wanted):

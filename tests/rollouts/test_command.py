@@ -1,4 +1,4 @@
-"""How the command reads and says what belongs to rollouts."""
+"""Tests of how the CLI parses and prints rollout data."""
 
 from __future__ import annotations
 

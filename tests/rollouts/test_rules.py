@@ -92,7 +92,7 @@ def test_the_next_step(counts: RolloutCounts, is_last: bool, is_watched: bool, s
         (
             UpgradeObservation(True, "succeeded", ago(5), verdict="degraded", since=ago(0.1)),
             (UpgradeOutcome.WATCHED, ""),
-        ),  # for a moment
+        ),  # only briefly
         (
             UpgradeObservation(True, "succeeded", ago(0.1), verdict="degraded", since=ago(3)),
             (UpgradeOutcome.WATCHED, ""),

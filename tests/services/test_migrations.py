@@ -1,4 +1,4 @@
-"""The tables of an earlier version are opened with what its people had asked for."""
+"""Migrating an earlier version's tables preserves what its users had requested."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ BEFORE, AFTER = [("services", "0005_scaled")], [("services", "0006_releases_and_
 
 @pytest.fixture
 def old() -> Iterator[Any]:
-    """Return the models of the earlier portal; in the end the tables are as they are now."""
+    """Return the models of the earlier portal; the tables are migrated to the current state afterwards."""
     executor = MigrationExecutor(connection)
     newest = executor.loader.graph.leaf_nodes()
     yield executor.migrate(BEFORE).apps

@@ -1,4 +1,4 @@
-"""`manage.py reseal_secrets` seals every stored secret with the newest key, so that the older one can go."""
+"""`manage.py reseal_secrets` re-encrypts every stored secret with the newest key, so the old key can be removed."""
 
 import base64
 

@@ -1,4 +1,4 @@
-"""A copy of the database signs nobody in, neither at the portal nor on a page."""
+"""A copy of the database cannot be used to sign in, either to the portal or to a service's page."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A consumer shows one service to the provider of its package, and sees who looked."""
+"""A consumer grants the provider of its package access to one service, and sees who viewed it."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Nobody is put into an organization: they are invited, and say yes or no."""
+"""Tests of invitations: a person joins an organization only by accepting an invitation."""
 
 from __future__ import annotations
 

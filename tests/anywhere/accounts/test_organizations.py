@@ -1,4 +1,4 @@
-"""Organizations, their people, and what is written down about them."""
+"""Tests of organizations, their members and their audit entries."""
 
 from __future__ import annotations
 

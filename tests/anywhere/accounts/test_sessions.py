@@ -1,4 +1,4 @@
-"""Signing in, by the browser and by programs."""
+"""Tests of signing in from the browser and from programs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Alerts, mutes and channels as the browser and programs use them."""
+"""Tests of the API for alerts, mutes and channels."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The alert of a node or a cluster stands for the alerts of its services, and goes where those would go."""
+"""A node or cluster alert covers the alerts of its services and is sent to their channels."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def fire(world, service, rule="WithoutPrimary"):
 
 
 def run(world, seconds=60, *, is_ready=False):
-    """Advance the clock while worker-2 is away or ready, and deliver what is due."""
+    """Advance the clock while worker-2 is down or ready, and deliver the notices that are due."""
     nodes = [{"name": "worker-1", "ready": True}, {"name": "worker-2", "ready": is_ready}]
     for _ in range(seconds // 20):
         Cluster.objects.update(inventory={"nodes": nodes}, inventory_at=world.now)
@@ -138,7 +138,7 @@ def test_alert_rules_of_services_on_a_lost_node_are_covered_by_it(world, cluster
     services = [place(world, cluster, name) for name in ("cache", "model")]
     Cluster.objects.update(inventory={"nodes": [{"name": "worker-2", "ready": True}]}, inventory_at=world.now)
     fire(world, services[0])
-    world.wait(seconds=50)  # the inventory is behind the pods
+    world.wait(seconds=50)  # the inventory lags behind the pods
     run(world)
     fire(world, services[1])
     run(world)

@@ -15,7 +15,7 @@ from tests.support import factories, receivers
 
 
 def sent_codes() -> list[tuple[str, str]]:
-    """Return (event, code of the alert) of all that was written to the outbox, in order."""
+    """Return (event, alert code) of every notice in the outbox, in order."""
     return list(NoticeEntry.objects.order_by("created_at", "alert__title").values_list("event", "alert__code"))
 
 

@@ -12,7 +12,7 @@ START = datetime(2026, 1, 2, 12, tzinfo=UTC)
 
 
 def told(seen: dict[int, bool], until: int) -> list[tuple[int, str]]:
-    """Return what receivers are told at which second when a cause is looked at every 10 seconds."""
+    """Return the (second, event) pairs sent to receivers when a cause is evaluated every 10 seconds."""
     found, current, is_failing = [], None, None
     for second in range(0, until + 1, 10):
         now, is_failing = START + timedelta(seconds=second), seen.get(second, is_failing)

@@ -1,4 +1,4 @@
-"""What waits in the outbox arrives: once in time, in order, and also when a worker is killed while it sends."""
+"""Notices in the outbox are delivered once, on time and in order, even if a worker is killed while sending."""
 
 from __future__ import annotations
 
@@ -181,7 +181,7 @@ def test_a_worker_killed_while_it_sends(hook, settings, monkeypatch):
 
 
 def send(channel: Channel, now: datetime) -> list[dict[str, Any]]:
-    """Send what is due at a time, and return the messages."""
+    """Send the notices that are due at a given time, and return the messages."""
     sent = []
     while notice := outbox.claim(channel.pk, now):
         assert outbox.deliver(notice, now)
@@ -274,7 +274,7 @@ def test_a_test_that_arrives_ends_the_failure_of_a_channel(channel, hook):
 
 
 def test_an_alertmanager_hears_the_end_of_what_it_was_told_though_the_cause_changed(db, hook):
-    """It knows an alert by its labels, and a service that recovers is often degraded for another reason first."""
+    """Alertmanager identifies alerts by labels, and a recovering service often first degrades for another reason."""
     there = {"url": hook.url, "user": ""}
     channel = factories.channel(factories.organization(), "alertmanager", {"password": ""}, settings=there)
     now = timezone.now()

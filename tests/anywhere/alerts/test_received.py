@@ -11,12 +11,12 @@ from anywhere.alerts.models import Alert, Notice, ReceivedAlert
 from services.operations import retention
 from tests.support import factories
 
-ZERO = "0001-01-01T00:00:00Z"  # of Go: this has not ended
+ZERO = "0001-01-01T00:00:00Z"  # Go's zero time: the alert has not ended
 
 
 @pytest.fixture
 def send(world):
-    """Return a function that posts alerts as a member's Alertmanager does, and gives the answer."""
+    """Return a function that posts alerts as a member's Alertmanager does and returns the response."""
     member = factories.user("member@example.com")
     world.organization.memberships.create(user=member, role=20)
     client = factories.client(member)
@@ -123,7 +123,7 @@ def test_a_body_that_cannot_be_read_is_refused_for_good(world, body):
     world.organization.memberships.create(user=owner, role=30)
     path = f"/api/v1/organizations/{world.organization.slug}/alerts/received/"
     answer = factories.client(owner).generic("POST", path, body, content_type="application/json")
-    assert answer.status_code == 400, answer.content  # Alertmanager tries again after a 5xx
+    assert answer.status_code == 400, answer.content  # Alertmanager retries after a 5xx
 
 
 def test_too_many_alerts_are_refused_and_known_ones_go_on(world, send, monkeypatch):

@@ -1,4 +1,4 @@
-"""Every way of sending, to receivers of the test: what arrives is what the service's documentation asks for."""
+"""Each sender delivers the payload that the receiving service documents; tested against local receivers."""
 
 from __future__ import annotations
 

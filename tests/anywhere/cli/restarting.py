@@ -1,4 +1,4 @@
-"""A chart with a workload of each way to restart, and what a restart of it has to do on any cluster."""
+"""A chart with one workload per restart method, and the assertions that a restart must pass on any cluster."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Alerts from a shell: listed, acknowledged, muted."""
+"""Tests of listing, acknowledging and muting alerts with the CLI."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Binding by the command: a service is chosen by its name, wherever on the cluster it is."""
+"""Tests of binding with the CLI: a service is chosen by name, in any namespace of the cluster."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A chart's folder becomes the archive that Helm would make of it, with the same bytes each time."""
+"""A chart's folder is packed into the same archive as Helm's, reproducibly."""
 
 from __future__ import annotations
 

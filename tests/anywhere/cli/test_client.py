@@ -1,4 +1,4 @@
-"""The command against a server that restarts, breaks streams, and names other servers."""
+"""Tests of the CLI against a server that restarts, breaks streams and points to other servers."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ OPERATION = {
 
 
 class Server:
-    """A server whose answers a test decides: JSON, or the text of an event stream."""
+    """A server with scripted responses: JSON, or the text of an event stream."""
 
     def __init__(self, port: int, answer: Callable[[str], Answer]) -> None:
         seen = self.seen = []
@@ -76,7 +76,7 @@ class Server:
         threading.Thread(target=self._server.serve_forever, args=(0.05,), daemon=True).start()
 
     def stop(self) -> None:
-        """Stop it; its port is free afterwards."""
+        """Stop the server and free its port."""
         self._server.shutdown()
         self._server.server_close()
 
@@ -148,7 +148,7 @@ def start(server: Server, *arguments: str, stdin: Any = None) -> subprocess.Pope
         **os.environ, "ANYWHERE_SERVER": server.address, "ANYWHERE_TOKEN": "t", "ANYWHERE_ORGANIZATION": "acme",
         "PYTHONPATH": f"{ROOT / 'platform'}:{ROOT}",
     }  # fmt: skip
-    # A run in the background ignores Ctrl-C, and would hand that on.
+    # A background test run ignores SIGINT, and the child process would inherit that.
     command = ["env", "--default-signal=INT", sys.executable, "-m", "anywhere.cli", *arguments]
     return subprocess.Popen(
         command, env=environment, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
@@ -273,7 +273,7 @@ def test_logs_that_are_not_followed_give_up_on_streams_without_progress(serve):
         (("--pod", "web-0", "--pod", "nosuch"), "db-0, web-0", NOT_FOUND),
         (("--container", "nosuch"), "main, proxy, store", NOT_FOUND),
         (("--pod", "web-0", "--container", "store"), "main, proxy.", NOT_FOUND),
-        (("--pod", "web-1", "--follow"), "db-0, web-0", 0),  # it may come yet
+        (("--pod", "web-1", "--follow"), "db-0, web-0", 0),  # the pod may appear later
     ],
 )
 def test_logs_of_an_unknown_pod_or_container_name_those_that_exist(serve, options, named, code):
@@ -400,7 +400,7 @@ def test_monitoring_is_shown_installed_named_and_forgotten(serve, options, code,
 
 
 def racing(serve, after: dict[str, str]) -> Server:
-    """Return a server whose document becomes `after` just before the first change, which is refused for that."""
+    """Return a server whose document changes to `after` just before the first update, which is therefore rejected."""
     answers = iter([(200, {"name": "old"}), (412, {"code": "request.changed_meanwhile"}), (200, after), (200, {})])
     return serve(lambda path: next(answers))
 

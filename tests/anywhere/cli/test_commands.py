@@ -1,4 +1,4 @@
-"""The command from sign-in to uninstall on a practice cluster: what it prints, and its exit codes."""
+"""Tests of the CLI's output and exit codes, from sign-in to uninstall on a practice cluster."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""`anywhere connect`: a port of this machine and clients on it, with a service of a practice cluster."""
+"""Tests of `anywhere connect`: clients use a local port forwarded to a service on a practice cluster."""
 
 from __future__ import annotations
 

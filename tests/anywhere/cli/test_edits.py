@@ -1,4 +1,4 @@
-"""Changes by the command: what is not named stays, nobody's change is lost, a newer request is followed."""
+"""Tests of changes with the CLI: unnamed values stay, no update is lost, and a superseding request is followed."""
 
 from __future__ import annotations
 

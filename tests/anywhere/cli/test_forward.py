@@ -1,4 +1,4 @@
-"""The ports of this machine that lead to a service, beside a portal that stops answering."""
+"""Tests of local port forwarding when the portal stops responding."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ TARGET = {"endpoint": "postgresql", "node": None, "host": "orders", "port": 0, "
 
 
 async def answers(request: web.Request) -> web.WebSocketResponse:
-    """Send back the first bytes, give two signs of life, then nothing any more."""
+    """Echo the first bytes, send two heartbeats, then go silent."""
     there = web.WebSocketResponse()
     await there.prepare(request)
     await there.send_bytes(await there.receive_bytes())
@@ -47,7 +47,7 @@ async def test_a_program_here_does_not_wait_for_a_portal_that_is_gone(
         assert await asyncio.wait_for(reader.readexactly(5), 5) == b"hello"
         begun = clock()
         assert await asyncio.wait_for(reader.read(), 8) == b""
-        assert clock() - begun > 1.2  # the signs of life kept it open
+        assert clock() - begun > 1.2  # the heartbeats kept the connection open
         writer.close()
     finally:
         await asyncio.to_thread(forwarder.close)

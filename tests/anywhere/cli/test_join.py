@@ -19,7 +19,7 @@ TOOLS = Path(find_helm()).parent
 
 @pytest.fixture
 def kubeconfig(aw: CommandLine, tmp_path: Path) -> Path:
-    """Return the kubeconfig of a new cluster, whose user signs in by a program."""
+    """Return the kubeconfig of a new cluster, whose user authenticates with an exec plugin."""
     made = client.create_cluster(aw.portal.home).kubeconfig
     token = made["users"][0]["user"]["token"]
     program = tmp_path / "sign-in"
@@ -35,7 +35,7 @@ def kubeconfig(aw: CommandLine, tmp_path: Path) -> Path:
 
 
 def shell(command: str, kubeconfig: Path, path: str = "") -> subprocess.CompletedProcess[str]:
-    """Return what the printed command did, in a session without a terminal."""
+    """Run the printed command in a session without a terminal and return the result."""
     environment = {"PATH": path or f"{TOOLS}:{os.environ['PATH']}", "KUBECONFIG": str(kubeconfig), "HOME": "/nowhere"}
     return subprocess.run(
         ["sh", "-c", command], env=environment, capture_output=True, text=True, timeout=120,

@@ -1,4 +1,4 @@
-"""Organizations from a shell: who is invited works on where they worked, until they choose otherwise."""
+"""Tests of organizations in the CLI: an invited user keeps their current organization until they switch."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ BOB, SECRET = "bob@example.com", "a good first secret"
 
 
 def sign_in(command: CommandLine) -> str:
-    """Sign in as Bob, and return the organization that the command then works in."""
+    """Sign in as Bob and return the CLI's current organization."""
     asked = ("login", "--server", command.portal.address, "--email", BOB, "--password-stdin")
     return str(command.json(*asked, stdin=SECRET)["organization"])
 

@@ -1,4 +1,4 @@
-"""`anywhere publish` against a whole portal: findings by file and line, exit codes, channels, the same again."""
+"""Tests of `anywhere publish` against a full portal: findings by file and line, exit codes, channels, reruns."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def test_a_chart_goes_from_a_folder_into_the_catalogue(aw, provider, folder):
     held = aw.json("publish", str(folder), "--provider", provider, "--hold")
     assert (held["state"], held["version_state"]) == ("succeeded", "checked")
     (folder / "Chart.yaml").write_text(CHART.replace("name: web", "name: shop").replace("1.0.0", "1.1.0"))
-    for _ in range(2):  # a job that runs again does no harm
+    for _ in range(2):  # rerunning a job is harmless
         done = publish(aw, folder, provider, "--channel", "edge")
         assert (done.returncode, "shop 1.1.0 is published, and edge points to it." in done.stdout) == (0, True)
     (folder / "values.yaml").write_text("replicaCount: 3\n")
@@ -101,7 +101,7 @@ def test_a_publisher_corrects_a_chart_from_a_file_before_it_is_listed(aw, portal
     assert (done.returncode, "window 1.0.0 is checked" in done.stdout) == (0, True), done.stderr
     printed = aw.run("catalog", "correct", "window")
     assert re.search(r"^# window 1\.0\.0\b.* 1\.0\.0", printed, re.MULTILINE) and "label: Edition" in printed
-    corrections_file.write_text(printed.replace("Edition", "Tag"))  # what is printed can be given back
+    corrections_file.write_text(printed.replace("Edition", "Tag"))  # the output is valid input
     aw.run("catalog", "correct", "window", "--file", str(corrections_file))
     aw.run("catalog", "correct", "window", "--summary", "Shows goods.")
     assert "label: Tag" in aw.run("catalog", "correct", "window")

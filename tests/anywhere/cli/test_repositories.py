@@ -1,4 +1,4 @@
-"""`anywhere repositories`: one whose password was wrong is put right without removing it."""
+"""`anywhere repositories` corrects a repository's wrong password without removing the repository."""
 
 from __future__ import annotations
 

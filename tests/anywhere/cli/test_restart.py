@@ -1,4 +1,4 @@
-"""A restart by the command on a practice cluster, with the real Helm before and after it."""
+"""Tests of a restart with the CLI on a practice cluster, with real Helm runs before and after it."""
 
 from __future__ import annotations
 

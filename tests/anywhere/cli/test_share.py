@@ -1,4 +1,4 @@
-"""Sharing a service under a domain on a practice cluster, by the command."""
+"""Tests of sharing a service under a domain with the CLI, on a practice cluster."""
 
 from __future__ import annotations
 

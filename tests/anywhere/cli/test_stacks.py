@@ -1,4 +1,4 @@
-"""The command for stacks on a practice cluster: installed as one, looked at, uninstalled as one."""
+"""Tests of installing, showing and uninstalling a stack with the CLI, on a practice cluster."""
 
 from __future__ import annotations
 

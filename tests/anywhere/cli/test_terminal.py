@@ -1,4 +1,4 @@
-"""What the command prints where not every character is known."""
+"""Tests of CLI output on terminals that cannot encode every character."""
 
 from __future__ import annotations
 

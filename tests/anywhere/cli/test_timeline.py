@@ -1,4 +1,4 @@
-"""What happened to a service, from a shell."""
+"""Tests of a service's timeline in the CLI."""
 
 from __future__ import annotations
 

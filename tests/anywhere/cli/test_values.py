@@ -29,7 +29,7 @@ FORM = {
 
 @pytest.fixture
 def stdin(monkeypatch):
-    """Return a way to write standard input."""
+    """Return a function that sets standard input."""
 
     def write(data):
         monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(data)))

@@ -1,4 +1,4 @@
-"""What the command says of a chart that nobody curated: the warnings of its install, and that it has no login."""
+"""Tests of CLI output for an uncurated chart: install warnings, and the note that it has no login."""
 
 from __future__ import annotations
 

@@ -59,7 +59,7 @@ def jwt(expires: datetime) -> str:
 
 
 def document(user: dict[str, Any] | None = None, cluster: dict[str, Any] | None = None, **top: Any) -> dict[str, Any]:
-    """Return a kubeconfig with one context; entries given are laid over a plain token one."""
+    """Return a kubeconfig with one context; the given entries override those of a plain token kubeconfig."""
     ca = b64(certificate("ca")[0])
     base = {"server": "https://10.20.30.40:6443", "certificate-authority-data": ca}
     return {
@@ -77,5 +77,5 @@ def without_none(entry: dict[str, Any]) -> dict[str, Any]:
 
 
 def text(user: dict[str, Any] | None = None, cluster: dict[str, Any] | None = None, **top: Any) -> str:
-    """Return the same as YAML text."""
+    """Return the kubeconfig as YAML text."""
     return yaml.safe_dump(document(user, cluster, **top))

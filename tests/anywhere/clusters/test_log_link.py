@@ -1,4 +1,4 @@
-"""The address of a cluster's log store."""
+"""Tests of the URL of a cluster's log store."""
 
 from __future__ import annotations
 

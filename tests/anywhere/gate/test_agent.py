@@ -1,4 +1,4 @@
-"""The agent as a process, and its way out: proxies, authorities of one's own, and its end."""
+"""Tests of the agent process and its outbound connection: proxies, private CAs and shutdown."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ from tests.support.odd_server import make_certificates
 
 
 class OutwardProxy:
-    """An HTTP proxy that wants a name and a password; `targets` are those that it connected to."""
+    """An HTTP proxy that requires a user name and password; `targets` lists the addresses it connected to."""
 
     def __init__(self, port: int) -> None:
-        self.port = port  # where everything leads
+        self.port = port  # all connections go to this port
         self.targets: list[str] = []
 
     async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -46,7 +46,7 @@ class OutwardProxy:
 
 @pytest.fixture
 async def secure(tmp_path: Path) -> AsyncIterator[tuple[int, str]]:
-    """Return the port of a gate that has a certificate of its own authority, and that authority."""
+    """Return the port of a gate whose certificate is signed by a private CA, and that CA."""
     ca, certificate = make_certificates(tmp_path, "gate.test")
     tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
     tls.load_cert_chain(certificate)
@@ -94,7 +94,7 @@ async def test_hosts_in_no_proxy_are_dialled_directly(secure):
 
 
 async def test_stopping_lets_open_streams_end(world, tmp_path):
-    """The agent runs as its ConfigMap has it, in a process of its own."""
+    """The agent runs from the code in its ConfigMap, in a separate process."""
     gate = await world.gate()
     for file, path in manifest.FILES.items():
         (tmp_path / "code/anywhere/gate").mkdir(parents=True, exist_ok=True)

@@ -1,4 +1,4 @@
-"""Agents, the gate and the proxy together: who is let in, and what happens when one of them goes."""
+"""Tests of agents, gate and proxy together: authentication, and what happens when one of them goes down."""
 
 from __future__ import annotations
 
@@ -27,14 +27,14 @@ from tests.support.odd_server import OddServer
 
 @pytest.fixture(autouse=True)
 def redis_of_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Each test has names of its own in Redis."""
+    """Give each test its own names in Redis."""
     mark = secrets.token_hex(4)
     for name in ("GATES", "HOLDERS", "LEFT", "DIGESTS"):
         monkeypatch.setattr(holders, name, f"test:{mark}:{name}")
 
 
 async def version(world: World, gate: Gate) -> str:
-    """Ask with both clients of the portal."""
+    """Request the version with both of the portal's clients."""
 
     def ask() -> str:
         with KubernetesClient(world.via(gate)) as client:
@@ -194,7 +194,7 @@ async def test_one_token_holds_only_a_few_connections(world, monkeypatch):
     assert oldest in gate.agents.tunnels["one"]
     await until(world.agent(gate).exists)
     await until(lambda: oldest not in gate.agents.tunnels["one"])
-    world.running[0].cancel()  # it would dial again
+    world.running[0].cancel()  # otherwise the agent would reconnect
     assert await version(world, gate) == "v1.36.3"
 
 
@@ -323,14 +323,14 @@ async def test_an_agent_stays_only_while_its_token_is_good(world, monkeypatch, c
     await until(world.agent(gate).exists)
     [held] = gate.agents.tunnels["one"]
     await asyncio.sleep(2)
-    assert gate.agents.tunnels["one"] == [held]  # it proves again and again who it is
+    assert gate.agents.tunnels["one"] == [held]  # the agent keeps re-authenticating
     (world.folder / "agent-0-token").write_text("ended")
     await until(lambda: not gate.agents.tunnels)
     assert agents.TOKEN_UNKNOWN in caplog.text
 
 
 async def test_an_agent_of_an_earlier_portal_dials_in_again(world, monkeypatch):
-    monkeypatch.setattr(agents, "PROVED_SECONDS", 0.5)  # it says only once who it is
+    monkeypatch.setattr(agents, "PROVED_SECONDS", 0.5)  # an old agent authenticates only once
     gate = await world.gate()
     await until(world.agent(gate).exists)
     [held] = gate.agents.tunnels["one"]

@@ -1,4 +1,4 @@
-"""The agent's objects: what they may do, and that the code in them runs by itself."""
+"""Tests of the agent's manifest: its permissions, and that the embedded code runs standalone."""
 
 from __future__ import annotations
 

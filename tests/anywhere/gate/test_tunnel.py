@@ -1,4 +1,4 @@
-"""Streams in a tunnel: order, ends, and that one that nobody reads holds up no other."""
+"""Tests of streams in a tunnel: ordering, closing, and that an unread stream does not block others."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How helm is run: what it sees, what it leaves behind, and that it ends when it is told to."""
+"""Tests of the helm subprocess: its environment, cleanup, and termination on request."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ print("v4.3.1" if sys.argv[1] == "version" else '{"version": 1, "name": "web", "
 
 @pytest.fixture
 def spy(tmp_path: Path, settings: Any) -> Path:
-    """Return the file in which a program in helm's place writes down what it sees."""
+    """Return the file in which a stub for helm records what it sees."""
     log, program = tmp_path / "seen", tmp_path / "helm"
     program.write_text(SPY % log)
     program.chmod(0o755)
@@ -210,7 +210,7 @@ print("apiVersion: v1\\nkind: ConfigMap\\nmetadata: {name: c}")
 
 
 def _mortal_helm(tmp_path: Path, settings: Any, deaths: int) -> None:
-    """Put a program in Helm's place that the system kills some times before it is let go on."""
+    """Replace Helm with a stub that is killed on its first `deaths` runs."""
     program = tmp_path / "helm"
     program.write_text(MORTAL % (tmp_path / "runs", deaths))
     program.chmod(0o755)
@@ -274,7 +274,7 @@ def test_a_warmed_up_helm_whose_input_ends_installs_nothing(
     with connect(access) as gateways:
         gateways.helm.warm_up(ReleaseRequest("web", "shop", chart))
         (waiting,) = gateways.helm._waiting.values()  # type: ignore[attr-defined]
-        waiting.stdin.close()  # as when its worker is gone
+        waiting.stdin.close()  # as when its worker dies
         assert waiting.wait(20) != 0
         assert gateways.helm.status("web", "shop") is None
 
@@ -342,7 +342,7 @@ def test_an_install_that_was_begun_by_a_worker_that_is_gone_changes_nothing(
     with connect(access) as gateways:
         assert gateways.helm.begin_install(ReleaseRequest("web", "shop", chart))
         ((argv, held),) = gateways.helm._held.items()  # type: ignore[attr-defined]
-        os.close(held.word)  # as the system does when the worker ends
+        os.close(held.word)  # as the OS does when the worker exits
         assert held.pipes.process.wait(20) != 0
         gateways.helm._held[argv] = replace(held, word=os.open(os.devnull, os.O_WRONLY))  # type: ignore[attr-defined]
         assert gateways.helm.status("web", "shop") is None

@@ -1,4 +1,4 @@
-"""What helm says when it does not end well, as an error of ours."""
+"""Tests of translating helm's error output into the portal's errors."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def test_a_chart_that_takes_all_memory_is_the_packages() -> None:
     assert (error.code, error.whose) == ("chart.too_heavy", "package")
 
 
-# Helm 4's own words for what a Kubernetes 1.36 answers.
+# Helm 4's verbatim output for the responses of Kubernetes 1.36.
 THERE = (
     'Error: unable to continue with install: ConfigMap "settings" in namespace "shop" exists and cannot be imported '
     "into the current release: invalid ownership metadata; label validation error: missing key "

@@ -1,4 +1,4 @@
-"""Programs are run without a shell, within limits, and never outlive what started them."""
+"""Subprocesses run without a shell, within limits, and never outlive their parent."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Helm's storage is read carefully: a record comes from a cluster that may be anybody's."""
+"""Helm's release records are parsed defensively, because they come from untrusted clusters."""
 
 from __future__ import annotations
 

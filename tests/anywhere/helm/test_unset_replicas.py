@@ -1,4 +1,4 @@
-"""Leaving the number of pods out of what Helm applies, and nothing else."""
+"""The replica count, and nothing else, is removed from the manifests that Helm applies."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The Kubernetes gateway beside servers that lie, drip, hang and cut."""
+"""Tests of the Kubernetes gateway against servers that send bad data, trickle, hang and disconnect."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ POD = Ref("v1", "Pod", "db-0", "shop")
 
 @pytest.fixture
 def serve(tmp_path: Path) -> Iterator[Serve]:
-    """Return a starter of odd servers."""
+    """Return a function that starts misbehaving servers."""
     started: list[OddServer] = []
 
     def start(speak: Speak, **more: str) -> OddServer:

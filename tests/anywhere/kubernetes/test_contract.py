@@ -1,4 +1,4 @@
-"""The gateways' promises, kept by the fakes and by the real adapters beside the practice cluster."""
+"""Contract tests of the gateways, run against the fakes and against the real adapters on a practice cluster."""
 
 from __future__ import annotations
 
@@ -43,12 +43,12 @@ class _Fakes:
 
     @pytest.fixture
     def chart(self) -> Path:
-        """Return a path nobody reads."""
+        """Return a chart path that is never read."""
         return Path("web.tgz")
 
     @pytest.fixture
     def make_busy(self) -> MakeBusy:
-        """Return what makes a revision look as if its worker was lost."""
+        """Return a function that makes a revision look as if its worker had died."""
 
         def busy(gateways: Gateways, release: Release) -> None:
             cluster = gateways.helm.cluster  # type: ignore[attr-defined]
@@ -66,7 +66,7 @@ class _Practice:
 
     @pytest.fixture
     def make_busy(self) -> MakeBusy:
-        """Return what makes a revision look as if its worker was lost."""
+        """Return a function that makes a revision look as if its worker had died."""
         return store_as_pending
 
 
@@ -86,7 +86,7 @@ class TestFakeKubernetes(_Fakes, KubernetesContract):
 
 
 class TestServiceProxy(_Practice):
-    """Questions to an HTTP service in the practice cluster."""
+    """Requests to an HTTP service in the practice cluster."""
 
     def test_the_answer_of_the_service_is_returned(self, gateways: Gateways) -> None:
         found = self.ask(gateways, "/api/v1/status/buildinfo")
@@ -109,7 +109,7 @@ class TestServiceProxy(_Practice):
 
 
 class TestPodPorts(_Practice, PortContract):
-    """Ports of pods beside the practice cluster."""
+    """Pod port forwarding against the practice cluster."""
 
 
 class TestFakeHelm(_Fakes, HelmContract):
@@ -117,12 +117,12 @@ class TestFakeHelm(_Fakes, HelmContract):
 
 
 class TestKubernetesClient(_Practice, KubernetesContract):
-    """The HTTP gateway beside the practice cluster."""
+    """The HTTP gateway against the practice cluster."""
 
 
 class TestHelmClient(_Practice, RealHelmContract):
-    """The Helm gateway beside the practice cluster."""
+    """The Helm gateway against the practice cluster."""
 
 
 class TestAdmission(_Practice, AdmissionContract):
-    """Dry runs beside the practice cluster."""
+    """Dry runs against the practice cluster."""

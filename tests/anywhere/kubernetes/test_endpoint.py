@@ -1,4 +1,4 @@
-"""The address is decided once, at connect time, on every address a name has."""
+"""The IP address is chosen once, at connect time, after checking every address that the name resolves to."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Running commands beside servers that cut, hang, shout and refuse; the contract has the rest."""
+"""Tests of exec against servers that disconnect, hang, flood and refuse; the contract tests cover the rest."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ OK = b"\x03" + json.dumps({"status": "Success"}).encode()
 
 @pytest.fixture
 def serve(tmp_path: Path) -> Iterator[Callable[[Speak], OddServer]]:
-    """Return a starter of odd servers."""
+    """Return a function that starts misbehaving servers."""
     started: list[OddServer] = []
 
     def start(speak: Speak) -> OddServer:
@@ -45,7 +45,7 @@ def frame(data: bytes, first: int = 0x82) -> bytes:
 
 
 def accept_of(key: str) -> str:
-    """Return what a server that speaks WebSocket answers to a key."""
+    """Return the Sec-WebSocket-Accept value for a key."""
     digest = hashlib.sha1(key.encode() + b"258EAFA5-E914-47DA-95CA-C5AB0DC85B11").digest()
     return base64.b64encode(digest).decode()
 
@@ -63,7 +63,7 @@ def upgrade(talk: Conversation, *frames: bytes, protocol: str = "v5.channel.k8s.
 
 
 def run(server: OddServer, seconds: float = 5.0, **more: object) -> commands.ExecResult:
-    """Run a command on it."""
+    """Run a command against the server."""
     heard = more.pop("on_line", None)
     return _api(server, **more).run("shop", "db-0", ["move", "it"], seconds=seconds, on_line=heard)  # type: ignore[arg-type]
 

@@ -1,4 +1,4 @@
-"""What `keep` leaves of an object."""
+"""Tests of the fields of an object that `keep` retains."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the pods and volumes of a release take of their cluster."""
+"""Tests of the resources that a release's pods and volumes request."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The watching client beside servers that lie, drip and hang."""
+"""Tests of the watch client against servers that send bad data, trickle and hang."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ Serve = Callable[[Speak], OddServer]
 
 @pytest.fixture
 def serve(tmp_path: Path) -> Iterator[Serve]:
-    """Return a starter of odd servers."""
+    """Return a function that starts misbehaving servers."""
     started: list[OddServer] = []
 
     def start(speak: Speak) -> OddServer:

@@ -1,4 +1,4 @@
-"""Whether a process was seen lately, for probes."""
+"""Tests of the check that a process was recently alive, used by probes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The data of an earlier version is moved into its home; at no moment is the only copy one that a power cut takes."""
+"""An earlier version's data is moved into its home; a power cut at any point cannot destroy the only copy."""
 
 from __future__ import annotations
 

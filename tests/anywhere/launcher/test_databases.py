@@ -1,4 +1,4 @@
-"""The embedded servers: private, with a password, clean after an unclean end."""
+"""The embedded servers are private, require a password and recover from an unclean shutdown."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def running() -> Iterator[Running]:
 
 @pytest.fixture
 def place() -> Iterator[Path]:
-    """A folder that other accounts can get to; pytest closes its own ones again whenever another run starts."""
+    """Return a folder that other accounts can access; pytest resets the mode of its own whenever another run starts."""
     with tempfile.TemporaryDirectory(prefix="anywhere-place-", dir="/tmp") as folder:
         Path(folder).chmod(0o755)
         yield Path(folder)
@@ -83,7 +83,7 @@ def test_postgresql_starts_while_processes_of_a_killed_one_are_left(place: Path,
     busy = psycopg2.connect(server.url)
     os.kill(busy.get_backend_pid(), signal.SIGSTOP)  # it does not notice that its parent is gone
     first.kill()
-    os.waitid(os.P_PID, first.pid, os.WEXITED | os.WNOWAIT)  # ended, and not reaped
+    os.waitid(os.P_PID, first.pid, os.WEXITED | os.WNOWAIT)  # exited, but not reaped
     server.clear_stale_lock()
     start(server, running, place / "log")
     assert rows(server) == [(7,)]
@@ -132,7 +132,7 @@ def test_data_stays_in_a_home_that_the_servers_account_cannot_reach(place: Path,
 
 
 def kept_by_an_earlier_version(place: Path, running: Running) -> tuple[Path, Path]:
-    """Return a home with a link to its data in the shared place, and that data, its server still running."""
+    """Return a home that links to its data in the shared folder, and that data folder, its server still running."""
     folder = closed_home(place)
     target = place / "shared" / data_folder.shared_name(folder)
     server = embedded_postgres(target, free_port(), "right")

@@ -1,4 +1,4 @@
-"""The first start makes what is missing; a later one names it."""
+"""The first start creates missing keys; a later start reports them."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def home(tmp_path: Path) -> Home:
 
 
 def used(home: Home) -> None:
-    """Leave what a first run leaves."""
+    """Create the files that a first run leaves behind."""
     load_keys(home)
     home.write_json("state.json", {"postgres_port": 5432, "prepared": "abc"})
     (home.postgres / "data").mkdir(parents=True)

@@ -1,4 +1,4 @@
-"""What a person may set, and what is kept between runs."""
+"""Tests of the launcher's options, and which of them persist between runs."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from anywhere.launcher.programs import application_programs, shared_environment
 from anywhere.launcher.run import check_ports, single_instance
 from anywhere.lib.installation import python_path
 
-PROGRAMS = {"PATH": os.environ["PATH"]}  # Helm may be one of the machine's own
+PROGRAMS = {"PATH": os.environ["PATH"]}  # Helm may be installed on the system
 
 KEYS = {"ANYWHERE_SECRET_KEY": "key", "ANYWHERE_FIELD_KEYS": "k1:one"}
 

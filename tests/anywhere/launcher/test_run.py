@@ -1,4 +1,4 @@
-"""A whole run: first start, kills, clean stop, quick second start, the end of the supervisor itself."""
+"""Tests of a full run: first start, killed processes, clean stop, fast second start, death of the supervisor."""
 
 from __future__ import annotations
 
@@ -134,7 +134,7 @@ def test_ctrl_c_stops_everything_and_the_second_start_is_quick(portal: Portal) -
     assert portal.processes() == {}
     reference = seconds_to_load_the_portal()
     portal.start()
-    assert portal.started_in < max(5.0, 5 * reference)  # 5 s on an idle machine, more where others work too
+    assert portal.started_in < max(5.0, 5 * reference)  # 5 s when idle, longer on a busy machine
     assert PREPARATION not in portal.output
 
 

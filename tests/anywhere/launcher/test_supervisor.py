@@ -1,4 +1,4 @@
-"""The supervisor with real processes: restart, orphans, clean stop, and the end of the supervisor itself."""
+"""Tests of the supervisor with real processes: restarts, orphans, clean stop, and its own death."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A home made by the first released version opens whole with today's code."""
+"""The current code opens a home created by the first release without losing anything."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def is_installed(name: str) -> bool:
 
 
 def released_python(source: Path, folder: Path) -> Path:
-    """Return a Python that has today's packages and those that only the released version requires."""
+    """Return a Python that has the current packages plus those that only the released version requires."""
     venv.create(folder)
     python = folder / "bin" / "python"
     (packages,) = folder.glob("lib/python*/site-packages")

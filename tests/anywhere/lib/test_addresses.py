@@ -1,4 +1,4 @@
-"""Which addresses are refused, whatever way they are written."""
+"""Forbidden addresses are rejected in every notation."""
 
 import pytest
 

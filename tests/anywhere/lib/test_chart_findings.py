@@ -1,4 +1,4 @@
-"""Findings name the file and line that a sentence speaks of."""
+"""Findings name the file and line that their message refers to."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A compiled queryset gives what the queryset gives, for the values of each call, and is built once."""
+"""A compiled queryset returns the same rows as the queryset for each call's parameters, and is built once."""
 
 from __future__ import annotations
 

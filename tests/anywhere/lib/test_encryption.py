@@ -1,4 +1,4 @@
-"""A sealed value opens only in its own row, with a key that is known."""
+"""An encrypted value can be decrypted only in its own row and with a known key."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""An odd value in the environment stops the start with a sentence that names the variable."""
+"""An invalid environment variable aborts startup with a message that names the variable."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""YAML and `--set` give what Helm makes of them, as a table says; Helm itself is asked whether the table is right."""
+"""YAML and `--set` are parsed as Helm parses them; the table of expected results is verified against Helm."""
 
 from __future__ import annotations
 

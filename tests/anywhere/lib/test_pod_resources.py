@@ -1,4 +1,4 @@
-"""What a pod requests is one number wherever it is shown, and the one the scheduler counts."""
+"""A pod's resource requests are the same wherever they are shown, and match what the scheduler counts."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.rules import demands
 
 
 def container(cpu: str = "", memory: str = "", *, limits: dict[str, str] | None = None, **more: Any) -> dict[str, Any]:
-    """Return a container that requests this."""
+    """Return a container with these resource requests."""
     requests = {name: value for name, value in (("cpu", cpu), ("memory", memory)) if value}
     return {"name": "c", "resources": {"requests": requests, "limits": limits or {}}, **more}
 

@@ -1,4 +1,4 @@
-"""What objects take out of a ResourceQuota, and which quotas count them."""
+"""Tests of how much of a ResourceQuota objects use, and which quotas apply to them."""
 
 from __future__ import annotations
 

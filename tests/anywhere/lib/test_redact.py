@@ -1,4 +1,4 @@
-"""Secrets and control characters leave every text before it is kept or shown."""
+"""Secrets and control characters are removed from all text before it is stored or shown."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Lists follow what changed: whoever writes a row, each reader hears of it once, and nothing is lost on the way."""
+"""Each reader of a list is notified exactly once of a changed row, whoever wrote it."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ NOON = datetime(2026, 1, 2, 12, tzinfo=UTC)
 
 @pytest.fixture(autouse=True)
 def _no_connection_is_left_open(monkeypatch):
-    """Let the threads of the streams close theirs, or the database cannot be dropped."""
+    """Close the connections of the stream threads, or the database cannot be dropped."""
     monkeypatch.setitem(connections.settings["default"], "CONN_MAX_AGE", 0)
 
 
@@ -154,7 +154,7 @@ class Reader:
         self.parts, self.last_id, self.size = parts, "", 0
 
     async def next(self) -> dict[str, Any]:
-        """Return the data of the next event; an id alone is none."""
+        """Return the data of the next event, skipping messages that have only an id."""
         while True:
             part = (await asyncio.wait_for(anext(self.parts), 20)).decode()
             self.size += len(part)
@@ -181,7 +181,7 @@ def token(acme):
 
 @pytest.fixture
 async def _database():
-    """Let the thread that does the database work of a test on a loop close its connection."""
+    """Close the connection of the thread that does the database work of an async test."""
     yield
     await sync_to_async(connections.close_all)()
 

@@ -1,4 +1,4 @@
-"""The runner: one worker at a time, fenced, cancellable, repeatable; the row tells how it ended."""
+"""Tests of the runner: one worker at a time, fenced, cancellable, repeatable; the row records the outcome."""
 
 from __future__ import annotations
 
@@ -343,7 +343,7 @@ def test_the_sweeper_finds_what_was_never_delivered_and_what_was_lost(kind, cele
 
 
 def lose_messages() -> None:
-    """Have the broker hand out all its messages, to workers that die before they begin."""
+    """Drop all queued messages, as if workers had received them and died before starting."""
     pubsub.client().delete(current_app.conf.task_default_queue)
 
 
@@ -392,7 +392,7 @@ def test_a_worker_that_was_frozen_gives_the_operation_up_and_another_finishes_it
             if run.operation.attempt == 1:
                 frozen[0] = 20.0
                 assert run.should_stop(), "whatever runs has to end"
-                time.sleep(1.5)  # and takes a moment to do so, while heartbeats go on
+                time.sleep(1.5)  # stopping takes a moment, while heartbeats continue
                 raise Stopped("The operation was stopped.")
 
     operation = asked(kind(work), a_service())
@@ -465,7 +465,7 @@ def test_a_renewal_that_is_under_way_does_not_undo_a_longer_deadline(kind, setti
         if set(fields) == {"lease_expires_at", "deadline_at"} and not renewing.is_set():
             renewing.set()
             saved.wait(0.3)
-            settings.OPERATION_HEARTBEAT_SECONDS = 60  # no later one corrects it
+            settings.OPERATION_HEARTBEAT_SECONDS = 60  # so no later heartbeat corrects the row
         return update(rows, **fields)
 
     def work(run):
@@ -474,7 +474,7 @@ def test_a_renewal_that_is_under_way_does_not_undo_a_longer_deadline(kind, setti
         saved.set()
 
     monkeypatch.setattr(QuerySet, "update", slow_renewal)
-    monkeypatch.setattr(Run, "finish", lambda *_: None)  # so that the renewal still finds it
+    monkeypatch.setattr(Run, "finish", lambda *_: None)  # so that the renewal still finds the row
     operation = asked(kind(work))
     runner.run(str(operation.pk))
     operation.refresh_from_db()
@@ -508,7 +508,7 @@ def celery_sent(settings):
 
 
 def parent_of(kind, child_kind: str, started: list[Operation], **options) -> str:
-    """Return a kind whose operation has another one do its only step."""
+    """Return an operation kind that delegates its only step to a child operation."""
 
     def work(run):
         run.confirm()

@@ -1,4 +1,4 @@
-"""What beat sends comes at its time, also when the clock was set."""
+"""Beat sends its tasks on schedule, even after the system clock is changed."""
 
 from __future__ import annotations
 

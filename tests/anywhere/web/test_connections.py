@@ -1,4 +1,4 @@
-"""The addresses people give for database, broker and portal."""
+"""Tests of the configured URLs of the database, the broker and the portal."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The gate: which host name gets what."""
+"""Tests of the gate's routing by host name."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The browser app is served at every address outside of the API."""
+"""The browser app is served at every URL outside the API."""
 
 from __future__ import annotations
 

@@ -173,7 +173,7 @@ async def test_the_proxy_tells_that_it_lives_without_the_web_process() -> None:
         ("/api/v1/organizations/tern-it/events/", "GET", "application/json", False),
         ("/api/v1/organizations/tern-it/services/", "GET", "text/event-stream", False),
         (LOGS, "GET", "text/event-stream", True),
-        (LOGS, "GET", "text/html,*/*;q=0.8", True),  # the link of a download
+        (LOGS, "GET", "text/html,*/*;q=0.8", True),  # a download link
         (LOGS, "GET", "application/json", False),
     ],
 )

@@ -16,7 +16,7 @@ from anywhere.web.celery import app
 
 @pytest.fixture
 def task() -> Iterator[Callable[[], int]]:
-    """Return a function that asks, as a task of a worker does, for the id of its server process."""
+    """Return a function that queries the pid of its database backend, as a worker task would."""
     fixup = DjangoWorkerFixup(app).install()
     sender = type("Task", (), {"request": SimpleNamespace(is_eager=False)})
 

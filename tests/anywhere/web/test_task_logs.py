@@ -1,4 +1,4 @@
-"""An id finds every line: of a request, and of the operation that it started, in whatever process and thread."""
+"""One id finds all log lines of a request and of the operation it started, across processes and threads."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ logger = logging.getLogger("anywhere.test")
 
 @pytest.fixture
 def lines():
-    """Return the lines written meanwhile, as JSON, by any logger of ours and Django's."""
+    """Return the lines that our loggers and Django's write during the test, as JSON."""
     found = []
 
     class Keep(logging.Handler):

@@ -1,4 +1,4 @@
-"""Repositories by REST: who may do what, what is shown, and what is never shown again."""
+"""Tests of the repository API: permissions, responses, and data that is never returned."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ def test_one_that_does_not_answer_says_why_and_can_be_corrected(api, charts):
     assert api.get(f"/api/v1/repositories/{row['id']}/").json()["report"]["packages"] == 1
 
 
-@pytest.mark.django_db(transaction=True)  # the heartbeat of an operation has a connection of its own
+@pytest.mark.django_db(transaction=True)  # an operation's heartbeat uses a separate connection
 def test_the_chart_of_a_listed_version_is_fetched_on_demand(api, charts):
     charts.publish(at("1.0.0"))
     add(api, name="charts", url=charts.url)

@@ -1,4 +1,4 @@
-"""From a listed version to one that can be installed."""
+"""Tests of fetching a listed version so that it can be installed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a refresh brings, keeps and refuses."""
+"""Tests of what a refresh adds, keeps and rejects."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Charts in OCI registries, with and without a list of names, private ones and signed ones."""
+"""Tests of charts in OCI registries: with and without a list of names, private, and signed."""
 
 from __future__ import annotations
 
@@ -106,7 +106,7 @@ def sign(registry, name: str, digest: str, key: ec.EllipticCurvePrivateKey, sign
 
 
 def attach(registry, name: str, digest: str, key: ec.EllipticCurvePrivateKey, kind: str = SIGNS) -> None:
-    """Sign as cosign 3 does: a bundle, listed under the tag that stands for the list of what is attached."""
+    """Sign as cosign 3 does: attach a bundle and list it under the referrers tag."""
     statement = {"subject": [{"digest": {"sha256": digest.removeprefix("sha256:")}}], "predicateType": kind}
     payload = json.dumps(statement).encode()
     text = b"DSSEv1 28 application/vnd.in-toto+json %d %s" % (len(payload), payload)

@@ -39,7 +39,7 @@ class Fetched:
         actions.change(self.row, self.owner, verification_key=pem(key) if key else "")
 
     def post(self, path: str, **body: Any) -> int | str:
-        """Return the code of the refusal, or the status."""
+        """Return the error code, or else the HTTP status."""
         answer = factories.client(self.owner).post(f"/api/v1/{path}", body, format="json")
         return answer.json()["code"] if answer.status_code >= 400 else answer.status_code
 

@@ -1,4 +1,4 @@
-"""Hostile archives are refused whole, before anything else reads them."""
+"""Hostile archives are rejected entirely, before anything else reads them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Clients that a package names for a person's own machine."""
+"""Tests of the client programs that a package declares for the user's machine."""
 
 from __future__ import annotations
 

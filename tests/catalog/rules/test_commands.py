@@ -1,4 +1,4 @@
-"""Commands, conditions and ranges of a package that do not fit it are refused when it is published."""
+"""Publishing rejects commands, conditions and ranges that do not match the package."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def command(**more: Any) -> dict[str, Any]:
 
 
 def wrong(**definition: Any) -> list[str]:
-    """Return what is wrong with a definition."""
+    """Return the errors in a definition."""
     return inconsistencies({"nodes": NODES, **definition}, VALUES, SCHEMA, [])
 
 

@@ -1,4 +1,4 @@
-"""The form of charts that come without ours, in the styles in which publishers write their values."""
+"""Tests of the form derived for third-party charts, across publishers' styles of writing values."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Address and login of charts that say nothing of them, written in the styles of their publishers."""
+"""Tests of detecting the address and login of charts that do not declare them, across publishers' styles."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Values whose names the chart does not know, but nearly."""
+"""Tests of detecting misspelt value names."""
 
 import pytest
 
@@ -12,10 +12,10 @@ DEFAULTS = {"replicaCount": 1, "service": {"port": 80, "type": "ClusterIP"}, "en
     ("given", "told"),
     [
         ({"replicaCont": 2}, [("replicaCont", "replicaCount")]),
-        ({"service": {"tpye": "NodePort"}}, []),  # too little is the same
+        ({"service": {"tpye": "NodePort"}}, []),  # not similar enough
         ({"service": {"types": "NodePort"}}, [("service.types", "service.type")]),
-        ({"service": {"ports": 1}}, []),  # the schema knows it
-        ({"env": {"HOSTS": "b"}}, []),  # names of variables are the user's own
+        ({"service": {"ports": 1}}, []),  # defined in the schema
+        ({"env": {"HOSTS": "b"}}, []),  # variable names are user-defined
         ({"labels": {"label": "b"}, "extra": 1, "other": 1}, []),
         ({"service": "replicaCount", "replicaCount": {"a": 1}}, []),
     ],

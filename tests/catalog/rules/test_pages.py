@@ -1,4 +1,4 @@
-"""The web pages that a package names."""
+"""Tests of the web pages that a package declares."""
 
 from __future__ import annotations
 

@@ -91,7 +91,7 @@ def test_what_is_confined_never_reads_another_namespace(written):
         promql.check(made, "shop")
     except promql.ExpressionRefused:
         return
-    assert made == 'up{namespace="shop", namespace="bank"}'  # which no series has
+    assert made == 'up{namespace="shop", namespace="bank"}'  # matches no series
 
 
 def test_the_sources_of_an_expression_are_its_selectors():

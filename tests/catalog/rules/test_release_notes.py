@@ -1,4 +1,4 @@
-"""Release notes as charts have them."""
+"""Tests of reading release notes from charts."""
 
 from __future__ import annotations
 

@@ -177,7 +177,7 @@ def test_fewer_replicas_of_a_foreign_chart_are_refused_where_data_may_lie(kind, 
 
 
 def test_a_number_that_no_workload_has_is_not_offered_for_scaling() -> None:
-    alone = {"kind": "StatefulSet", "spec": {"replicas": 1}}  # as in charts whose copies have to be switched on
+    alone = {"kind": "StatefulSet", "spec": {"replicas": 1}}  # as in charts where replication must be enabled
     assert derive.complete({"scaling": []}, {"replicaCount": 3}, [alone])["scaling"] == []
     three = {"kind": "StatefulSet", "spec": {"replicas": 3}}
     assert derive.complete({"scaling": []}, {"replicaCount": 3}, [three])["scaling"][0]["path"] == "replicaCount"

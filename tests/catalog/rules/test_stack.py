@@ -1,4 +1,4 @@
-"""What a stack's file may say, and in which order its members are installed."""
+"""Tests of validating a stack's file, and of the install order of its members."""
 
 from __future__ import annotations
 

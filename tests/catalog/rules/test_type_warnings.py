@@ -1,4 +1,4 @@
-"""Guessed types are told and never refuse."""
+"""A mismatch with an inferred type is a warning, never an error."""
 
 from __future__ import annotations
 

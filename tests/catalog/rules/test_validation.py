@@ -1,4 +1,4 @@
-"""Values are checked against the schema in plain words, and no message holds a value."""
+"""Schema validation gives plain messages that never contain a value."""
 
 from __future__ import annotations
 

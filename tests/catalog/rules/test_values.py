@@ -1,4 +1,4 @@
-"""Values merge as Helm merges them, and secrets come out and go back in."""
+"""Values merge as in Helm, and secrets can be extracted and reinserted."""
 
 from __future__ import annotations
 

@@ -17,7 +17,7 @@ from cassandra.policies import (
 
 from tests.cluster.charts.release import Release
 
-# Starts that cost little: shorter waits for a ring of a few nodes, and the first compiler alone.
+# Settings for a cheap start: shorter waits for a small ring, and only the first-tier JIT compiler.
 CHEAP = {
     "resources": {"cpu": "200m", "memory": "900Mi"},
     "persistence": {"size": "1Gi"},
@@ -35,9 +35,9 @@ CHEAP = {
 
 @contextmanager
 def connected(release: Release, only: str = "", **login: str) -> Iterator[Session]:
-    """A session with the credentials of the binding, in its keyspace. A slow request goes to another node too.
+    """Open a session with the binding's credentials and keyspace. A slow request is also sent to another node.
 
-    With `only`, the address of a node, everything is asked of that one, which answers with what it has itself.
+    With `only`, a node's address, every request goes to that node, which answers from its own data.
     """
     binding = release.binding()
     username, password = login.get("username", binding["username"]), login.get("password", binding["password"])
@@ -77,18 +77,18 @@ class Writer:
         self.insert.is_idempotent = True
 
     def __call__(self, number: int) -> None:
-        """Gives when the number is acknowledged; raises the server's error."""
+        """Write the number and return once it is acknowledged; raise the server's error."""
         self.session.execute(self.insert, (number % 16, number))
 
 
 def states(release: Release, pod: int = 0) -> dict[str, tuple[str, str]]:
-    """State and rack of every node in the ring by its address, as a node says."""
+    """Return the state and rack of every node in the ring by address, as one node reports them."""
     lines = [line.split() for line in release.execute(f"{release.name}-{pod}", "nodetool", "status").splitlines()]
     return {words[1]: (words[0], words[-1]) for words in lines if words and re.fullmatch("[UD][NLJM]", words[0])}
 
 
 def numbers(session: Session) -> list[int]:
-    """The numbers in the table."""
+    """Return the numbers in the table."""
     found = []
     for part in range(16):
         found += [row.id for row in session.execute("SELECT id FROM ledger WHERE part = %s", (part,), timeout=30)]

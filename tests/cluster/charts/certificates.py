@@ -1,4 +1,4 @@
-"""A certificate authority of a test's own, and what it signs."""
+"""A certificate authority for tests."""
 
 import base64
 import datetime
@@ -12,7 +12,7 @@ from cryptography.x509.oid import NameOID
 
 
 class Authority:
-    """Signs certificates of servers; `certificate` is its own, in PEM."""
+    """Signs server certificates; `certificate` is the CA's own, in PEM."""
 
     def __init__(self, name: str = "test authority") -> None:
         self._key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
@@ -21,7 +21,7 @@ class Authority:
         self.certificate = made.sign(self._key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM).decode()
 
     def secret_data(self, names: Iterable[str], addresses: Iterable[str]) -> dict[str, str]:
-        """The data of a Secret as cert-manager makes it with the encoding PKCS8, for these names and addresses."""
+        """Return the data of a Secret as cert-manager creates it with PKCS8 encoding, for these names and addresses."""
         key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
         wanted = [*map(x509.DNSName, names), *(x509.IPAddress(ipaddress.ip_address(each)) for each in addresses)]
         made = self._build(x509.Name([]), key).add_extension(x509.SubjectAlternativeName(wanted), critical=True)

@@ -1,4 +1,4 @@
-"""A namespace of its own on the cluster of $KUBECONFIG, and releases of our charts in it."""
+"""Fixtures for a dedicated namespace on the cluster of $KUBECONFIG, and releases of our charts in it."""
 
 import os
 import secrets
@@ -19,14 +19,14 @@ from tests.support.power import turn
 
 @pytest.fixture(scope="session")
 def api() -> client.CoreV1Api:
-    """The API of the cluster under test."""
+    """Return the API of the cluster under test."""
     assert os.environ.get("KUBECONFIG"), "These tests need a cluster: set KUBECONFIG."
     return client.CoreV1Api(config.new_client_from_config(os.environ["KUBECONFIG"]))
 
 
 @pytest.fixture(scope="session")
 def packed_charts(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A folder with each chart, the library vendored as it is published."""
+    """Return a folder with each chart, the library vendored as it is published."""
     target = tmp_path_factory.mktemp("charts")
     for name in CHARTS:
         shutil.copytree(ROOT / name, target / name)
@@ -36,7 +36,7 @@ def packed_charts(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def namespace(api: client.CoreV1Api) -> Iterator[str]:
-    """A namespace that enforces the restricted Pod Security Standard; removed with all it holds."""
+    """Return a namespace that enforces the restricted Pod Security Standard; it is deleted afterwards."""
     name = f"charts-{secrets.token_hex(4)}"
     labels = {"pod-security.kubernetes.io/enforce": "restricted"}
     api.create_namespace(client.V1Namespace(metadata=client.V1ObjectMeta(name=name, labels=labels)))
@@ -48,7 +48,7 @@ def namespace(api: client.CoreV1Api) -> Iterator[str]:
 def release(
     api: client.CoreV1Api, namespace: str, packed_charts: Path, tmp_path_factory: pytest.TempPathFactory
 ) -> Callable[[str, str], Release]:
-    """Makes the handle of a release from its name and its chart."""
+    """Return a factory that creates a Release from a name and a chart."""
     workdir = tmp_path_factory.mktemp("values")
     helm = find_helm()
     kubectl = shutil.which("kubectl") or str(Path(helm).parent / "kubectl")
@@ -74,14 +74,14 @@ def metrics_permissions(api: client.CoreV1Api, namespace: str) -> Iterator[None]
 
 @pytest.fixture(scope="module")
 def lake(release: Callable[[str, str], Release]) -> Release:
-    """An object store that other releases of the namespace are bound to."""
+    """Return an object store that other releases of the namespace are bound to."""
     made = release("lake", "object-store")
     made.bring_up(seconds=SLOW)
     return made
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Prints what the clients were told."""
+    """Print the clients' reports."""
     if REPORTS:
         terminalreporter.section("what the clients saw")
         for report in REPORTS:
@@ -90,5 +90,5 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
 
 @pytest.fixture(scope="session")
 def power() -> Callable[[str, str], None]:
-    """Cuts the power of a node, or pulls its cable, and brings it back: power("off" | "on" | "cut" | "heal", node)."""
+    """Return power("off" | "on" | "cut" | "heal", node), which cuts or restores a node's power or network."""
     return partial(turn, "node")

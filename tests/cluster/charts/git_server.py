@@ -1,4 +1,4 @@
-"""A git server in a pod: the real git over HTTP, an open repository, one that asks for a login, and an archive."""
+"""A git server in a pod: real git over HTTP, a public repository, a private one, and an archive."""
 
 import base64
 import json
@@ -75,7 +75,7 @@ ThreadingHTTPServer(("", 8080), Handler).serve_forever()
 
 
 def start(api: client.CoreV1Api, namespace: str) -> str:
-    """Starts it and gives its address inside the cluster; the Secret git-login opens the private repository."""
+    """Start the server and return its in-cluster address; the Secret git-login unlocks the private repository."""
     api.create_namespaced_secret(namespace, secret("git-login", {"username": "ada", "password": "let-me-in"}))
     files = {"server.py": SERVER, "hello.ipynb": json.dumps(NOTEBOOK)}
     api.create_namespaced_config_map(namespace, {"metadata": {"name": "git"}, "data": files})
@@ -110,6 +110,6 @@ def start(api: client.CoreV1Api, namespace: str) -> str:
 
 
 def secret(name: str, entries: dict[str, str], kind: str = "Opaque") -> dict:
-    """A Secret as the API takes it."""
+    """Return a Secret manifest."""
     data = {key: base64.b64encode(value.encode()).decode() for key, value in entries.items()}
     return {"metadata": {"name": name}, "type": kind, "data": data}

@@ -1,4 +1,4 @@
-"""A client of a notebook server's REST interface, which comes through the ingress as a browser does."""
+"""A client of a notebook server's REST API that connects through the ingress, as a browser does."""
 
 import json
 import subprocess
@@ -12,13 +12,13 @@ from tests.support.ingress import gateway
 
 
 def ingress(release: Release, path: str) -> dict:
-    """The values with which the server is found at this path of the host of its namespace."""
+    """Return the values that expose the server at this path on its namespace's host."""
     return {"enabled": True, "className": "standard", "host": f"{release.namespace}.test", "path": path}
 
 
 @cache
 def gateway_of(kubectl: str, namespace: str) -> str:
-    """The address of the ingress controller; a cluster is asked once for each namespace."""
+    """Return the address of the ingress controller; cached per namespace."""
 
     def ask(*words: str) -> str:
         return subprocess.run([kubectl, *words], check=True, capture_output=True, text=True, timeout=60).stdout
@@ -27,7 +27,7 @@ def gateway_of(kubectl: str, namespace: str) -> str:
 
 
 def controller(release: Release) -> str:
-    """The address at which the ingress of a release is reached."""
+    """Return the address at which the ingress of a release is reached."""
     return gateway_of(release.kubectl, release.namespace)
 
 
@@ -39,9 +39,9 @@ def ask(
     token: str | None = None,
     seconds: float = 60,
 ) -> tuple:
-    """The code and the JSON that the server answers; with the right token if none is given.
+    """Return the status code and JSON of the response; the valid token is used if none is given.
 
-    Errors of the network are raised.
+    Network errors are raised.
     """
     token = release.binding()["token"] if token is None else token
     given = release.external["ingress"]
@@ -59,5 +59,5 @@ def ask(
 
 
 def reached(release: Release) -> None:
-    """Returns when the ingress leads to the server again."""
+    """Wait until the ingress routes to the server again."""
     eventually(lambda: ask(release, "api")[0] == 200, "the notebook answers through the ingress", 120)

@@ -1,4 +1,4 @@
-"""A real Kafka client outside the cluster: makes topics, writes, reads, and asks who votes."""
+"""A real Kafka client outside the cluster: creates topics, writes, reads, and lists the quorum's voters."""
 
 import json
 import random
@@ -10,7 +10,7 @@ from confluent_kafka.admin import AdminClient, NewTopic, PartitionMetadata
 
 from tests.cluster.charts.release import Release, eventually
 
-# What a command of Kafka needs in the pod of a node to be the user of the applications: /tmp/client.properties
+# Writes /tmp/client.properties, which Kafka's tools in a node's pod need to sign in as the application user.
 SIGNED_IN = """
 export KAFKA_HEAP_OPTS=-Xmx96m KAFKA_LOG4J_OPTS= LOG_DIR=/tmp/logs KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC
 umask 077
@@ -25,7 +25,7 @@ QUORUM = ". /etc/kafka/settings/admin.sh; kafka metadata-quorum describe --statu
 
 
 def free_ports(release: Release) -> dict:
-    """Values that make every node reachable from outside, at three node ports that nobody uses."""
+    """Return values that expose every node outside the cluster, on three unused node ports."""
     services = release.api.list_service_for_all_namespaces().items
     used = {port.node_port for service in services for port in service.spec.ports or []}
     ports = [first for first in range(30100, 32600, 10) if used.isdisjoint(range(first, first + 3))]
@@ -33,7 +33,7 @@ def free_ports(release: Release) -> dict:
 
 
 def login(release: Release, **more: object) -> dict:
-    """The settings of a client outside the cluster, which checks a certificate with what the binding says."""
+    """Return the settings of an external client, which verifies a certificate against the binding."""
     first = release.external["external"]["firstNodePort"]
     servers = [f"{pod.status.host_ip}:{first + number}" for number, pod in enumerate(release.pods())]
     binding = release.binding()
@@ -50,20 +50,20 @@ def login(release: Release, **more: object) -> dict:
 
 
 def make_topic(release: Release, name: str, partitions: int = 3) -> int:
-    """Makes a topic and gives how many replicas each partition has."""
+    """Create a topic and return the number of replicas per partition."""
     admin = AdminClient(login(release))
     admin.create_topics([NewTopic(name, partitions)])[name].result(60)
     return min(len(partition.replicas) for partition in partitions_of(admin, name).values())
 
 
 def partitions_of(asked: AdminClient | Consumer, topic: str) -> dict[int, PartitionMetadata]:
-    """The partitions of a topic. A node that has not heard of the topic yet gives none: then it is asked again."""
+    """Return the partitions of a topic; retry while a node does not know the topic yet."""
     known = lambda: asked.list_topics(topic, timeout=20).topics[topic].partitions  # noqa: E731
     return eventually(known, f"the partitions of {topic}", 120)
 
 
 def write(release: Release, topic: str, records: Iterable[str]) -> set[str]:
-    """The records that all in-sync replicas acknowledged."""
+    """Write records and return those that all in-sync replicas acknowledged."""
     acknowledged: set[str] = set()
     producer = Producer(login(release, acks="all", **{"enable.idempotence": True, "delivery.timeout.ms": 180000}))
 
@@ -79,7 +79,7 @@ def write(release: Release, topic: str, records: Iterable[str]) -> set[str]:
 
 
 def read(release: Release, topic: str, least: int) -> list[str]:
-    """The values in all partitions of a topic, from the beginning."""
+    """Return the values in all partitions of a topic, from the beginning."""
     consumer = Consumer(login(release, **{"group.id": "reader", "enable.auto.commit": False}))
     consumer.assign([TopicPartition(topic, number, 0) for number in partitions_of(consumer, topic)])
     found: list[str] = []
@@ -96,13 +96,13 @@ def read(release: Release, topic: str, least: int) -> list[str]:
 
 
 def replicas_in_sync(release: Release, topic: str) -> int:
-    """The smallest number of in-sync replicas of any partition of a topic."""
+    """Return the smallest number of in-sync replicas of any partition of a topic."""
     partitions = partitions_of(AdminClient(login(release)), topic)
     return min(len(partition.isrs) for partition in partitions.values())
 
 
 def voters(release: Release, number: int) -> dict[int, str]:
-    """The voters of the controllers' quorum and the ids of their directories, as a node of the release says."""
+    """Return the voters of the controller quorum and their directory ids, as a node of the release reports them."""
     output = release.execute(f"{release.name}-{number}", "bash", "-c", QUORUM)
     found = re.search(r"CurrentVoters:\s*(\[.*\])", output)
     assert found, output

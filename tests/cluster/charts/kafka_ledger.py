@@ -1,4 +1,4 @@
-"""Records that are numbers, written to a Kafka topic one after the other, and what the topic has of them afterwards."""
+"""Helpers that write sequential numbers to a Kafka topic and check what the topic holds afterwards."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -14,9 +14,9 @@ GOAL_PAUSE = 10
 
 
 class Writer:
-    """Writes numbers one after the other, each into its partition, acknowledged by all replicas in sync.
+    """Writes sequential numbers, each to its partition, acknowledged by all in-sync replicas.
 
-    It asks again when a node says nothing for five seconds.
+    It retries when a node does not respond for five seconds.
     """
 
     def __init__(self, release: Release, topic: str) -> None:
@@ -33,7 +33,7 @@ class Writer:
         self.producer = Producer(login(release, acks="all", **more))
 
     def __call__(self, number: int) -> None:
-        """Gives when the number is acknowledged; raises the server's error."""
+        """Write the number and return once it is acknowledged; raise the server's error."""
         errors: list = []
         self.producer.produce(
             self.topic, str(number), partition=number % PARTITIONS, on_delivery=lambda error, _: errors.append(error)
@@ -44,7 +44,7 @@ class Writer:
 
 
 def read_all(release: Release, topic: str) -> dict[int, list[int]]:
-    """The numbers in each partition of a topic, in their order, up to its end now."""
+    """Return the numbers in each partition of a topic, in order, up to the current end offset."""
     consumer = Consumer(login(release, **{"group.id": "check", "enable.auto.commit": False}))
     try:
         return {number: read_partition(consumer, topic, number) for number in sorted(partitions_of(consumer, topic))}
@@ -53,7 +53,7 @@ def read_all(release: Release, topic: str) -> dict[int, list[int]]:
 
 
 def read_partition(consumer: Consumer, topic: str, number: int) -> list[int]:
-    """The numbers in one partition, in their order, up to its end now; an assertion that says how far it came."""
+    """Return the numbers in one partition, in order, up to its current end; a failure reports how far it read."""
     where = TopicPartition(topic, number, 0)
     begin, end = eventually(lambda: offsets(consumer, where), f"{topic}-{number} has a node that leads it", 120)
     consumer.assign([where])
@@ -77,7 +77,7 @@ def read_partition(consumer: Consumer, topic: str, number: int) -> list[int]:
 
 
 def offsets(consumer: Consumer, where: TopicPartition) -> tuple[int, int] | None:
-    """The first offset of a partition and the one behind its last record; None while no node leads it."""
+    """Return the start and end offsets of a partition; None while it has no leader."""
     try:
         return consumer.get_watermark_offsets(where, timeout=20)
     except KafkaException:
@@ -86,7 +86,7 @@ def offsets(consumer: Consumer, where: TopicPartition) -> tuple[int, int] | None
 
 @contextmanager
 def numbering(release: Release, topic: str) -> Iterator[Ledger]:
-    """A ledger that begins above everything that is in the topic."""
+    """Return a ledger that starts above the highest number in the topic."""
     first = max((number for numbers in read_all(release, topic).values() for number in numbers), default=-1) + 1
     writer = Writer(release, topic)
     yield Ledger(write=writer, first=first)
@@ -94,13 +94,13 @@ def numbering(release: Release, topic: str) -> Iterator[Ledger]:
 
 
 def wait_until_whole(release: Release, topic: str) -> None:
-    """Waits until every pod is ready and every partition of the topic has its three replicas in sync."""
+    """Wait until every pod is ready and every partition of the topic has its three replicas in sync."""
     release.wait_for_all(600)
     eventually(lambda: replicas_in_sync(release, topic) == 3, f"three replicas of {topic} in sync", 300)
 
 
 def check(release: Release, ledger: Ledger, what: str, healthy: float) -> Report:
-    """The report of a ledger: no number lost, twice or out of order, and no pause longer than the goal."""
+    """Return a ledger's report; assert no number is lost, duplicated or reordered, and no pause exceeds the goal."""
     partitions = read_all(release, ledger.write.topic)
     mine = [[number for number in numbers if number >= ledger.first] for numbers in partitions.values()]
     assert all(numbers == sorted(numbers) for numbers in mine), "records of one writer are in the order of its writes"

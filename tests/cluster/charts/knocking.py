@@ -1,4 +1,4 @@
-"""Pods in which a connection to a service is tried, in its own namespace and in another one."""
+"""Pods that probe connections to a service, from its own namespace and from another one."""
 
 from tests.cluster.charts.release import Release, eventually
 
@@ -6,7 +6,7 @@ IMAGE = "docker.io/library/busybox:1.38.0"
 
 
 def knock(made: Release, namespace: str) -> None:
-    """Starts a pod from which a connection can be tried; one that is there stays."""
+    """Start a pod to probe connections from, unless it already exists."""
     security = {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}
     ids = {"runAsNonRoot": True, "runAsUser": 1000, "seccompProfile": {"type": "RuntimeDefault"}}
     container = {"name": "knock", "image": IMAGE, "command": ["sleep", "36000"], "securityContext": security}
@@ -18,7 +18,7 @@ def knock(made: Release, namespace: str) -> None:
 
 
 def reaches(made: Release, namespace: str, host: str, port: int, seconds: int = 5) -> bool:
-    """Whether a connection from the pod of a namespace is made."""
+    """Return whether the probe pod of a namespace can connect."""
     connect = f"nc -w {seconds} {host} {port} -e true && echo open || echo shut"
     answer = made.run(made.kubectl, "-n", namespace, "exec", "knock", "--", "sh", "-c", connect)
     assert answer.stdout in ("open\n", "shut\n"), answer.stderr

@@ -1,4 +1,4 @@
-"""What a client was told while a server went through something: each write acknowledged, refused or waited for."""
+"""Records what a client saw during a disruption: each write acknowledged, rejected or delayed."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ REPORTS: list[Report | Healthy] = []
 
 @dataclass(frozen=True)
 class Report:
-    """What became of the writes: numbers, and seconds for the longest time without an acknowledged write.
+    """The outcome of the writes: counts, and the longest time in seconds without an acknowledged write.
 
-    `lost` and `duplicated` are None where nothing is written that could be. `repeated` are requests that the
-    client made once more, `reconnected` connections that it tried again before anything was asked; None: it does not.
+    `lost` and `duplicated` are None when they do not apply. `repeated` counts retried requests and `reconnected` counts
+    connection attempts retried before a request was sent; both are None for a client that does not retry.
     """
 
     what: str
@@ -43,7 +43,7 @@ class Report:
 
 @dataclass(frozen=True)
 class Healthy:
-    """What came up, and after how many seconds, where no client wrote meanwhile."""
+    """What became healthy and after how many seconds, for scenarios without a writing client."""
 
     what: str
     seconds_to_healthy: float
@@ -54,11 +54,11 @@ class Healthy:
 
 @dataclass
 class Ledger:
-    """Writes `first` and the numbers after it, one after the other in a thread, and remembers which were acknowledged.
+    """Writes sequential numbers from `first` in a thread, and records which were acknowledged.
 
-    `write` gives when the server has acknowledged the number and raises when it has not; a write that failed is tried
-    again with the same number, so what may have been written twice counts as duplicated, not as lost. What is written
-    under its key, `keyed`, is there once however often it was written.
+    `write` returns once the server has acknowledged the number and raises otherwise. A failed write is retried with the
+    same number, so a number written twice counts as duplicated, not as lost. With `keyed`, the number is the key, so it
+    is stored once however often it is written.
     """
 
     write: Callable[[int], None]
@@ -73,7 +73,7 @@ class Ledger:
 
     @contextmanager
     def running(self, at_least: int = 20) -> Iterator[Ledger]:
-        """Writes while the block runs, and ends after `at_least` more writes are acknowledged."""
+        """Write while the block runs, then stop after `at_least` more writes are acknowledged."""
         self._told.append(time.monotonic())
         thread = threading.Thread(target=self._write_on, daemon=True)
         thread.start()
@@ -87,14 +87,14 @@ class Ledger:
         assert not thread.is_alive(), "the client still waits for an answer"
 
     def wait_for(self, more: int, seconds: float = 180) -> None:
-        """Waits until so many more writes are acknowledged."""
+        """Wait until this many more writes are acknowledged."""
         goal, deadline = len(self.acknowledged) + more, time.monotonic() + seconds
         while len(self.acknowledged) < goal:
             assert time.monotonic() < deadline, f"no write is acknowledged any more: {self._last_error}"
             time.sleep(0.05)
 
     def report(self, what: str, read: Iterable[int], seconds_to_healthy: float | None = None) -> Report:
-        """Compares with what is read back; gives the report, which is also printed when the tests end."""
+        """Compare with the numbers read back and return the report, which is also printed when the tests end."""
         found = list(read)
         report = Report(
             what=what,
@@ -113,7 +113,7 @@ class Ledger:
         while not self._over.is_set():
             try:
                 self.write(number)
-            except Exception as exc:  # the client's own errors: each client has others
+            except Exception as exc:  # each client library raises its own exceptions
                 self.failed += 1
                 self._last_error = f"{type(exc).__name__}: {exc}"
                 time.sleep(max(self.between, 0.2))
@@ -127,7 +127,7 @@ class Ledger:
 def found_again(
     what: str, before: Iterable[object], after: Iterable[object], seconds_to_healthy: float, keyed: bool = False
 ) -> Report:
-    """The report of a service that was installed again: what it had before, and what it has; nobody wrote meanwhile."""
+    """Return the report of a reinstalled service by comparing its data before and after; no client was writing."""
     had, has = list(before), list(after)
     lost, twice = len(set(had) - set(has)), None if keyed else len(has) - len(set(has))
     report = Report(what, len(set(had)), 0, lost, twice, None, seconds_to_healthy)
@@ -136,7 +136,7 @@ def found_again(
 
 
 def keep(report: Report | Healthy) -> None:
-    """Prints the report when the tests end; adds it to the JSON lines of $ANYWHERE_CHARTS_REPORT where that is set."""
+    """Print the report when the tests end; append it as a JSON line to $ANYWHERE_CHARTS_REPORT if that is set."""
     REPORTS.append(report)
     if path := os.environ.get("ANYWHERE_CHARTS_REPORT"):
         with Path(path).open("a") as file:

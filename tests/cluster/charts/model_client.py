@@ -16,7 +16,7 @@ from kubernetes import client
 from tests.cluster.charts.ledger import Report, keep
 from tests.cluster.charts.release import Release, eventually
 
-logging.getLogger("httpx2").setLevel(logging.WARNING)  # a line for each of thousands of requests
+logging.getLogger("httpx2").setLevel(logging.WARNING)  # otherwise it logs each of thousands of requests
 MODEL = "plane"
 IMAGE = "docker.io/seldonio/mlserver:1.7.1"
 SEEN = "Seen-By"
@@ -24,7 +24,7 @@ REPEATS = 3
 TRIES = 20  # for one connection
 REQUEST = {"inputs": [{"name": "x", "shape": [1, 2], "datatype": "FP64", "data": [1.0, 1.0]}]}
 UNMADE = (httpx.ConnectError, httpx.ConnectTimeout)
-# Of [1, 1]: the model of version V says V + 10 V.
+# The predictions for [1, 1]: the model of version V returns V + 10 V.
 ANSWERS = {"1": 11.0, "2": 22.0}
 TRAIN = """
 import base64, io, os, joblib
@@ -56,9 +56,9 @@ class Rules(MLModel):
 
 
 def train(release: Release, image: str, more: str = "") -> dict[str, bytes]:
-    """Trains the two models with the libraries of the server's image; they lie in the claim "trained" and are given.
+    """Train the two models with the server image's libraries, store them in the claim "trained" and return them.
 
-    `more` is a program that puts more into the claim, at /claim.
+    `more` is a program that adds files to the claim, mounted at /claim.
     """
     claim = {
         "metadata": {"name": "trained"},
@@ -85,18 +85,18 @@ def train(release: Release, image: str, more: str = "") -> dict[str, bytes]:
 
 
 def address(release: Release, node: str = "") -> str:
-    """The endpoint, as it is reached from outside: a node port of a node, the first one when none is named."""
+    """Return the endpoint's external address: a node port on the given node, by default the first."""
     service = release.api.read_namespaced_service(release.name, release.namespace)
     return f"http://{release.machine(node)}:{service.spec.ports[0].node_port}"
 
 
 @dataclass
 class Client:
-    """Asks the endpoint; it keeps its connections as long as the server lets it, and asks once.
+    """A client of the endpoint; it keeps connections alive as long as the server allows, and does not retry.
 
-    With `again` it does what a client may whose requests change nothing: a connection that is not made in a second is
-    tried again, before anything is asked (`reconnected`); and a request whose connection breaks, or that has no answer
-    after `patience` seconds, is made anew up to three times (`repeated`). An answer, whatever it says, is the last.
+    With `again` it retries as a client with idempotent requests may: a connection that is not established within a
+    second is retried before anything is sent (`reconnected`), and a request whose connection breaks, or that gets no
+    response within `patience` seconds, is retried up to three times (`repeated`). Any response is final.
     """
 
     base: str
@@ -111,19 +111,19 @@ class Client:
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def __post_init__(self) -> None:
-        """Opens the connections, and waits until a router answers."""
+        """Open the connections and wait until a router responds."""
         self.http = httpx.Client(timeout=httpx.Timeout(self.patience, connect=1 if self.again else 60))
         eventually(self.reached, "the machine leads to the endpoint", 60)
 
     def reached(self) -> bool:
-        """Whether a router answers: a machine may hear of it later than we do."""
+        """Return whether a router responds; a node may learn of the router later than the test does."""
         try:
             return self.http.get(f"{self.base}/-/healthy").status_code == 200
         except httpx.TransportError:
             return False
 
     def infer(self, version: str = "", body: object = REQUEST, **headers: str) -> tuple[str, list]:
-        """The version that answered and its output."""
+        """Return the version that answered and its output."""
         path = f"/v2/models/{MODEL}{f'/versions/{version}' if version else ''}/infer"
         answer = self._made(path, json=body, headers=headers)
         assert answer.status_code == 200, f"{answer.status_code} {answer.text[:200]}"
@@ -131,17 +131,17 @@ class Client:
         return result["model_version"], result["outputs"][0]["data"]
 
     def servers(self, requests: int = 30) -> set[str]:
-        """The versions of the server that answer so many requests."""
+        """Return the server versions that answer this many requests."""
         return {self.http.get(f"{self.base}/v2").json()["version"] for _ in range(requests)}
 
     def status(self, path: str, body: object = None) -> int:
-        """The code that the endpoint answers with."""
+        """Return the status code of the endpoint's response."""
         method = "GET" if body is None else "POST"
         return self.http.request(method, self.base + path, content=None if body is None else json.dumps(body),
                                  headers={"Content-Type": "application/json"}).status_code  # fmt: skip
 
     def share(self, requests: int, **headers: str) -> Counter:
-        """How many of so many requests each version answered; each answer must be that version's."""
+        """Return how many of the requests each version answered; assert that each prediction matches its version."""
         found: Counter = Counter()
         for _ in range(requests):
             version, data = self.infer(**headers)
@@ -151,7 +151,7 @@ class Client:
 
     @contextmanager
     def asking(self, threads: int = 2, between: float = 0.05) -> Iterator["Client"]:
-        """Asks from several threads while the block runs."""
+        """Send requests from several threads while the block runs."""
         running = [threading.Thread(target=self._on, args=(between,), daemon=True) for _ in range(threads)]
         for thread in running:
             thread.start()
@@ -165,19 +165,19 @@ class Client:
                 thread.join(90)
 
     def wait_for(self, more: int, seconds: float = 120) -> None:
-        """Waits until so many more requests are answered."""
+        """Wait until this many more requests are answered."""
         goal = self.answered.total() + more
         eventually(lambda: self.answered.total() >= goal, f"{more} more answers; {self.failures[-1:]}", seconds)
 
     def report(self, what: str, seconds: float | None = None) -> Report:
-        """What became of the requests: each is one to which the right answer came, or a failure."""
+        """Return the report of the requests: each either got the right answer or counts as failed."""
         tried = (len(self.repeated), self.reconnected) if self.again else (None, None)
         report = Report(what, self.answered.total(), len(self.failures), None, None, self.longest, seconds, *tried)
         keep(report)
         return report
 
     def _made(self, path: str, **request: object) -> httpx.Response:
-        """The answer to a request; with `again`, one whose connection breaks is made anew."""
+        """Return the response to a request; with `again`, retry the request if its connection breaks."""
         for _ in range(REPEATS if self.again else 0):
             try:
                 return self._post(path, **request)
@@ -189,7 +189,7 @@ class Client:
         return self._post(path, **request)
 
     def _post(self, path: str, **request: object) -> httpx.Response:
-        """The answer to one request; with `again`, a connection that is not made is tried again."""
+        """Return the response to one request; with `again`, retry a failed connection attempt."""
         for _ in range(TRIES - 1 if self.again else 0):
             try:
                 return self.http.post(self.base + path, **request)
@@ -218,7 +218,7 @@ class Client:
 
 
 def deployment(release: Release, version: str) -> client.V1Deployment:
-    """The Deployment of a version."""
+    """Return the Deployment of a version."""
     return client.AppsV1Api(release.api.api_client).read_namespaced_deployment(
         f"{release.name}-version-{version}", release.namespace
     )

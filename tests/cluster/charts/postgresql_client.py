@@ -8,7 +8,7 @@ import psycopg2.extensions
 
 from tests.cluster.charts.release import Release, eventually, internal
 
-# Servers that cost little.
+# Values for servers with minimal resources.
 CHEAP = {
     "resources": {"cpu": "50m", "memory": "256Mi"},
     "persistence": {"size": "1Gi"},
@@ -24,7 +24,7 @@ PATIENCE = {
 
 
 def reachable(release: Release) -> dict:
-    """Values that let the client in from outside, at a node port that nobody uses."""
+    """Return values that expose the server outside the cluster on an unused node port."""
     services = release.api.list_service_for_all_namespaces().items
     used = {port.node_port for service in services for port in service.spec.ports or []}
     port = next(number for number in range(30540, 31400) if number not in used)
@@ -32,7 +32,7 @@ def reachable(release: Release) -> dict:
 
 
 def login(release: Release, **more: str) -> dict:
-    """What the binding says, as psycopg2 wants it."""
+    """Return the binding as psycopg2 connection arguments."""
     binding = release.binding()
     known = {"user": binding["username"], "password": binding["password"], "dbname": binding["database"]}
     return {**known, **more}
@@ -40,7 +40,7 @@ def login(release: Release, **more: str) -> dict:
 
 @contextmanager
 def connected(release: Release, pod: str = "", **more: str) -> Iterator[psycopg2.extensions.connection]:
-    """A connection that commits each statement: to the primary, through any machine's node port, or to a pod."""
+    """Open an autocommit connection to the primary, through any node's node port, or to a pod."""
     where = {"host": "", "port": "5432"}
     if pod:
         where["host"] = release.api.read_namespaced_pod(pod, release.namespace).status.pod_ip
@@ -56,7 +56,7 @@ def connected(release: Release, pod: str = "", **more: str) -> Iterator[psycopg2
 
 
 def machines(release: Release, apart_from: str = "") -> list[str]:
-    """The addresses of the nodes that are ready, but for one by its name."""
+    """Return the addresses of the ready nodes, except the named one."""
     return [
         internal(node)
         for node in release.api.list_node().items
@@ -66,21 +66,21 @@ def machines(release: Release, apart_from: str = "") -> list[str]:
 
 
 def rows(release: Release, statement: str, pod: str = "", **more: str) -> list[tuple]:
-    """What one statement gives."""
+    """Return the rows of one statement."""
     with connected(release, pod, **more) as here, here.cursor() as cursor:
         cursor.execute(statement)
         return cursor.fetchall() if cursor.description else []
 
 
 def answers(release: Release) -> bool:
-    """Whether the address of the primary leads to it: a machine may hear of a new pod later than we do."""
+    """Return whether the primary's address routes to it; a node may learn of a new pod later than the test does."""
     with suppress(psycopg2.OperationalError):
         return bool(rows(release, "SELECT 1"))
     return False
 
 
 def roles(release: Release) -> dict[str, str]:
-    """What each server says it is, by the name of its pod; empty for one that does not answer."""
+    """Return each server's reported role by pod name; empty for a server that does not respond."""
     found = {}
     for pod in release.pods():
         found[pod.metadata.name] = ""
@@ -91,7 +91,7 @@ def roles(release: Release) -> dict[str, str]:
 
 
 def wait_for_copies(release: Release, number: int, behind: int = 0, seconds: float = 180) -> None:
-    """Waits until so many replicas stream from the primary and are at most so many bytes behind."""
+    """Wait until this many replicas stream from the primary and lag by at most this many bytes."""
     admin = {"user": "postgres", "password": release.secret("auth")["admin-password"], "dbname": "postgres"}
     question = (
         "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' "
@@ -107,7 +107,7 @@ def wait_for_copies(release: Release, number: int, behind: int = 0, seconds: flo
 
 
 def promote(release: Release, pod: str) -> None:
-    """Promotes the declared server, as soon as it is seen that the former primary does not answer."""
+    """Promote the declared server as soon as the former primary is found to be unresponsive."""
 
     def promoted() -> bool:
         with suppress(AssertionError):
@@ -118,7 +118,7 @@ def promote(release: Release, pod: str) -> None:
 
 
 def with_most(release: Release, replicas: list[str]) -> str:
-    """The replica that has most of the log; each also says how far it is behind."""
+    """Return the replica with the most WAL; each replica also reports its lag."""
     psql = ["psql", "-XAtqh", "/var/run/postgresql", "-U", "postgres", "-d", "postgres", "-c"]
     place = "SELECT pg_last_wal_receive_lsn() - '0/0'"
     for pod in replicas:
@@ -127,7 +127,7 @@ def with_most(release: Release, replicas: list[str]) -> str:
 
 
 class Writer:
-    """Writes numbers into the table "ledger", each acknowledged when its commit is; connects again when it must."""
+    """Writes numbers into the table "ledger", each acknowledged on commit; reconnects when needed."""
 
     def __init__(self, release: Release, apart_from: str = "") -> None:
         rows(release, "CREATE TABLE IF NOT EXISTS ledger (id int, at timestamptz DEFAULT clock_timestamp())")
@@ -137,7 +137,7 @@ class Writer:
         self.connection: psycopg2.extensions.connection | None = None
 
     def __call__(self, number: int) -> None:
-        """Gives when the number is acknowledged; raises the error of the server or the network."""
+        """Write the number and return once it is acknowledged; raise the server's or the network's error."""
         try:
             if self.connection is None:
                 self.connection = psycopg2.connect(host=self.hosts[0], **self.where)
@@ -153,5 +153,5 @@ class Writer:
 
 
 def numbers(release: Release, pod: str = "") -> list[int]:
-    """The numbers in the table, as the primary or one pod has them."""
+    """Return the numbers in the table, read from the primary or from one pod."""
     return [number for (number,) in rows(release, "SELECT id FROM ledger", pod)]

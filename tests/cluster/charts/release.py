@@ -1,4 +1,4 @@
-"""A release of one of our charts on a real cluster, driven by Helm and looked at through the API."""
+"""A release of one of our charts on a real cluster, managed with Helm and inspected through the API."""
 
 import base64
 import contextlib
@@ -18,7 +18,7 @@ from kubernetes import client
 from catalog.rules.values import holds
 from tests.support.waiting import wait_for
 
-# Has `helm template` look at the cluster, without asking whether what is there was made by Helm.
+# Lets `helm template` query the cluster without checking that Helm owns the existing objects.
 LOOKING = ("--dry-run=server", "--is-upgrade")
 SLOW = 900  # seconds for all parts to start: several Java processes on a machine with two cores
 
@@ -30,7 +30,7 @@ def eventually(condition: Callable[[], object], what: str, seconds: float = 180)
 
 @dataclass
 class Release:
-    """A release by its name; everything it does runs in one namespace."""
+    """A named release; all of its methods work in one namespace."""
 
     name: str
     namespace: str
@@ -42,7 +42,7 @@ class Release:
     external: dict = field(default_factory=dict)
 
     def apply(self, values: dict | None = None, plan: str = "small") -> subprocess.CompletedProcess[str]:
-        """Helm's answer to installing or upgrading with a plan and values on top."""
+        """Install or upgrade with a plan and overriding values, and return Helm's result."""
         return self._helm("upgrade", "--install", values=values, plan=plan)
 
     def _helm(self, *verb: str, values: dict | None, plan: str) -> subprocess.CompletedProcess[str]:
@@ -53,26 +53,26 @@ class Release:
         return self.run(self.helm, *verb, self.name, self.chart, "--namespace", self.namespace, *given)
 
     def rendered(self, values: dict | None = None, plan: str = "small", *more: str) -> str:
-        """What `helm template` makes of a plan and values on top, without the pod of `helm test`."""
+        """Return the output of `helm template` for a plan and overriding values, without the `helm test` pod."""
         answer = self._helm("template", "--skip-tests", *more, values=values, plan=plan)
         assert answer.returncode == 0, answer.stderr
         return answer.stdout
 
     def apply_as_others(self, text: str) -> None:
-        """Applies objects as other tools do, by server-side apply."""
+        """Apply objects by server-side apply, as other tools do."""
         file = self.workdir / f"{self.name}-objects.yaml"
         file.write_text(text)
         answer = self.run(self.kubectl, "-n", self.namespace, "apply", "--server-side", "--force-conflicts", "-f", file)
         assert answer.returncode == 0, answer.stderr
 
     def install(self, values: dict | None = None, plan: str = "small", pods: int = 1) -> None:
-        """Installs or upgrades, and waits until the pods of that revision are ready."""
+        """Install or upgrade, and wait until the pods of that revision are ready."""
         answer = self.apply(values, plan)
         assert answer.returncode == 0, answer.stderr
         self.wait(pods)
 
     def refused(self, values: dict, plan: str = "small") -> str:
-        """The words with which Helm refuses values; an assertion when it takes them, or when anything was touched."""
+        """Return Helm's error message for these values; fail if Helm accepts them or anything was modified."""
         before = self.versions()
         answer = self.apply(values, plan)
         assert answer.returncode != 0, answer.stdout
@@ -80,9 +80,9 @@ class Release:
         return answer.stderr
 
     def versions(self) -> set[tuple[str, str]]:
-        """The version of each ConfigMap and Secret of a release, of Helm's records, and of what sets or jobs should be.
+        """Return the versions of the release's ConfigMaps, Secrets, Helm records, and workloads or Jobs.
 
-        The API counts what is asked of a set apart from what becomes of its pods, which may change at any time.
+        Workloads are compared by generation, because their status may change at any time.
         """
         labels = f"app.kubernetes.io/instance={self.name}"
         apps, batch = client.AppsV1Api(self.api.api_client), client.BatchV1Api(self.api.api_client)
@@ -101,9 +101,9 @@ class Release:
 
     @contextlib.contextmanager
     def written_by(self, version: str, deployment: str = "") -> Iterator[None]:
-        """While the block runs, another version of the server counts as the one that wrote the data last.
+        """While the block runs, record another server version as the last one to have written the data.
 
-        Of a chart that keeps none, as the one that a Deployment runs.
+        For a chart that keeps no data, record it as the version that a Deployment runs.
         """
         if deployment:
             apps = client.AppsV1Api(self.api.api_client)
@@ -118,12 +118,12 @@ class Release:
             yield
         finally:
             patch(*where, {"metadata": {part: {known: getattr(before, part)[known]}}})
-            # What says so is Helm's again, or its next change would be a conflict.
+            # Give the field's ownership back to Helm, or its next apply would conflict.
             owners = self.api.api_client.sanitize_for_serialization(before.managed_fields)
             patch(*where, {"metadata": {"managedFields": owners}})
 
     def uninstall(self) -> None:
-        """Uninstalls and waits until the pods are gone."""
+        """Uninstall and wait until the pods are gone."""
         answer = self.run(self.helm, "uninstall", self.name, "--namespace", self.namespace)
         assert answer.returncode == 0, answer.stderr
         labels = f"app.kubernetes.io/instance={self.name}"
@@ -131,17 +131,17 @@ class Release:
         eventually(lambda: not left(), "the pods are gone", 300)
 
     def test(self) -> str:
-        """What `helm test` prints, with the log of its pod; an assertion when it fails."""
+        """Return the output of `helm test`, including its pod's log; fail if the test fails."""
         answer = self.run(self.helm, "test", self.name, "--namespace", self.namespace, "--logs", "--timeout", "3m")
         assert answer.returncode == 0, answer.stdout + answer.stderr
         return answer.stdout
 
     def run(self, *arguments: str | Path) -> subprocess.CompletedProcess[str]:
-        """What a command answers; nothing is raised."""
+        """Run a command and return the result; do not raise on failure."""
         return subprocess.run([*map(str, arguments)], check=False, capture_output=True, text=True, timeout=600)
 
     def bring_up(self, values: dict | None = None, plan: str = "small", seconds: float = 600) -> float:
-        """Installs or upgrades and waits until every part is as asked for; gives the seconds it took."""
+        """Install or upgrade, wait until every component has rolled out, and return the seconds it took."""
         started = time.monotonic()
         answer = self.apply(values, plan)
         assert answer.returncode == 0, answer.stderr
@@ -149,7 +149,7 @@ class Release:
         return time.monotonic() - started
 
     def wait_for_all(self, seconds: float = 600) -> None:
-        """Waits until all StatefulSets and Deployments of the release have rolled out and all Jobs are done."""
+        """Wait until all StatefulSets and Deployments of the release have rolled out and all Jobs are done."""
         apps, batch = client.AppsV1Api(self.api.api_client), client.BatchV1Api(self.api.api_client)
         labels = f"app.kubernetes.io/instance={self.name}"
 
@@ -171,7 +171,7 @@ class Release:
         eventually(settled, f"all of {self.name} is as asked for", seconds)
 
     def steps(self, when: str, before: int, after: int, component: str = "server") -> list[str]:
-        """Runs the commands of package.yaml for a change of size, as the portal does; gives their output.
+        """Run the scaling commands of package.yaml, as the portal does, and return their output.
 
         `when` is beforeIn, afterIn or afterOut; `before` and `after` are the numbers of nodes.
         """
@@ -197,7 +197,7 @@ class Release:
         return outputs
 
     def procedure(self, name: str, first: str = "") -> str:
-        """Runs a procedure of package.yaml, as the portal does; gives its output.
+        """Run a procedure of package.yaml, as the portal does, and return its output.
 
         A step for one pod runs in `first`, or in the pod with the lowest number.
         """
@@ -212,7 +212,7 @@ class Release:
         return "\n".join(outputs)
 
     def told(self, component: str, what: str = "role") -> dict[str, str]:
-        """What each pod of a part says about itself by the command of package.yaml; `what` is role or lag."""
+        """Return what each pod of a component reports to the command in package.yaml; `what` is role or lag."""
         package = yaml.safe_load((self.chart / "package.yaml").read_text())
         node = next(node for node in package["nodes"] if node["component"] == component)
         pods = [pod.metadata.name for pod in self.staying(component)]
@@ -220,38 +220,38 @@ class Release:
         return {pod: self.execute(pod, *command, container=node["container"]).strip() for pod in pods}
 
     def values(self) -> dict:
-        """All values of the release, those of the chart below those that were given."""
+        """Return all values of the release: the chart's defaults merged with the given values."""
         answer = self.run(self.helm, "get", "values", self.name, "-n", self.namespace, "--all", "--output", "json")
         assert answer.returncode == 0, answer.stderr
         return json.loads(answer.stdout)
 
     def execute(self, pod: str, *command: str, container: str | None = None) -> str:
-        """What a command in a pod prints; an assertion when it fails."""
+        """Return the output of a command in a pod; fail if the command fails."""
         which = ["-c", container] if container else []
         answer = self.run(self.kubectl, "-n", self.namespace, "exec", pod, *which, "--", *command)
         assert answer.returncode == 0, answer.stdout + answer.stderr
         return answer.stdout
 
     def pods(self, component: str = "server") -> list[client.V1Pod]:
-        """The pods of a part, in the order of their numbers."""
+        """Return the pods of a component, ordered by ordinal."""
         labels = f"app.kubernetes.io/instance={self.name},app.kubernetes.io/component={component}"
         found = self.api.list_namespaced_pod(self.namespace, label_selector=labels).items
         return sorted(found, key=lambda pod: pod.metadata.name)
 
     def staying(self, component: str = "server") -> list[client.V1Pod]:
-        """The pods of a part that are not on their way out."""
+        """Return the pods of a component that are not terminating."""
         return [pod for pod in self.pods(component) if not pod.metadata.deletion_timestamp]
 
     def places(self, component: str = "server") -> set[str]:
-        """The machines on which the pods of a part stay."""
+        """Return the nodes that run a component's non-terminating pods."""
         return {pod.spec.node_name for pod in self.staying(component)}
 
     def machine(self, name: str = "") -> str:
-        """The address of a machine, of the first one when none is named."""
+        """Return the address of a node, by default the first."""
         return internal(self.api.read_node(name) if name else self.api.list_node().items[0])
 
     def wait(self, pods: int = 1, seconds: float = 400) -> None:
-        """Waits until the StatefulSet says that so many pods of its latest revision are ready."""
+        """Wait until the StatefulSet reports this many ready pods of its latest revision."""
         apps = client.AppsV1Api(self.api.api_client)
 
         def settled() -> bool:
@@ -267,12 +267,12 @@ class Release:
         eventually(settled, f"{pods} pods of {self.name} are ready", seconds)
 
     def ready(self) -> int:
-        """How many pods are ready."""
+        """Return the number of ready pods."""
         states = [state for pod in self.pods() for state in pod.status.container_statuses or []]
         return sum(state.ready for state in states)
 
     def delete_pod(self, number: int = 0, grace: int | None = None, seconds: float = 300) -> float:
-        """Deletes a pod and waits until another of the same name is ready; gives the seconds it took."""
+        """Delete a pod, wait until its replacement of the same name is ready, and return the seconds it took."""
         started = time.monotonic()
         name = f"{self.name}-{number}"
         old = self.api.read_namespaced_pod(name, self.namespace).metadata.uid
@@ -290,7 +290,7 @@ class Release:
         return time.monotonic() - started
 
     def kill_all(self) -> None:
-        """Kills all servers at once, and waits until each has a new pod and all are ready."""
+        """Kill all servers at once, and wait until each has a new pod and all are ready."""
         before = {pod.metadata.uid for pod in self.pods()}
         for pod in self.pods():
             self.api.delete_namespaced_pod(pod.metadata.name, self.namespace, grace_period_seconds=0)
@@ -299,7 +299,7 @@ class Release:
 
     @contextlib.contextmanager
     def closed(self, *nodes: str) -> Iterator[None]:
-        """While the block runs, no pod comes onto these machines."""
+        """Keep new pods off these nodes while the block runs."""
         try:
             for node in nodes:
                 self.api.patch_node(node, {"spec": {"unschedulable": True}})
@@ -309,7 +309,7 @@ class Release:
                 self.api.patch_node(node, {"spec": {"unschedulable": None}})
 
     def log(self, number: int = 0, container: str | None = None) -> str:
-        """The log of a pod, also of the run before when the container was restarted."""
+        """Return the log of a pod, including the previous container's if it was restarted."""
         parts = []
         which = {"container": container} if container else {}
         for previous in (True, False):
@@ -319,16 +319,16 @@ class Release:
         return "\n".join(part or "" for part in parts)
 
     def secret(self, suffix: str) -> dict[str, str]:
-        """A Secret of the release by the end of its name."""
+        """Return a Secret of the release by its name suffix."""
         data = self.api.read_namespaced_secret(f"{self.name}-{suffix}", self.namespace).data
         return {key: base64.b64decode(value).decode() for key, value in data.items()}
 
     def binding(self) -> dict[str, str]:
-        """What an application gets to connect."""
+        """Return the binding that applications connect with."""
         return self.secret("binding")
 
     def without_numbers(self, *pages: str) -> set[str]:
-        """The numbers of alerts and dashboard that are on none of these pages for Prometheus: of the server's own."""
+        """Return the server's metrics that alerts and dashboard use but that are missing from these metrics pages."""
         texts = [path.read_text() for path in (self.chart / "monitoring").glob("*.yaml")]
         asked = {name for text in texts for name in re.findall(r"\b([A-Za-z_]\w+)\{", text)}
         of_the_cluster = {name for name in asked if re.match(r"up$|kubelet_|kube_|container_", name)}
@@ -336,20 +336,20 @@ class Release:
         return asked - of_the_cluster - set(re.findall(r"^([A-Za-z_]\w+)[{ ]", "\n".join(pages), re.MULTILINE))
 
     def numbers(self, component: str, port: int, path: str = "/metrics") -> str:
-        """What the first pod of a part shows to Prometheus."""
+        """Return the Prometheus metrics page of a component's first pod."""
         address = self.pods(component)[0].status.pod_ip
         with urllib.request.urlopen(f"http://{address}:{port}{path}", timeout=60) as answer:
             return answer.read().decode()
 
     def claims(self) -> set[str]:
-        """The names of the claims of this release."""
+        """Return the names of the claims of this release."""
         labels = f"app.kubernetes.io/instance={self.name}"
         items = self.api.list_namespaced_persistent_volume_claim(self.namespace, label_selector=labels).items
         return {item.metadata.name for item in items}
 
     @contextlib.contextmanager
     def forwarded(self, port: int, target: str | None = None) -> Iterator[int]:
-        """A port of this machine that leads to one of the Service (or of `target`: pod/NAME), while the block runs."""
+        """Forward a local port to the Service (or to `target`: pod/NAME) while the block runs."""
         with socket.socket() as free:
             free.bind(("127.0.0.1", 0))
             local = free.getsockname()[1]
@@ -365,17 +365,17 @@ class Release:
 
 
 def internal(node: client.V1Node) -> str:
-    """The address of a machine within the cluster's network."""
+    """Return the InternalIP address of a node."""
     return next(each.address for each in node.status.addresses if each.type == "InternalIP")
 
 
 def expand(text: str, facts: dict[str, str]) -> str:
-    """The text with {name} replaced by the facts that are known."""
+    """Return the text with each known {name} placeholder filled in."""
     return re.sub(r"\{(\w+)\}", lambda match: facts.get(match[1], match[0]), text)
 
 
 def connects(port: int) -> bool:
-    """Whether something listens on this port of this machine."""
+    """Return whether something listens on this local port."""
     with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", port), 1):
         return True
     return False

@@ -9,7 +9,7 @@ KEYS = ("access-key-id", "secret-access-key")
 
 
 def store(address: str, binding: dict[str, str], attempts: int = 1, **login: str):
-    """A client of the object store at an address (host:port); `login` takes the place of entries of the binding."""
+    """Return a client of the object store at an address (host:port); `login` overrides entries of the binding."""
     known = {**binding, **{key.replace("_", "-"): value for key, value in login.items()}}
     return boto3.client(
         "s3",
@@ -27,7 +27,7 @@ def store(address: str, binding: dict[str, str], attempts: int = 1, **login: str
 
 
 def free_port(release: Release) -> dict:
-    """Values that make the object store reachable at a node port that nobody uses."""
+    """Return values that expose the object store on an unused node port."""
     services = release.api.list_service_for_all_namespaces().items
     used = {port.node_port for service in services for port in service.spec.ports or []}
     port = next(number for number in range(31800, 32600) if number not in used)
@@ -35,7 +35,7 @@ def free_port(release: Release) -> dict:
 
 
 def numbers(client, bucket: str) -> list[int]:
-    """The numbers whose objects are in the bucket and can be read; each object holds its own name."""
+    """Return the numbers whose objects are in the bucket and can be read; each object holds its own name."""
     found = []
     for page in client.get_paginator("list_objects_v2").paginate(Bucket=bucket, Prefix="numbers/"):
         for item in page.get("Contents", []):

@@ -1,4 +1,4 @@
-"""The values with which every chart takes as little of a machine as it can, whatever the plan."""
+"""The values that minimize each chart's resource use, for any plan."""
 
 from tests.cluster.charts import model_client, postgresql_client
 from tests.cluster.charts.cassandra_client import CHEAP

@@ -1,4 +1,4 @@
-"""A real Spark Connect client outside the cluster, through a port of its nodes, and what the master says of itself."""
+"""A real Spark Connect client outside the cluster, using a node port, and helpers to read the master's status."""
 
 import json
 import urllib.request
@@ -21,8 +21,8 @@ TINY = {
 }
 # The image that has what Spark needs to reach Kafka, Cassandra and an object store.
 CONNECTORS = {"image": {"tag": "4.1.4-connectors"}, "connectors": {"source": "image"}}
-# A job that takes the numbers of topic "events" to table "jobs", or the one that it is told, and to the object store;
-# says how many, and their sum.
+# A job that copies the numbers of topic "events" to table "jobs" (or a given table) and to the object store, and prints
+# their count and sum.
 COPY = """
 import sys
 
@@ -54,7 +54,7 @@ http.server.ThreadingHTTPServer(("", 8000), Jars).serve_forever()
 
 
 def serve_jars(api: client.CoreV1Api, namespace: str) -> str:
-    """Starts a Maven repository with the jars of the image that has the connectors; gives its address."""
+    """Start a Maven repository with the jars of the connectors image and return its address."""
     safe = {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}
     container = {
         "name": "mirror", "image": "docker.io/apache/spark:4.1.4-connectors", "command": ["python3", "-c", MIRROR],
@@ -74,7 +74,7 @@ def serve_jars(api: client.CoreV1Api, namespace: str) -> str:
 
 
 def uri(release: Release, token: str | None = None) -> str:
-    """The address of Spark Connect from outside the cluster, with the token of the binding or another one."""
+    """Return the external URI of Spark Connect, with the binding's token or the given one."""
     service = release.api.read_namespaced_service(f"{release.name}-connect", release.namespace)
     port = next(entry.node_port for entry in service.spec.ports if entry.name == "connect")
     given = release.binding()["token"] if token is None else token
@@ -83,13 +83,13 @@ def uri(release: Release, token: str | None = None) -> str:
 
 
 def door(release: Release) -> str:
-    """The address of the machine that Spark Connect runs on: a client is not cut off by the loss of another one."""
+    """Return the address of the node that runs Spark Connect, so that losing another node does not cut clients off."""
     return release.machine(next(filter(None, release.places("connect")), ""))
 
 
 @contextmanager
 def connected(release: Release, token: str | None = None) -> Iterator[SparkSession]:
-    """A session of Spark Connect."""
+    """Open a Spark Connect session."""
     session = SparkSession.builder.remote(uri(release, token)).create()
     try:
         yield session
@@ -99,7 +99,7 @@ def connected(release: Release, token: str | None = None) -> Iterator[SparkSessi
 
 
 def long_query(session: SparkSession, tasks: int = 12, seconds: float = 2.0) -> list[Row]:
-    """The sums of so many tasks, each of which keeps a core busy about so long, and of the shuffle behind them."""
+    """Return the sums from this many tasks, each keeping a core busy for about the given time, and their shuffle."""
     rows = int(tasks * seconds * 20_000)
     work = "aggregate(sequence(1, 200), 0L, (a, x) -> a + x)"
     each = f"SELECT id % 3 AS rest, {work} AS n FROM range(0, {rows}, 1, {tasks})"
@@ -108,7 +108,7 @@ def long_query(session: SparkSession, tasks: int = 12, seconds: float = 2.0) -> 
 
 
 def warm_up(release: Release) -> None:
-    """Lets Java load what a write takes, which the first one waits for."""
+    """Make the JVM load the code for a write, which would otherwise delay the first write."""
     with connected(release) as session:
         session.range(4).repartition(4).write.mode("overwrite").parquet("s3a://data/warm")
 
@@ -120,7 +120,7 @@ class Numbers:
         self.release, self.table, self.session = release, table, None
 
     def __call__(self, number: int) -> None:
-        """Gives when the file with the number has been written; raises the server's error."""
+        """Return once the file with the number is written; raise the server's error."""
         try:
             if self.session is None:
                 self.session = SparkSession.builder.remote(uri(self.release)).create()
@@ -133,13 +133,13 @@ class Numbers:
             raise
 
     def read(self) -> list[int]:
-        """The numbers in the files."""
+        """Return the numbers in the files."""
         with connected(self.release) as session:
             return [row.id for row in session.read.parquet(self.table).collect()]
 
 
 def master(release: Release) -> dict:
-    """What the master says: status, workers, applications; empty while it does not answer."""
+    """Return the master's status, workers and applications; empty while it does not respond."""
     pods = [pod for pod in release.pods("master") if pod.status.pod_ip]
     if not pods:
         return {}
@@ -151,23 +151,23 @@ def master(release: Release) -> dict:
 
 
 def alive(release: Release) -> set[str]:
-    """The ids of the workers that the master knows to be alive."""
+    """Return the ids of the workers that the master knows to be alive."""
     return {worker["id"] for worker in master(release).get("workers", []) if worker["state"] == "ALIVE"}
 
 
 def wait_for_workers(release: Release, number: int, seconds: float = SLOW) -> None:
-    """Waits until the master knows exactly so many workers."""
+    """Wait until the master knows exactly this many workers."""
     eventually(lambda: len(alive(release)) == number, f"{number} workers are registered", seconds)
 
 
 def kill(release: Release, component: str, number: int = 0) -> str:
-    """Removes a pod of a part at once, without any time to stop; gives its name."""
+    """Delete a pod of a component without a grace period and return its name."""
     pod = release.pods(component)[number].metadata.name
     release.api.delete_namespaced_pod(pod, release.namespace, grace_period_seconds=0)
     return pod
 
 
 def command_lines(release: Release, component: str) -> str:
-    """The command lines of all processes in the first pod of a part."""
+    """Return the command lines of all processes in the first pod of a part."""
     pod = release.pods(component)[0].metadata.name
     return release.execute(pod, "bash", "-c", "cat /proc/[0-9]*/cmdline | tr '\\0' ' '", container="spark")

@@ -1,6 +1,6 @@
-"""Every chart where the platform gives the user ids, as OpenShift does: numbers that no image knows.
+"""Every chart runs with arbitrary user ids assigned by the platform, as on OpenShift.
 
-The platform is a policy of the API server, which writes the ids into each pod of the namespace that asks for none.
+The platform is simulated by an API server policy that sets the ids on each pod of the namespace that specifies none.
 """
 
 from collections.abc import Callable, Iterator
@@ -23,7 +23,7 @@ POLICIES = ("admissionregistration.k8s.io", "v1", "mutatingadmissionpolicies")
 BINDINGS = ("admissionregistration.k8s.io", "v1", "mutatingadmissionpolicybindings")
 NUMBERS = {"metrics": {"enabled": True}}
 MODEL = {"version": "2", "weight": 100, "claim": "trained", "path": "2/model.joblib"}
-# The small plans, made smaller still, with the other images that a chart can have.
+# The small plans, shrunk further, with each chart's optional images.
 VALUES = {
     "cassandra": {**CHEAP, **NUMBERS},
     "jupyter": {"resources": {"cpu": "50m", "memory": "512Mi"}, **NUMBERS},
@@ -48,7 +48,7 @@ VALUES = {
     "valkey": {"replicas": 3, **NUMBERS},
 }
 
-# Parts that the small plans do not have.
+# Components that the small plans do not have.
 LARGER = {
     "kafka": {"controllers": 3, "replicas": 3},
     "object-store": {"copies": 2, "volume": {"replicas": 2}, "filer": {"replicas": 1}, "master": {"replicas": 1}},
@@ -67,7 +67,7 @@ SHAPES = [
 
 @pytest.fixture(scope="module", autouse=True)
 def platform(api: client.CoreV1Api, namespace: str) -> Iterator[None]:
-    """A platform that gives the same ids to every pod of the namespace that asks for none."""
+    """Install a policy that assigns the same ids to every pod of the namespace that specifies none."""
     objects = client.CustomObjectsApi(api.api_client)
     head = {"apiVersion": "admissionregistration.k8s.io/v1", "metadata": {"name": namespace}}
     pods = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}
@@ -89,7 +89,7 @@ def platform(api: client.CoreV1Api, namespace: str) -> Iterator[None]:
 
 
 def tried(api: client.CoreV1Api, namespace: str) -> client.V1Pod:
-    """What a pod that is not made would be like."""
+    """Return the result of creating a pod as a dry run."""
     context = {"runAsNonRoot": True, "seccompProfile": {"type": "RuntimeDefault"}}
     security = {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}
     spec = {"securityContext": context, "containers": [{"name": "x", "image": "x", "securityContext": security}]}
@@ -97,7 +97,7 @@ def tried(api: client.CoreV1Api, namespace: str) -> client.V1Pod:
 
 
 def given(pod: client.V1Pod) -> bool:
-    """Whether a pod, and each container of it, runs with the ids that the platform gives."""
+    """Return whether a pod and all its containers run with the ids that the platform assigns."""
     context = pod.spec.security_context
     own = [each.security_context for each in [*(pod.spec.init_containers or []), *pod.spec.containers]]
     alike = (context.run_as_user, context.run_as_group, context.fs_group) == (USER, GROUP, USER)
@@ -105,21 +105,21 @@ def given(pod: client.V1Pod) -> bool:
 
 
 def pods(made: Release) -> list[client.V1Pod]:
-    """All pods of a release."""
+    """Return all pods of a release."""
     labels = f"app.kubernetes.io/instance={made.name}"
     return made.api.list_namespaced_pod(made.namespace, label_selector=labels).items
 
 
 @pytest.fixture(scope="module")
 def files(release: Callable[[str, str], Release], platform: None) -> Release:
-    """The object store in which PostgreSQL has its backups."""
+    """Return the object store in which PostgreSQL has its backups."""
     made = release("files", "object-store")
     made.bring_up({**VALUES["object-store"], "global": {"openshift": True}})
     return made
 
 
 def bring_up(made: Release, chart: str, more: dict) -> None:
-    """Installs a chart for such a platform, and before it what it needs."""
+    """Install a chart with the values for such a platform, after its dependencies."""
     if chart == "model-server":
         model_client.train(made, model_client.IMAGE)
     made.bring_up(overlay([VALUES[chart], more, {"global": {"openshift": True}}]), seconds=SLOW)

@@ -1,4 +1,4 @@
-"""One Cassandra node that becomes three, one at a time, while a client writes. Minutes, not seconds."""
+"""One Cassandra node grows to three, one node at a time, while a client writes. Takes minutes."""
 
 from collections.abc import Callable
 

@@ -1,4 +1,4 @@
-"""Cassandra on a real cluster, asked by a real client. The tests of this file follow each other on one release."""
+"""Tests of Cassandra on a real cluster with a real client. The tests run in order on one release."""
 
 import re
 import urllib.request
@@ -12,14 +12,14 @@ from tests.cluster.charts.cassandra_client import CHEAP, connected
 from tests.cluster.charts.release import Release
 
 pytestmark = pytest.mark.cluster
-# Words that CQL has for itself, and signs that a shell, a settings file or a template could take for its own.
+# Reserved words of CQL, and characters that are special in a shell, a configuration file or a template.
 USER, KEYSPACE, PASSWORD = "select", "order", "%$1;--/*{{x}}#[a]~"
 NAMED = {**CHEAP, "keyspace": KEYSPACE, "auth": {"username": USER}}
 
 
 @pytest.fixture(scope="module")
 def rows(release: Callable[[str, str], Release]) -> Release:
-    """The release that the tests share: one node, small plan."""
+    """Return the shared release: one node, small plan."""
     made = release("rows", "cassandra")
     made.bring_up({**NAMED, "auth": {"username": USER, "password": PASSWORD}}, seconds=900)
     return made

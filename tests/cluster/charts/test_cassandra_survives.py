@@ -1,6 +1,6 @@
-"""What a ring of three Cassandra nodes survives, and what a client that writes with LOCAL_QUORUM is told meanwhile.
+"""Tests of the failures that three Cassandra nodes survive, as seen by a client writing with LOCAL_QUORUM.
 
-The tests of this file follow each other on one release, in the standard plan shrunk by values. It takes half an hour.
+The tests run in order on one release, in the standard plan shrunk by values. They take half an hour.
 """
 
 import time
@@ -22,7 +22,7 @@ SECONDS = 1800
 
 @pytest.fixture(scope="module")
 def ring(release: Callable[[str, str], Release]) -> Release:
-    """Three nodes of the earlier version, each zone a rack."""
+    """Return three nodes of the earlier version, with one rack per zone."""
     made = release("ring", "cassandra")
     made.bring_up({**RING, "serverVersion": "5.0.8"}, plan="standard", seconds=SECONDS)
     return made
@@ -30,14 +30,14 @@ def ring(release: Callable[[str, str], Release]) -> Release:
 
 @pytest.fixture
 def ledger(ring: Release) -> Iterator[Ledger]:
-    """A writer that begins above everything that is in the table."""
+    """Return a writer that starts above the highest number in the table."""
     with connected(ring) as session:
         writer = Writer(session)
         yield Ledger(write=writer, first=max(numbers(session), default=-1) + 1, keyed=True)
 
 
 def check(ring: Release, ledger: Ledger, what: str, seconds: float | None = None) -> Report:
-    """The report of a ledger: none lost, and no pause longer than the goal."""
+    """Return a ledger's report; assert that no write is lost and no pause exceeds the goal."""
     with connected(ring) as session:
         found = [number for number in numbers(session) if number >= ledger.first]
     report = ledger.report(f"cassandra, 3 nodes: {what}", found, seconds)
@@ -47,7 +47,7 @@ def check(ring: Release, ledger: Ledger, what: str, seconds: float | None = None
 
 
 def procedure(release: Release, name: str) -> None:
-    """Runs a procedure of package.yaml on every node, as the portal does."""
+    """Run a procedure of package.yaml on every node, as the portal does."""
     package = yaml.safe_load((release.chart / "package.yaml").read_text())
     steps = next(entry["steps"] for entry in package["procedures"] if entry["name"] == name)
     for step in steps:
@@ -57,7 +57,7 @@ def procedure(release: Release, name: str) -> None:
 
 
 def all_up(release: Release, nodes: int) -> bool:
-    """Whether the ring has so many nodes, and all are up and normal."""
+    """Return whether the ring has this many nodes, all up and normal."""
     return [state for state, _ in states(release).values()] == ["UN"] * nodes
 
 

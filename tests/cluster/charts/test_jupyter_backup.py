@@ -1,4 +1,4 @@
-"""The home folder of JupyterLab in a real object store: stored while it changes, and brought back."""
+"""Tests of backing up JupyterLab's home folder to a real object store while it changes, and restoring it."""
 
 from collections.abc import Callable
 
@@ -14,7 +14,7 @@ BOUND = {
     "bindings": {"objectStore": "lake-binding"},
     "backup": {"enabled": True, "keep": 2},
 }
-# Of 40 MiB that do not shrink, so that the copy is sent in parts.
+# Writes 40 MiB of incompressible data, so that the backup is a multipart upload.
 FILL = f"""
 mkdir -p {HOME}/work/deep {HOME}/.cache
 echo hello >{HOME}/work/deep/notes.txt
@@ -26,14 +26,14 @@ sha256sum <{HOME}/work/large
 
 
 def keys(lake: Release) -> set[str]:
-    """What lies in the bucket."""
+    """Return the keys in the bucket."""
     s3 = store(f"{lake.pods()[0].status.pod_ip}:8333", lake.binding(), attempts=5)
     return {item["Key"] for item in s3.list_objects_v2(Bucket=lake.binding()["bucket"]).get("Contents", [])}
 
 
 @pytest.fixture(scope="module")
 def ada(release: Callable[[str, str], Release], lake: Release) -> Release:
-    """A notebook with files."""
+    """Return a notebook server with files."""
     made = release("ada", "jupyter")
     made.bring_up(BOUND)
     return made
@@ -55,7 +55,7 @@ def test_a_copy_is_stored_and_brought_back_beside_what_is_there(ada: Release, la
 
 
 def refused(made: Release, verb: str) -> str:
-    """What the program says when it does not do what it is asked for."""
+    """Return the program's error message for a request that it refuses."""
     name = made.pods()[0].metadata.name
     command = ["exec", name, "--", "python", "/etc/anywhere/backup.py", verb]
     answer = made.run(made.kubectl, "-n", made.namespace, *command)
@@ -105,6 +105,6 @@ def test_a_copy_that_is_broken_off_leaves_no_parts_in_the_store(ada: Release, la
 
 
 def uploads(lake: Release) -> list[dict]:
-    """The uploads in parts that are not finished."""
+    """Return the unfinished multipart uploads."""
     s3 = store(f"{lake.pods()[0].status.pod_ip}:8333", lake.binding(), attempts=5)
     return s3.list_multipart_uploads(Bucket=lake.binding()["bucket"]).get("Uploads", [])

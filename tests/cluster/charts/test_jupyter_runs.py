@@ -1,4 +1,4 @@
-"""JupyterLab on a real cluster, opened in Chromium through the ingress. The tests follow each other on one release."""
+"""Tests of JupyterLab on a real cluster, in Chromium through the ingress. The tests run in order on one release."""
 
 import json
 from collections.abc import Callable, Iterator
@@ -19,7 +19,7 @@ SLOWLY = 240_000  # milliseconds; the first start of the page and of a kernel on
 
 @pytest.fixture(scope="module")
 def notebook(release: Callable[[str, str], Release]) -> Release:
-    """The release that the tests share: a private repository, two bound services, a path of the ingress."""
+    """Return the shared release: a private repository, two bound services, an ingress path."""
     made = release("notebook", "jupyter")
     address = git_server.start(made.api, made.namespace)
     s3 = {
@@ -43,7 +43,7 @@ def notebook(release: Callable[[str, str], Release]) -> Release:
 
 @pytest.fixture
 def page(notebook: Release) -> Iterator[Page]:
-    """A page of Chromium that finds the notebook's name at the ingress controller."""
+    """Return a Chromium page that resolves the notebook's host name to the ingress controller."""
     with chromium(f"--host-resolver-rules=MAP *.test {controller(notebook)}") as browser:
         with seat(browser, f"http://{notebook.namespace}.test{PATH}") as taken:
             taken.page.set_default_timeout(SLOWLY)
@@ -53,14 +53,14 @@ def page(notebook: Release) -> Iterator[Page]:
 
 
 def sign_in(page: Page, release: Release, path: str, token: str) -> None:
-    """Opens a path, and types the token on the page that asks for it."""
+    """Open a path and enter the token on the login page."""
     page.goto(f"http://{release.namespace}.test{PATH}/{path}")
     page.locator("#password_input").fill(token)
     page.locator("#login_submit").click()
 
 
 def outputs(release: Release, path: str) -> str:
-    """What the cells of a notebook show, as its file says; nothing while the file cannot be read, as during a save."""
+    """Return the cell outputs in a notebook's file; none while the file is unreadable, as during a save."""
     code, model = ask(release, f"api/contents/{path}")
     return json.dumps([cell.get("outputs", []) for cell in model["content"]["cells"]]) if code == 200 else ""
 

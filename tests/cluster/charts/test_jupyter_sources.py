@@ -1,4 +1,4 @@
-"""Where the notebooks of JupyterLab come from, on a real cluster: a repository, an archive, one that is too large."""
+"""Tests of JupyterLab's notebook sources on a real cluster: a repository, an archive, and an oversized source."""
 
 from collections.abc import Callable
 
@@ -14,7 +14,7 @@ FOLDER = "/home/jovyan/project"
 
 @pytest.fixture(scope="module")
 def address(release: Callable[[str, str], Release]) -> str:
-    """The address of a git server in the namespace of the releases."""
+    """Return the address of a git server in the namespace of the releases."""
     any_release = release("any", "jupyter")
     return git_server.start(any_release.api, any_release.namespace)
 

@@ -18,7 +18,7 @@ EARLIER = {"serverVersion": "2026-09-28"}
 
 @pytest.fixture(scope="module")
 def notebook(release: Callable[[str, str], Release]) -> Release:
-    """The release that the tests share, with the image of a week before."""
+    """Return the shared release, with an image that is one week older."""
     made = release("saving", "jupyter")
     made.external = {"resources": {"cpu": "50m", "memory": "512Mi"}, "ingress": ingress(made, "/saving")}
     made.bring_up({**made.external, **EARLIER})
@@ -29,7 +29,7 @@ def notebook(release: Callable[[str, str], Release]) -> Release:
 
 @pytest.fixture
 def saving(notebook: Release) -> Ledger:
-    """Saves a file for each number, as a browser does; numbers of earlier tests are not used again."""
+    """Return a ledger that saves a file per number, as a browser does; numbers of earlier tests are not reused."""
     token = notebook.binding()["token"]
 
     def save(number: int) -> None:
@@ -41,7 +41,7 @@ def saving(notebook: Release) -> Ledger:
 
 
 def kept(notebook: Release) -> list[int]:
-    """The numbers of the files that are there and whole."""
+    """Return the numbers of the files that exist and are intact."""
     names = [entry["name"] for entry in ask(notebook, "api/contents/kept")[1]["content"]]
     held = notebook.execute("saving-0", "sh", "-c", 'cd ~/kept; for each in *; do echo "$each $(cat "$each")"; done')
     whole = {int(line.split()[0]) for line in held.splitlines() if line.endswith(f" The number {line.split()[0]}.")}
@@ -49,12 +49,12 @@ def kept(notebook: Release) -> list[int]:
 
 
 def since(notebook: Release, saving: Ledger) -> list[int]:
-    """The numbers that this ledger wrote and that are there."""
+    """Return the stored numbers that this ledger wrote."""
     return [number for number in kept(notebook) if number >= saving.first]
 
 
 def found_ready(notebook: Release) -> bool:
-    """Whether the cluster takes the pod for ready."""
+    """Return whether Kubernetes reports the pod as ready."""
     conditions = {each.type: each.status for each in notebook.pods()[0].status.conditions}
     return conditions["Ready"] == "True"
 

@@ -1,6 +1,6 @@
-"""Kafka with controllers of their own: what a client with acks=all is told while nodes come, go and change.
+"""Tests of Kafka with dedicated controllers: what a client with acks=all sees while nodes come, go and change.
 
-The tests of this file follow each other on one release. Minutes, not seconds.
+The tests run in order on one release and take minutes.
 """
 
 import re
@@ -34,7 +34,7 @@ SMALL = {
 
 @pytest.fixture(scope="module")
 def apart(release: Callable[[str, str], Release]) -> Release:
-    """Three controllers and three nodes of the earlier series, with a topic, reachable from outside."""
+    """Return three controllers and three nodes of the earlier series, with a topic, reachable from outside."""
     made = release("apart", "kafka")
     made.external = {**SMALL, "replicas": 3, **free_ports(made)}
     made.bring_up({**made.external, "serverVersion": "4.2.1"}, seconds=900)
@@ -43,13 +43,13 @@ def apart(release: Callable[[str, str], Release]) -> Release:
 
 @pytest.fixture
 def ledger(apart: Release) -> Iterator[Ledger]:
-    """Writes to the topic while a test runs."""
+    """Write to the topic while a test runs."""
     with numbering(apart, TOPIC) as begun:
         yield begun
 
 
 def seen_by(release: Release, user: str) -> set[str]:
-    """The topics that a declared user sees, signed in with what its binding says."""
+    """Return the topics that a declared user sees when signed in with its binding."""
     own = release.secret(f"binding-{user}")
     who = {"sasl.username": own["username"], "sasl.password": own["password"], "sasl.mechanism": own["sasl-mechanism"]}
     return set(AdminClient(login(release, **who)).list_topics(timeout=20).topics)
@@ -73,7 +73,7 @@ def test_each_node_says_what_it_is_and_how_far_it_is_behind(apart: Release) -> N
 
 
 def zones_of_nodes(release: Release) -> dict[int, str]:
-    """The zone of the machine on which each node runs, by the node's id."""
+    """Return the zone of the machine on which each node runs, by the node's id."""
     zones = {}
     for pod in release.pods():
         machine = release.api.read_node(pod.spec.node_name)
@@ -83,7 +83,7 @@ def zones_of_nodes(release: Release) -> dict[int, str]:
 
 
 def zones_of_replicas(release: Release) -> dict[str, list[str]]:
-    """The zones in which the replicas of each partition of every topic lie."""
+    """Return the zones of the replicas of each partition of every topic."""
     zones = zones_of_nodes(release)
     topics = AdminClient(login(release)).list_topics(timeout=20).topics.values()
     return {
@@ -101,7 +101,7 @@ def test_replicas_lie_in_different_zones(apart: Release) -> None:
 
 
 def in_three_zones(release: Release, named: set[str]) -> None:
-    """Asserts that every partition, these among them, has three replicas, each in a zone of its own."""
+    """Assert that every partition, including these, has three replicas in three different zones."""
     found = zones_of_replicas(release)
     assert named <= found.keys()
     assert {name: zones for name, zones in found.items() if len(zones) != 3 or len(set(zones)) != 3} == {}
@@ -124,7 +124,7 @@ def test_a_node_is_killed_while_a_client_writes(apart: Release, ledger: Ledger) 
 
 
 def active_controller(release: Release) -> int:
-    """The id of the controller that decides just now, as a node of the release says."""
+    """Return the id of the active controller, as a node of the release reports it."""
     output = release.execute(f"{release.name}-0", "bash", "-c", QUORUM)
     return int(re.search(r"^LeaderId:\s*(\d+)", output, re.MULTILINE)[1])
 
@@ -162,14 +162,14 @@ def test_a_topic_and_a_user_are_added_and_the_earlier_ones_stay(apart: Release, 
 
 
 def kept_for(release: Release, topic: str) -> str:
-    """How many milliseconds a topic keeps its records."""
+    """Return a topic's retention in milliseconds."""
     asked = ConfigResource(ConfigResource.Type.TOPIC, topic)
-    admin = AdminClient(login(release))  # it answers for as long as somebody holds it
+    admin = AdminClient(login(release))  # keep a reference, or the client stops answering
     return admin.describe_configs([asked])[asked].result(30)["retention.ms"].value
 
 
 def nodes_of(release: Release) -> set[int]:
-    """The nodes that hold a replica of the topic."""
+    """Return the nodes that hold a replica of the topic."""
     partitions = partitions_of(AdminClient(login(release)), TOPIC)
     return {node for partition in partitions.values() for node in partition.replicas}
 
@@ -200,7 +200,7 @@ def test_a_fourth_node_takes_its_share_and_leaves_again_while_a_client_writes(ap
     with ledger.running():
         started = time.monotonic()
         apart.bring_up(apart.external, seconds=600)
-        # Four nodes lie in three zones, so only who minds the zones keeps the replicas of twelve partitions apart.
+        # Four nodes span three zones, so only zone-aware placement separates the replicas of all twelve partitions.
         assert make_topic(apart, "zoned", 12) == 3
         apart.steps("afterOut", 3, 4)
         assert 103 in nodes_of(apart)
@@ -232,7 +232,7 @@ def test_the_machine_of_the_active_controller_loses_power_while_a_client_writes(
             started = time.monotonic()
             wait_until_whole(apart, TOPIC)
             seconds = time.monotonic() - started
-    except subprocess.CalledProcessError as exc:  # the tool's words say more than its code
+    except subprocess.CalledProcessError as exc:  # the tool's output is more useful than its exit code
         raise AssertionError(exc.stderr) from exc
     finally:
         power("on", node)

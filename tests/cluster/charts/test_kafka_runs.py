@@ -1,4 +1,4 @@
-"""Kafka on a real cluster, written and read by a real client. Tests of this file follow each other on two releases."""
+"""Tests of Kafka on a real cluster with a real client. The tests run in order on two releases."""
 
 import time
 from collections.abc import Callable
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.cluster
 
 @pytest.fixture(scope="module")
 def single(release: Callable[[str, str], Release]) -> Release:
-    """One node, small plan, reachable from outside the cluster."""
+    """Return one node in the small plan, reachable from outside the cluster."""
     made = release("single", "kafka")
     made.external = free_ports(made)
     made.install({**made.external, "serverVersion": "4.2.1"})
@@ -28,7 +28,7 @@ def single(release: Callable[[str, str], Release]) -> Release:
 
 @pytest.fixture(scope="module")
 def three(release: Callable[[str, str], Release]) -> Release:
-    """Three nodes in the size of the small plan, reachable from outside the cluster."""
+    """Return three nodes in the size of the small plan, reachable from outside the cluster."""
     made = release("three", "kafka")
     made.external = {"replicas": 3, **free_ports(made)}
     made.install(made.external, pods=3)

@@ -1,4 +1,4 @@
-"""Kafka with SCRAM, TLS and numbers for Prometheus, seen from outside the cluster: one node, then three. Minutes."""
+"""Tests of Kafka with SCRAM, TLS and Prometheus metrics from outside the cluster: one node, then three. Slow."""
 
 import re
 import urllib.request
@@ -19,13 +19,13 @@ pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 
 @pytest.fixture(scope="module")
 def authority() -> Authority:
-    """Signed the certificate of the node."""
+    """Return the CA that signs the node's certificate."""
     return Authority()
 
 
 @pytest.fixture(scope="module")
 def secure(release: Callable[[str, str], Release], authority: Authority) -> Release:
-    """One node that asks for SCRAM and speaks TLS, with two declared topics, a user of one's own and numbers."""
+    """Return one node with SCRAM, TLS, two declared topics, a declared user and metrics."""
     made = release("secure", "kafka")
     names = [f"*.secure-headless.{made.namespace}.svc.cluster.local"]
     machines = [internal(node) for node in made.api.list_node().items]
@@ -48,14 +48,14 @@ def secure(release: Callable[[str, str], Release], authority: Authority) -> Rele
 
 
 def as_shop(release: Release, **more: object) -> dict:
-    """The settings of a client of the declared user, from that user's own binding."""
+    """Return the client settings of the declared user, from that user's own binding."""
     own = release.secret("binding-shop")
     who = {"sasl.username": own["username"], "sasl.password": own["password"], "sasl.mechanism": own["sasl-mechanism"]}
     return login(release, **{"ssl.ca.pem": own["certificates"], **who, **more})
 
 
 def write(settings: dict, topic: str, record: str) -> KafkaError | None:
-    """The server's error for a record: None when it has acknowledged it."""
+    """Write a record and return the server's error, or None if it was acknowledged."""
     errors: list[KafkaError | None] = []
     producer = Producer({**settings, "acks": "all", "delivery.timeout.ms": 60000})
     producer.produce(topic, record, on_delivery=lambda error, _: errors.append(error))
@@ -64,7 +64,7 @@ def write(settings: dict, topic: str, record: str) -> KafkaError | None:
 
 
 def read(settings: dict, topic: str, group: str) -> str | KafkaError:
-    """The first record of a topic for a group that has not read yet, or the server's error instead."""
+    """Return the first record of a topic for a new consumer group, or the server's error."""
     consumer = Consumer({**settings, "group.id": group, "auto.offset.reset": "earliest", "enable.auto.commit": False})
     try:
         consumer.subscribe([topic])
@@ -75,7 +75,7 @@ def read(settings: dict, topic: str, group: str) -> str | KafkaError:
 
 
 def refusal(settings: dict) -> list[str]:
-    """Why a client gets no answer, in its own words; an assertion when it gets one."""
+    """Return the error of a client that gets no response; fail if it gets one."""
     errors: list[str] = []
     admin = AdminClient({**settings, "error_cb": lambda error: errors.append(error.str())})
     with pytest.raises(KafkaException):

@@ -1,4 +1,4 @@
-"""What three Kafka nodes survive: a power cut, a lost disk, growing from one node, a new version. Minutes, not seconds.
+"""Three Kafka nodes survive a power cut, a lost disk, growing from one node and an upgrade. Takes minutes.
 
 $ANYWHERE_CLUSTER_TOOL is a command that cuts the power of a node and brings it back: TOOL node off|on NAME.
 """
@@ -19,7 +19,7 @@ pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 
 @pytest.fixture(scope="module")
 def three(release: Callable[[str, str], Release]) -> Release:
-    """Three nodes of the earlier series in the size of the small plan, with a topic of three replicas."""
+    """Return three nodes of the earlier series in the size of the small plan, with a topic of three replicas."""
     made = release("survivor", "kafka")
     made.external = {"replicas": 3, **free_ports(made)}
     made.install({**made.external, "serverVersion": "4.2.1"}, pods=3)
@@ -29,13 +29,13 @@ def three(release: Callable[[str, str], Release]) -> Release:
 
 @pytest.fixture
 def ledger(three: Release) -> Iterator[Ledger]:
-    """Writes to the topic while a test runs."""
+    """Write to the topic while a test runs."""
     with numbering(three, "events") as begun:
         yield begun
 
 
 def lose_disk(release: Release, number: int) -> None:
-    """Removes the claim of a node and its pod, and waits until the node is back with a new disk."""
+    """Delete a node's claim and pod, and wait until the node is back with a new disk."""
     release.api.delete_namespaced_persistent_volume_claim(f"data-{release.name}-{number}", release.namespace)
     release.delete_pod(number, grace=0)
     release.wait(3)
@@ -71,7 +71,7 @@ def test_no_acknowledged_record_is_lost_when_a_machine_loses_power(
             started = time.monotonic()
             wait_until_whole(three, "events")
             seconds = time.monotonic() - started
-    except subprocess.CalledProcessError as exc:  # the tool's words say more than its code
+    except subprocess.CalledProcessError as exc:  # the tool's output is more useful than its exit code
         raise AssertionError(exc.stderr) from exc
     finally:
         power("on", node)

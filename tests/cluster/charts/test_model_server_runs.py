@@ -1,4 +1,4 @@
-"""Two versions of a model on a real cluster, asked through one endpoint. The tests follow each other on one release."""
+"""Tests of two model versions behind one endpoint on a real cluster. The tests run in order on one release."""
 
 import hashlib
 import math
@@ -35,7 +35,7 @@ SMALL = {
 
 @pytest.fixture(scope="module")
 def models(release: Callable[[str, str], Release]) -> Release:
-    """The release that the tests share: version 1 from an object store, version 2 from a claim."""
+    """Return the shared release: version 1 from an object store, version 2 from a claim."""
     objects = release("objects", "object-store")
     objects.bring_up({**BUCKET, "persistence": {"size": "1Gi"}})
     made = release("models", "model-server")
@@ -51,13 +51,13 @@ def models(release: Callable[[str, str], Release]) -> Release:
 
 
 def stay(models: Release, versions: str) -> set[str]:
-    """The pods of versions by their UIDs, without those on their way out."""
+    """Return the UIDs of the versions' pods, excluding terminating pods."""
     return {pod.metadata.uid for version in versions for pod in models.staying(f"version-{version}")}
 
 
 @pytest.fixture
 def asked(models: Release) -> Iterator[Client]:
-    """A client of the endpoint."""
+    """Return a client of the endpoint."""
     yield Client(model_client.address(models))
 
 

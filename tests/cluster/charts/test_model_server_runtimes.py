@@ -1,4 +1,4 @@
-"""Models of several kinds behind one endpoint: scikit-learn, XGBoost, ONNX by a class of one's own, one in an image."""
+"""Tests of several model kinds behind one endpoint: scikit-learn, XGBoost, ONNX by a custom class, one in an image."""
 
 from collections.abc import Callable
 
@@ -22,7 +22,7 @@ KINDS = [
     {"version": "inside", "weight": 0, "image": {"repository": "anywhere/plane", "tag": "1"},
      "path": "/models/plane/model.joblib"},
 ]  # fmt: skip
-# Both say 3 x0 + 30 x1; the trees do so where they have learned it.
+# Both models predict 3 x0 + 30 x1; the trees do so only within their training data.
 MAKE = """
 import os, numpy, onnx, xgboost
 from onnx import TensorProto, helper
@@ -68,7 +68,7 @@ class OnnxModel(MLModel):
 
 @pytest.fixture(scope="module")
 def kinds(release: Callable[[str, str], Release]) -> Release:
-    """The release that the tests share."""
+    """Return the shared release."""
     made = release("kinds", "model-server")
     model_client.train(made, f"docker.io/{REPOSITORY}:{TAG}", more=f"RUNTIME = {RUNTIME!r}\n{MAKE}")
     made.bring_up({
@@ -95,7 +95,7 @@ def test_a_model_inside_an_image_is_served(kinds: Release) -> None:
 
 
 def test_a_client_of_the_protocol_by_others_is_answered(kinds: Release) -> None:
-    """Triton's client speaks V2; it is told to send numbers as JSON, as MLServer does not read its binary form."""
+    """Triton's client speaks V2; it is set to send numbers as JSON, as MLServer cannot read its binary format."""
     asked = triton.InferenceServerClient(model_client.address(kinds).removeprefix("http://"), network_timeout=60)
     assert asked.is_server_live() and asked.is_server_ready() and asked.is_model_ready(MODEL)
     assert asked.get_model_metadata(MODEL, "sklearn")["name"] == MODEL

@@ -1,4 +1,4 @@
-"""Two versions with two copies each and two routers: upgraded, changed, killed and scaled while clients ask.
+"""Two versions with two replicas each and two routers are upgraded, changed, killed and scaled under load.
 
 $ANYWHERE_CLUSTER_TOOL is a command that cuts the power of a machine and brings it back: TOOL node off|on NAME.
 """
@@ -16,7 +16,7 @@ from tests.cluster.charts.release import Release, eventually
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 THREADS = 3
-# Prints whom it killed.
+# Prints the processes that it killed.
 KILL_WORKERS = """
 for process in /proc/[0-9]*; do
   if grep -q '^nginx: worker' "$process/cmdline"; then kill -9 "${process#/proc/}" && echo "${process#/proc/}"; fi
@@ -33,7 +33,7 @@ STANDARD = {
 
 
 def shares(one: int, two: int, **more: object) -> dict:
-    """Values with these weights."""
+    """Return values with these weights."""
     weights = (("1", one), ("2", two))
     found = [{"version": v, "weight": w, "claim": "trained", "path": f"{v}/model.joblib"} for v, w in weights]
     return {**STANDARD, "models": found, **more}
@@ -41,7 +41,7 @@ def shares(one: int, two: int, **more: object) -> dict:
 
 @pytest.fixture(scope="module")
 def models(release: Callable[[str, str], Release]) -> Release:
-    """The release that the tests share, in the standard plan with less of everything."""
+    """Return the shared release: the standard plan with reduced resources."""
     made = release("models", "model-server")
     model_client.train(made, IMAGE)
     made.bring_up(shares(100, 0, serverVersion="1.7.0"), plan="standard")
@@ -50,18 +50,18 @@ def models(release: Callable[[str, str], Release]) -> Release:
 
 @pytest.fixture
 def asked(models: Release) -> Client:
-    """A client of the endpoint."""
+    """Return a client of the endpoint."""
     return Client(model_client.address(models))
 
 
 def settled(models: Release) -> None:
-    """Waits until all is as asked for and no router leaves any more."""
+    """Wait until everything has rolled out and no router is terminating."""
     models.wait_for_all()
     eventually(lambda: len(models.pods()) == 2, "the former routers are gone", 180)
 
 
 def move(models: Release, part: str, node: str, to: str = "") -> None:
-    """Moves what of a part is on a machine to another one."""
+    """Move a component's pods from one node to another."""
     nodes = {each.metadata.name for each in models.api.list_node().items}
     with models.closed(*(nodes - {to} if to else {node})):
         for pod in models.pods(part):
@@ -72,7 +72,7 @@ def move(models: Release, part: str, node: str, to: str = "") -> None:
 
 
 def apart(models: Release, part: str) -> None:
-    """Moves one of the two pods of a part that are on one machine."""
+    """Move one of a component's two pods if both are on the same node."""
     if len(models.places(part)) == 1:
         models.api.delete_namespaced_pod(models.pods(part)[0].metadata.name, models.namespace)
         settled(models)
@@ -80,23 +80,23 @@ def apart(models: Release, part: str) -> None:
 
 
 def alive(models: Release, node: str) -> bool:
-    """Whether the cluster hears of a machine."""
+    """Return whether a node is Ready."""
     conditions = models.api.read_node_status(node).status.conditions
     return any(each.type == "Ready" and each.status == "True" for each in conditions)
 
 
 def told(asked: Client, what: str, seconds: float | None) -> None:
-    """Keeps the report; no request may have failed. `seconds` to healthy are None where no pod ever was not."""
+    """Record the report and assert that no request failed. `seconds` is None if no pod ever became unhealthy."""
     assert asked.report(what, seconds).failed == 0, asked.failures[:3]
 
 
 def is_ready(pod: client.V1Pod) -> bool:
-    """Whether a pod takes requests."""
+    """Return whether a pod is ready."""
     return any(each.type == "Ready" and each.status == "True" for each in pod.status.conditions or [])
 
 
 def replaced(models: Release, pod: str, part: str = "server") -> float:
-    """Waits until a pod is gone and two others of its part are ready; gives the seconds."""
+    """Wait until a pod is gone and two others of its component are ready; return the seconds it took."""
     started = time.monotonic()
 
     def whole() -> bool:
@@ -108,7 +108,7 @@ def replaced(models: Release, pod: str, part: str = "server") -> float:
 
 
 def test_the_next_version_of_the_server_under_load(models: Release, asked: Client) -> None:
-    """A former copy on its way out may be asked until every router's machine knows that it leaves."""
+    """A terminating replica may get requests until every router's node knows that it is terminating."""
     assert asked.servers() == {"1.7.0"}
     with asked.asking(threads=THREADS):
         seconds = models.bring_up(shares(100, 0), plan="standard")
@@ -160,7 +160,7 @@ def test_a_killed_router_costs_a_second_try_of_what_it_was_about(models: Release
 
 
 def test_a_router_whose_processes_are_killed_costs_a_second_try_of_what_it_was_about(models: Release) -> None:
-    """Twenty times: a force-deleted pod may still answer what it has, a killed process answers nothing."""
+    """Repeated twenty times: a force-deleted pod may still finish its requests, but a killed process cannot."""
     asked = Client(model_client.address(models), again=True)
     settled(models)
     pod, times = models.pods()[0].metadata.name, 20
@@ -207,7 +207,7 @@ def test_copies_follow_the_load(models: Release, asked: Client) -> None:
 def test_a_machine_without_power_costs_a_second_try_of_what_its_router_was_about(
     models: Release, power: Callable[[str, str], None], which: str, patience: float, repeated: int
 ) -> None:
-    """Nothing says that a router's machine is off: what it was about is asked again when no answer came in 12 s."""
+    """Nothing signals that a router's node is off, so its in-flight requests are retried after a 12 s timeout."""
     models.bring_up(shares(100, 0), plan="standard")
     for part in ("version-1", "server"):
         apart(models, part)

@@ -1,6 +1,6 @@
-"""A real Prometheus finds the pods by their annotations, loads the alerts of every chart and answers every panel of it.
+"""A real Prometheus discovers the pods by annotation, loads every chart's alerts and evaluates every panel.
 
-The alerts are those that the charts hand to the Prometheus Operator; only the time that each must last is cut short.
+The alerts are those that the charts give to the Prometheus Operator; only their `for` durations are shortened.
 """
 
 import json
@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 IMAGE = "quay.io/prometheus/prometheus:v3.5.3"
 OPERATOR = ("--api-versions", "monitoring.coreos.com/v1", "--set", "metrics.enabled=true,metrics.operator=true")
 WATCHED = [chart for chart in CHARTS if has(chart, {"metrics": {}})]
-RUNNING = ("valkey", "postgresql", "kafka")  # looked at while they run; each server names its release as its chart
+RUNNING = ("valkey", "postgresql", "kafka")  # scraped while running; each release is named after its chart
 OF_THE_CLUSTER = re.compile(r"\b(kubelet|kube|container)_")
 FIND = [
     {"source_labels": ["__meta_kubernetes_pod_annotation_prometheus_io_scrape"], "action": "keep", "regex": "true"},
@@ -44,7 +44,7 @@ class Prometheus:
         self.api, self.namespace = api, namespace
 
     def start(self, rules: list[dict]) -> None:
-        """Starts it with these groups of rules, and an account that may look at the pods of the namespace."""
+        """Start Prometheus with these rule groups and an account that may read the pods of the namespace."""
         pods = {"role": "pod", "namespaces": {"names": [self.namespace]}}
         settings = {
             "global": {"scrape_interval": "5s", "evaluation_interval": "5s"},
@@ -76,18 +76,18 @@ class Prometheus:
         eventually(self._ready, "Prometheus is ready", 180)
 
     def ask(self, path: str, **query: str) -> dict:
-        """The data that it answers with."""
+        """Return the data of a Prometheus API response."""
         address = self.api.read_namespaced_pod("prometheus", self.namespace).status.pod_ip
         url = f"http://{address}:9090/api/v1/{path}?{urllib.parse.urlencode(query)}"
         with urllib.request.urlopen(url, timeout=30) as answer:
             return json.loads(answer.read())["data"]
 
     def series(self, expression: str) -> list[dict]:
-        """What an expression gives now."""
+        """Return the current result of an expression."""
         return self.ask("query", query=expression)["result"]
 
     def firing(self) -> set[str]:
-        """The alerts that fire now."""
+        """Return the alerts that are firing."""
         return {each["labels"]["alertname"] for each in self.ask("alerts")["alerts"] if each["state"] == "firing"}
 
     def _ready(self) -> bool:
@@ -96,7 +96,7 @@ class Prometheus:
 
 
 def alerts(made: Release) -> dict:
-    """The group of alerts that a chart hands to the Prometheus Operator for the release of its own name."""
+    """Return the alert group that a chart gives to the Prometheus Operator, for a release named after the chart."""
     needed = [part for file in made.chart.glob("ci/required-values.yaml") for part in ("--values", file)]
     answer = made.run(made.helm, "template", made.name, made.chart, "-n", made.namespace, *OPERATOR, *needed)
     assert answer.returncode == 0, answer.stderr
@@ -105,12 +105,12 @@ def alerts(made: Release) -> dict:
 
 
 def hasty(group: dict) -> dict:
-    """The same alerts, each of which has to last for a moment only."""
+    """Return the same alerts with a minimal `for` duration."""
     return {**group, "rules": [{**each, "for": "5s"} for each in group["rules"]]}
 
 
 def panels(chart: str, namespace: str) -> Iterator[str]:
-    """The expressions of a chart's dashboard for the release of its own name."""
+    """Return the expressions of a chart's dashboard, for a release named after the chart."""
     for panel in yaml.safe_load((ROOT / chart / "monitoring/dashboard.yaml").read_text())["panels"]:
         for query in panel["queries"]:
             yield query["expression"].replace("$namespace", namespace).replace("$release", chart)
@@ -118,7 +118,7 @@ def panels(chart: str, namespace: str) -> Iterator[str]:
 
 @pytest.fixture(scope="module")
 def running(release: Callable[[str, str], Release]) -> dict[str, Release]:
-    """The services that are looked at, each with its exporter."""
+    """Return the monitored services, each with its exporter."""
     found = {name: release(name, name) for name in RUNNING}
     outside = {
         "valkey": {"service": {"type": "NodePort"}, "networkPolicy": {"clients": "anywhere"}},
@@ -133,11 +133,11 @@ def running(release: Callable[[str, str], Release]) -> dict[str, Release]:
 def prometheus(
     api: client.CoreV1Api, namespace: str, release: Callable[[str, str], Release], running: dict[str, Release]
 ) -> Prometheus:
-    """A Prometheus that has looked at them for a while."""
+    """Return a Prometheus that has scraped the services for a while."""
     made = Prometheus(api, namespace)
     made.start([hasty(alerts(release(chart, chart))) for chart in WATCHED])
     eventually(lambda: len(made.series("up == 1")) >= len(RUNNING), "the pods are found", 120)
-    time.sleep(30)  # rates want some numbers
+    time.sleep(30)  # rates need several samples
     return made
 
 
@@ -152,7 +152,7 @@ def test_it_takes_the_alerts_of_every_chart_and_none_fires_while_all_is_well(pro
 
 @pytest.mark.parametrize("chart", WATCHED)
 def test_it_answers_every_panel(chart: str, prometheus: Prometheus) -> None:
-    """With an error, were one not understood; with numbers for the services that run, if they are their own."""
+    """An invalid expression would be an error; a running service's own metrics must also return samples."""
     answers = {asked: prometheus.series(asked) for asked in panels(chart, prometheus.namespace)}
     own = [asked for asked in answers if not OF_THE_CLUSTER.search(asked)]
     assert own
@@ -162,25 +162,25 @@ def test_it_answers_every_panel(chart: str, prometheus: Prometheus) -> None:
 
 @contextmanager
 def fires(prometheus: Prometheus, *alerts: str) -> Iterator[None]:
-    """What is broken in the block makes these alerts fire; once it is mended behind it, they are over."""
+    """Expect these alerts to fire for the fault caused in the block, and to resolve once it is fixed afterwards."""
     assert not prometheus.firing() & set(alerts)
     yield
     eventually(lambda: not prometheus.firing() & set(alerts), f"{alerts} are over", 90)
 
 
 def seen(prometheus: Prometheus, *alerts: str) -> None:
-    """Waits until these alerts fire."""
+    """Wait until these alerts fire."""
     eventually(lambda: set(alerts) <= prometheus.firing(), f"{alerts} fire", 90)
 
 
 def test_parts_that_are_gone_are_told(prometheus: Prometheus) -> None:
-    """Of these releases nothing runs."""
+    """These releases have no running pods."""
     seen(prometheus, "SparkMasterIsGone", "SparkConnectIsGone", "ModelDoesNotAnswer")
 
 
 def test_a_valkey_that_does_not_answer_is_told(prometheus: Prometheus, running: dict[str, Release]) -> None:
     with fires(prometheus, "ValkeyDown"), by_proxy(running["valkey"]) as store, by_proxy(running["valkey"]) as other:
-        with suppress(redis.RedisError):  # the script does not come to its end
+        with suppress(redis.RedisError):  # the script never finishes
             store.eval("while true do end", 0)
         seen(prometheus, "ValkeyDown")
         other.script_kill()

@@ -1,7 +1,7 @@
-"""Each alert of each chart fires when it should and only then, checked by Prometheus' own promtool with alerts.yaml.
+"""Each alert of each chart fires when it should and only then, checked by running promtool on alerts.yaml.
 
-What is ill fires among neighbours that are well, and what is well stays silent among neighbours that are ill: the same
-release in another namespace, and a release of the same namespace whose name begins alike.
+An unhealthy release fires among healthy neighbours, and a healthy one stays silent among unhealthy neighbours. The
+neighbours are the same release in another namespace, and a release in the same namespace with the same name prefix.
 """
 
 import json
@@ -21,12 +21,12 @@ pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 TOLD = yaml.safe_load((Path(__file__).parent / "alerts.yaml").read_text())
 WELL, ILL = range(2)
 LAST = 60  # minutes
-# The first line that it reads is the rules, the rest the tests of them.
+# The first line of its input is the rules; the rest is their tests.
 PROMTOOL = 'cd "$(mktemp -d)" && read -r rules && echo "$rules" >rules && cat >tests && promtool test rules tests'
 
 
 def cases(series: dict, state: int) -> list[dict]:
-    """The values of the series in each case in which they are well, or ill."""
+    """Return the values of the series for each healthy case, or for each unhealthy one."""
     of_state = {name: value[state] if isinstance(value, list) else value for name, value in series.items()}
     listed = {name: value if isinstance(value, list) else [value] for name, value in of_state.items()}
     number = max(map(len, listed.values()))
@@ -34,7 +34,7 @@ def cases(series: dict, state: int) -> list[dict]:
 
 
 def named(series: dict, namespace: str, release: str) -> list[dict]:
-    """These series of a release, as promtool takes them."""
+    """Return these series of a release in promtool's format."""
     full = {
         name.replace("{", f'{{namespace="{namespace}", ').replace("$release", release): series[name] for name in series
     }
@@ -42,14 +42,14 @@ def named(series: dict, namespace: str, release: str) -> list[dict]:
 
 
 def fired(rule: dict, namespace: str, release: str, labels: list[dict]) -> list[dict]:
-    """The alerts of a rule, one for each of these labels."""
+    """Return the alerts of a rule, one for each of these label sets."""
     text = json.dumps(labels).replace("$namespace", namespace).replace("$release", release)
     own = [{**rule["labels"], **each} for each in json.loads(text)]
     return [{"exp_labels": each, "exp_annotations": rule["annotations"]} for each in own]
 
 
 def trials(rule: dict, namespace: str, release: str, told: dict) -> Iterator[dict]:
-    """What promtool shall try of an alert."""
+    """Return the promtool test cases of an alert."""
     own, name, after = (namespace, release), rule["alert"], told["after"]
     firing = fired(rule, *own, told.get("labels", [{}]))
     wells, ills = cases(told["series"], WELL), cases(told["series"], ILL)
@@ -70,7 +70,7 @@ def trials(rule: dict, namespace: str, release: str, told: dict) -> Iterator[dic
 def promtool(
     api: client.CoreV1Api, namespace: str, release: Callable[[str, str], Release]
 ) -> Callable[[dict, list[dict]], subprocess.CompletedProcess[str]]:
-    """Tries a group of rules in the pod of a Prometheus."""
+    """Return a function that tests a rule group with promtool in a Prometheus pod."""
     Prometheus(api, namespace).start([])
     kubectl = release("prometheus", WATCHED[0]).kubectl
 

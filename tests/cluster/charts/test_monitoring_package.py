@@ -108,7 +108,7 @@ def test_panels_of_a_service_in_use_have_values(cache: Release, settings, tmp_pa
         refused = source.ask(foreign, of_package=True, grid=grid)
         assert not refused.series and "needs namespace=" in refused.problem
         both = [(foreign, False), (Query("y", foreign.expression.replace("connected", "blocked")), False)]
-        past = Grid(grid.start, grid.end - grid.step, grid.step)  # gets no more values between the requests
+        past = Grid(grid.start, grid.end - grid.step, grid.step)  # gains no samples between the requests
         assert source.ask_together(both, past) == [source.ask(*one, past) for one in both]
 
     service.cluster.prometheus = None

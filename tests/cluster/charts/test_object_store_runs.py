@@ -1,4 +1,4 @@
-"""One SeaweedFS server on a real cluster, asked by boto3. The tests of this file follow each other on one release."""
+"""Tests of one SeaweedFS server on a real cluster with boto3. The tests run in order on one release."""
 
 import urllib.error
 import urllib.request
@@ -25,7 +25,7 @@ DECLARED = {
 
 @pytest.fixture(scope="module")
 def objects(release: Callable[[str, str], Release]) -> Release:
-    """The release that the tests share, installed with the small plan in the earlier version."""
+    """Return the shared release, installed with the small plan in the earlier version."""
     made = release("objects", "object-store")
     made.bring_up({**DECLARED, "serverVersion": "4.47"})
     return made
@@ -33,12 +33,12 @@ def objects(release: Callable[[str, str], Release]) -> Release:
 
 @contextmanager
 def connected(release: Release, secret: str = "binding", **login: str) -> Iterator:
-    """A real client with the credentials of a binding, at the address of the pod."""
+    """Return a real client with the credentials of a binding, at the address of the pod."""
     yield store(f"{release.pods()[0].status.pod_ip}:8333", release.secret(secret), **login)
 
 
 def code(call: Callable[[], object]) -> str:
-    """The code of the error that the server answers with."""
+    """Return the error code of the server's response."""
     with pytest.raises(ClientError) as raised:
         call()
     return raised.value.response["Error"]["Code"]

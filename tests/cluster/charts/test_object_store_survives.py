@@ -1,6 +1,6 @@
-"""What several SeaweedFS servers survive: a new version, killed pods, growing and shrinking, lost names, a power cut.
+"""Several SeaweedFS servers survive an upgrade, killed pods, scaling out and in, lost names and a power cut.
 
-Minutes, not seconds. The tests follow each other on one release.
+The tests run in order on one release and take minutes.
 """
 
 import itertools
@@ -23,7 +23,7 @@ SMALL = {"cpu": "20m", "memory": "256Mi"}
 
 @pytest.fixture(scope="module")
 def objects(release: Callable[[str, str], Release]) -> Release:
-    """The standard plan in a small size and in the earlier version, reachable at a port of the nodes."""
+    """Return the standard plan, shrunk and in the earlier version, exposed on a node port."""
     made = release("many", "object-store")
     made.external = {
         "users": [{"name": "app", "buckets": BUCKETS}],
@@ -40,14 +40,14 @@ def objects(release: Callable[[str, str], Release]) -> Release:
 
 
 def addresses(release: Release) -> list[str]:
-    """Where the object store is reached: the port at each node."""
+    """Return the object store's address on each node."""
     nodes = release.api.list_node(label_selector="type!=kwok").items
     port = release.external["service"]["nodePort"]
     return [f"{internal(node)}:{port}" for node in nodes]
 
 
 def writer(release: Release, prefix: str = "numbers") -> Callable[[int], None]:
-    """Writes a number as an object; asks another node when one does not answer."""
+    """Return a function that writes a number as an object and tries another node if one does not respond."""
     places, binding, client = itertools.cycle(addresses(release)), release.binding(), None
 
     def write(number: int) -> None:
@@ -64,19 +64,19 @@ def writer(release: Release, prefix: str = "numbers") -> Callable[[int], None]:
 
 
 def connected(release: Release, attempts: int = 8):
-    """A client that tries again, as the SDKs do."""
+    """Return a client that retries, as the SDKs do."""
     return store(addresses(release)[0], release.binding(), attempts)
 
 
 def forget(release: Release) -> None:
-    """Removes the numbers of the test before."""
+    """Delete the numbers that the previous test wrote."""
     client = connected(release)
     for number in numbers(client, "data"):
         client.delete_object(Bucket="data", Key=f"numbers/{number}")
 
 
 def kill(release: Release, name: str) -> float:
-    """Kills a pod without grace and gives the seconds until all is as asked for again."""
+    """Kill a pod without a grace period and return the seconds until the release has recovered."""
     started = time.monotonic()
     release.api.delete_namespaced_pod(name, release.namespace, grace_period_seconds=0)
     time.sleep(2)
@@ -123,7 +123,7 @@ def test_s3_servers_come_and_leave_and_nothing_is_lost(objects: Release) -> None
 
 
 def room(objects: Release) -> int:
-    """How many files of objects all volume servers may have together; an empty server is listed by nothing else."""
+    """Return the total number of volumes that the volume servers may hold; nothing else reveals an empty server."""
     output = objects.execute("many-volume-0", "sh", "-c", ". /etc/anywhere/admin.sh; shell volume.list")
     found = re.search(r"volume:\d+/(\d+)", output)
     return int(found[1]) if found else 0

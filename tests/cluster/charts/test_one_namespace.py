@@ -1,4 +1,4 @@
-"""Every chart installs by an account limited to one namespace, and still refuses what is missing there."""
+"""Every chart installs with an account limited to one namespace, and still reports what is missing there."""
 
 import base64
 from collections.abc import Callable
@@ -13,7 +13,7 @@ from tests.charts.chart import CHARTS
 from tests.cluster.charts.release import LOOKING, Release
 
 pytestmark = pytest.mark.cluster
-# A binding of each chart that has some.
+# A binding for each chart that supports bindings.
 BOUND = {
     "spark": "kafka", "spark-job": "kafka", "jupyter": "objectStore", "model-server": "objectStore",
     "postgresql": "objectStore",
@@ -22,7 +22,7 @@ BOUND = {
 
 @pytest.fixture(scope="module")
 def kubeconfig(api: client.CoreV1Api, release: Callable[[str, str], Release], namespace: str, tmp_path_factory) -> Path:
-    """Return a kubeconfig of the account that the portal makes where it may use one namespace."""
+    """Return a kubeconfig of the account that the portal creates when it is limited to one namespace."""
     plan = access.plan("tenant", namespace)
     release("any", "valkey").apply_as_others(yaml.safe_dump_all(plan.objects()))
     asked = client.AuthenticationV1TokenRequest(spec=client.V1TokenRequestSpec(audiences=[], expiration_seconds=3600))
@@ -47,7 +47,7 @@ def kubeconfig(api: client.CoreV1Api, release: Callable[[str, str], Release], na
 
 @pytest.fixture
 def tenant(kubeconfig: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Let Helm sign in as the account."""
+    """Make Helm authenticate as that account."""
     monkeypatch.setenv("KUBECONFIG", str(kubeconfig))
 
 

@@ -1,4 +1,4 @@
-"""Every plan of every chart, as many servers as it says with less of everything: it starts, and `helm test` passes."""
+"""Every plan of every chart starts with its full server count and reduced resources, and passes `helm test`."""
 
 import time
 from collections.abc import Callable, Iterator, Mapping
@@ -15,12 +15,12 @@ from tests.cluster.charts.sizes import LESS
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.usefixtures("metrics_permissions")]
 PLANS = [(chart, path.stem) for chart in CHARTS for path in sorted((ROOT / chart / "plans").glob("*.yaml"))]
-# What the values below may change of a plan: how much of the machine it takes, and how far it may grow by itself.
+# The parts of a plan that the values below may override: its resources and its autoscaling maximum.
 AMOUNTS = {"cpu", "memory", "size", "scratch", "maximum"}
 
 
 def leaves(values: Mapping, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], object]]:
-    """The values at the ends of nested ones, with the way to each."""
+    """Return the leaves of nested values, each with its path."""
     for key, value in values.items():
         if isinstance(value, Mapping):
             yield from leaves(value, (*path, key))
@@ -29,13 +29,13 @@ def leaves(values: Mapping, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[
 
 
 def asked(chart: str, plan: str) -> dict[tuple[str, ...], object]:
-    """What a plan says, but for the amounts that are less here."""
+    """Return the values of a plan, except the amounts that these tests reduce."""
     plan_values = yaml.safe_load((ROOT / chart / "plans" / f"{plan}.yaml").read_text())
     return {way: value for way, value in leaves(plan_values) if way[-1] not in AMOUNTS}
 
 
 def grown(made: Release) -> bool:
-    """Whether what grows by load has as many copies as it has at least."""
+    """Return whether every autoscaled workload has reached its minimum number of replicas."""
     apps, scaling = (each(made.api.api_client) for each in (client.AppsV1Api, client.AutoscalingV2Api))
     labels = f"app.kubernetes.io/instance={made.name}"
     wanted = {
@@ -55,7 +55,7 @@ def grown(made: Release) -> bool:
 
 @pytest.fixture(scope="module")
 def trained(release: Callable[[str, str], Release]) -> None:
-    """The models that the model servers serve."""
+    """Return the models that the model servers serve."""
     model_client.train(release("models", "model-server"), model_client.IMAGE)
 
 

@@ -1,6 +1,6 @@
-"""PostgreSQL with its backups in our own object store: what was written can be had again as of any moment.
+"""Tests of PostgreSQL backups to our own object store, with point-in-time recovery.
 
-The tests of this file follow each other on one object store and one database.
+The tests run in order on one object store and one database.
 """
 
 import json
@@ -39,43 +39,43 @@ class Kept:
         self.ledger: Ledger | None = None
 
     def primary(self) -> str:
-        """The pod of the primary."""
+        """Return the pod of the primary."""
         return next(pod for pod, role in roles(self.orders).items() if role == "primary")
 
     def admin(self) -> dict[str, str]:
-        """How the superuser logs in."""
+        """Return the superuser's login."""
         return {"user": "postgres", "password": self.orders.secret("auth")["admin-password"], "dbname": "postgres"}
 
     def back_up(self) -> str:
-        """Runs the procedure "Back up now" as the portal does."""
+        """Run the procedure "Back up now" as the portal does."""
         return self.orders.procedure("backup", self.primary())
 
     def listed(self) -> list[str]:
-        """The lines of the backups there are."""
+        """Return the lines of the backup list."""
         output = self.orders.execute(self.primary(), *SCRIPT, "list", container="postgresql")
         return [line for line in output.splitlines() if "parts" in line]
 
     def store_all(self) -> None:
-        """Ends the piece of log that is being written, and waits until the object store has it."""
+        """Switch to a new WAL segment and wait until the previous one is archived in the object store."""
         last = rows(self.orders, "SELECT pg_walfile_name(pg_switch_wal())", **self.admin())[0][0]
         question = "SELECT last_archived_wal FROM pg_stat_archiver"
         eventually(lambda: rows(self.orders, question, **self.admin())[0][0] >= last, "the log is stored", 300)
 
     def another(self, name: str, **values: dict) -> Release:
-        """Another release that is bound to the same object store."""
+        """Return another release that is bound to the same object store."""
         made = self.release(name, "postgresql")
         made.bring_up({**reachable(made), "bindings": {"objectStore": "files-binding"}, **values})
         eventually(lambda: answers(made), "its address leads to it", 60)
         return made
 
     def restored(self, name: str, moment: str = "", **values: dict) -> Release:
-        """Another release that begins with the backups of this one."""
+        """Return another release that is restored from this one's backups."""
         return self.another(name, restore={"prefix": f"{self.orders.namespace}/orders", "time": moment}, **values)
 
 
 @pytest.fixture(scope="module")
 def kept(release: Callable[[str, str], Release]) -> Kept:
-    """What the tests share."""
+    """Return the database and object store that the tests share."""
     return Kept(release)
 
 
@@ -98,7 +98,7 @@ def test_all_data_and_the_log_are_stored_while_a_client_writes_and_the_primary_c
 
 
 def test_a_row_written_just_after_a_start_is_stored_in_time(kept: Kept) -> None:
-    """The log is closed every ten seconds, from the first one on: no later than checkpoint_timeout says."""
+    """The WAL is switched every ten seconds from the start, no later than checkpoint_timeout allows."""
     stored = "SELECT archived_count FROM pg_stat_archiver"
     kept.orders.delete_pod(int(kept.primary().rsplit("-", 1)[1]))
     rows(kept.orders, "CREATE TABLE fresh AS SELECT 1 AS number")
@@ -155,7 +155,7 @@ def test_another_database_does_not_write_into_the_folder_of_this_one(kept: Kept)
     other = kept.another("other", backup=backup)
     told = ("-n", other.namespace, "exec", "other-0", "-c", "postgresql", "--", *SCRIPT, "run")
 
-    def refused() -> str:  # once the machine of the pod, too, knows where the address leads
+    def refused() -> str:  # once the pod's node can route to the address, too
         answer = other.run(other.kubectl, *told)
         assert answer.returncode != 0
         return "" if "the primary does not respond" in answer.stderr else answer.stderr

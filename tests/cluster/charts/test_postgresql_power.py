@@ -1,4 +1,4 @@
-"""Three PostgreSQL servers of which the primary's machine loses power, or its cable, while a client writes.
+"""Tests of three PostgreSQL servers whose primary's node loses power or network while a client writes.
 
 $ANYWHERE_CLUSTER_TOOL is a command that cuts the power of a machine or its network: TOOL node off|on|cut|heal NAME.
 """
@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 
 @pytest.fixture(scope="module")
 def shop(release: Callable[[str, str], Release]) -> Iterator[tuple[Release, dict]]:
-    """Three servers on three machines, two of which have every commit before it is acknowledged; and their values."""
+    """Return three servers on three nodes, and their values; a commit is acknowledged once two servers have it."""
     made = release("shop", "postgresql")
     values = {**reachable(made), "replicas": 3, "synchronous": {"replicas": 1}}
     made.bring_up(values)

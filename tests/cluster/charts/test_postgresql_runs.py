@@ -1,4 +1,4 @@
-"""PostgreSQL on a real cluster, asked by a real client. The tests of this file follow each other on one release."""
+"""Tests of PostgreSQL on a real cluster with a real client. The tests run in order on one release."""
 
 from collections.abc import Callable
 
@@ -14,14 +14,14 @@ pytestmark = pytest.mark.cluster
 
 @pytest.fixture(scope="module")
 def orders(release: Callable[[str, str], Release]) -> Release:
-    """The release that the tests share, installed with the small plan."""
+    """Return the shared release, installed with the small plan."""
     made = release("orders", "postgresql")
     made.install()
     return made
 
 
 def query(release: Release, statement: str, **login: str) -> list[tuple]:
-    """The rows a real client gets through a port-forward with the credentials of the binding."""
+    """Return the rows a real client gets through a port-forward with the credentials of the binding."""
     binding = release.binding()
     known = {"user": binding["username"], "password": binding["password"], "dbname": binding["database"], **login}
     with release.forwarded(5432) as port:

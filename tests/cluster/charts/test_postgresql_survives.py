@@ -1,6 +1,6 @@
-"""A primary with replicas: what a client sees while a server dies, hands over, is upgraded, or comes and goes.
+"""A primary with replicas: what a client sees while a server dies, hands over, is upgraded, added or removed.
 
-The tests of this file follow each other on one release.
+The tests run in order on one release.
 """
 
 import time
@@ -24,7 +24,7 @@ from tests.cluster.charts.postgresql_client import (
 from tests.cluster.charts.release import Release, eventually
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
-MOST = 5  # servers that there are for a while
+MOST = 5  # the peak number of servers
 
 
 class Shop:
@@ -41,14 +41,14 @@ class Shop:
         }
 
     def change(self, **values: object) -> None:
-        """Upgrades, and waits until all is as asked for."""
+        """Upgrade and wait until everything has rolled out."""
         self.values |= values
         self.release.bring_up(self.values)
 
 
 @pytest.fixture(scope="module")
 def shop(release: Callable[[str, str], Release]) -> Shop:
-    """Three servers, of which two have every commit before it is acknowledged."""
+    """Return three servers; a commit is acknowledged once two of them have it."""
     made = Shop(release("shop", "postgresql"))
     made.change()
     wait_for_copies(made.release, 2)
@@ -56,7 +56,7 @@ def shop(release: Callable[[str, str], Release]) -> Shop:
 
 
 def primary(release: Release) -> str:
-    """The one server that takes writes; nothing when there is none or more than one."""
+    """Return the only server that accepts writes; nothing if there is none or more than one."""
     found = [pod for pod, role in roles(release).items() if role == "primary"]
     return found[0] if len(found) == 1 else ""
 
@@ -165,7 +165,7 @@ def test_a_replica_whose_log_is_gone_copies_all_anew(shop: Shop) -> None:
     shop.change(replicas=2)
     left = "SELECT 1 FROM pg_replication_slots WHERE slot_name = 'server_2' AND NOT active"
     eventually(lambda: rows(release, left, **admin), "the primary sees that it left", 90)
-    # Also those of the servers that were there for a while, for ten minutes.
+    # Also drops the slots of the temporary servers, which are kept for ten minutes.
     rows(release, "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE NOT active", **admin)
     for number in range(6):
         rows(release, f"INSERT INTO word VALUES ('more {number}')")

@@ -1,4 +1,4 @@
-"""What every chart promises: doors shut to others, secrets that stay whoever applies, guards that Helm alone keeps."""
+"""Guarantees of every chart: network isolation, secrets that survive any apply, guards enforced by Helm alone."""
 
 import re
 from collections.abc import Callable, Iterator, Mapping
@@ -16,8 +16,8 @@ from tests.cluster.charts.sizes import LESS
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 SERVICES = [chart for chart in CHARTS if chart != "spark-job"]
-# What is tried where package.yaml has a guard: Helm alone must refuse it as the portal does. Other guards have tests
-# among those of the chart.
+# Values to try for each guard in package.yaml: Helm alone must reject them, as the portal does. Other guards are
+# covered by the chart's own tests.
 TRIED = {
     "persistence.size": "2Gi",
     "persistence.storageClass": "another",
@@ -34,18 +34,18 @@ TRIED = {
     "adminPassword": "Another-password",
     "apart": "zones",
 }
-# At least so many ports are listened at beside those for clients and Prometheus, in the smallest size.
+# The minimum number of listening ports besides those for clients and Prometheus, in the smallest size.
 INNER = {"cassandra": 1, "kafka": 2, "model-server": 1, "object-store": 1, "spark": 3}
 
 
 def there(path: str, live: Mapping) -> bool:
-    """Whether the part that a path speaks of is there: with one server, other parts are not."""
+    """Return whether the component that a path refers to exists; with a single server, the others do not."""
     part = path.split(".", maxsplit=1)[0]
     return live["controllers"] > 0 if part == "controller" else live[part].get("replicas") != 0 if "." in path else True
 
 
 def guarded(chart: str, live: Mapping) -> dict[str, dict]:
-    """Values that the guards of a chart refuse, by their paths."""
+    """Return values that the guards of a chart reject, by path."""
     found = {}
     for path in [guard["path"] for guard in package(chart)["guards"] if holds(guard, live)]:
         for end, value in TRIED.items():
@@ -58,18 +58,18 @@ def guarded(chart: str, live: Mapping) -> dict[str, dict]:
 
 
 def package(chart: str) -> dict:
-    """What the package of a chart says."""
+    """Return a chart's package.yaml."""
     return yaml.safe_load((ROOT / chart / "package.yaml").read_text())
 
 
 def values(chart: str, clients: str = "namespace") -> dict:
-    """The smallest sizes, for these clients."""
+    """Return the values for the smallest size, allowing these clients."""
     return overlay([LESS[chart], {"networkPolicy": {"clients": clients}}])
 
 
 @pytest.fixture(scope="module")
 def elsewhere(api: client.CoreV1Api, namespace: str) -> Iterator[str]:
-    """Another namespace of the cluster."""
+    """Return another namespace of the cluster."""
     name = f"{namespace}-elsewhere"
     api.create_namespace(client.V1Namespace(metadata=client.V1ObjectMeta(name=name)))
     yield name
@@ -78,7 +78,7 @@ def elsewhere(api: client.CoreV1Api, namespace: str) -> Iterator[str]:
 
 @pytest.fixture(scope="module", params=SERVICES)
 def made(request: pytest.FixtureRequest, release: Callable[[str, str], Release]) -> Iterator[Release]:
-    """A service of each chart in its small plan, which the namespace alone may reach."""
+    """Return a release of each chart in its small plan, reachable only from its own namespace."""
     chart = request.param
     if chart == "model-server":
         model_client.train(release("models", chart), model_client.IMAGE)
@@ -109,21 +109,21 @@ def test_it_is_shut_to_other_namespaces(made: Release, elsewhere: str) -> None:
 
 
 def services(made: Release) -> dict[str, client.V1Service]:
-    """The Services of a release by their names."""
+    """Return the Services of a release by name."""
     labels = f"app.kubernetes.io/instance={made.name}"
     found = made.api.list_namespaced_service(made.namespace, label_selector=labels).items
     return {item.metadata.name: item for item in found}
 
 
 def ends(made: Release) -> set[tuple[str, int]]:
-    """The endpoints of a release that are there: the name of the Service, and its port."""
+    """Return the Service name and port of each endpoint that exists in a release."""
     named = package(made.chart.name)["endpoints"]
     found = {(entry["service"].replace("{fullname}", made.name), entry["port"]) for entry in named}
     return {(name, port) for name, port in found if name in services(made)}
 
 
 def inner_ports(made: Release) -> set[tuple[str, int, str]]:
-    """The ports at which pods listen, but for those of clients and Prometheus: address, port, whose it is."""
+    """Return (address, port, owner) of each port that pods listen on, except those for clients and Prometheus."""
     found = set()
     labels = f"app.kubernetes.io/instance={made.name},app.kubernetes.io/component"
     for pod in made.api.list_namespaced_pod(made.namespace, label_selector=labels).items:
@@ -173,7 +173,7 @@ def test_an_earlier_series_is_refused_once_a_later_one_runs(made: Release) -> No
 
 
 def test_no_major_version_is_skipped(made: Release) -> None:
-    """A chart knows the versions of one or two series; data of the one before the last are refused in words."""
+    """A chart supports one or two major versions; data from two major versions back is rejected with a message."""
     chart, (prefix, number) = made.chart.name, re.match(r"(v?)(\d+)", made.values()["serverVersion"]).groups()
     major = int(number)
     assert "serverVersion" in made.refused(overlay([values(chart), {"serverVersion": f"{prefix}{major + 2}.0.0"}]))
@@ -185,7 +185,7 @@ def test_no_major_version_is_skipped(made: Release) -> None:
 
 
 def secrets(made: Release) -> dict[str, dict]:
-    """All Secrets of a release."""
+    """Return all Secrets of a release."""
     labels = f"app.kubernetes.io/instance={made.name}"
     found = made.api.list_namespaced_secret(made.namespace, label_selector=labels).items
     return {item.metadata.name: item.data for item in found}

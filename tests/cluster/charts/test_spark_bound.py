@@ -33,7 +33,7 @@ BINDINGS = {"kafka": "events-binding", "cassandra": "views-binding", "objectStor
 
 @pytest.fixture(scope="module")
 def events(release: Callable[[str, str], Release]) -> Release:
-    """Kafka with a topic of numbers."""
+    """Return kafka with a topic of numbers."""
     made = release("events", "kafka")
     made.external = free_ports(made)
     made.bring_up(made.external, seconds=SLOW)
@@ -44,7 +44,7 @@ def events(release: Callable[[str, str], Release]) -> Release:
 
 @pytest.fixture(scope="module")
 def views(release: Callable[[str, str], Release]) -> Release:
-    """Cassandra with a table for Spark Connect and one for the job."""
+    """Return cassandra with a table for Spark Connect and one for the job."""
     made = release("views", "cassandra")
     made.bring_up({**cassandra_client.CHEAP, "networkPolicy": {"clients": "anywhere"}}, seconds=SLOW)
     with cassandra_client.connected(made) as session:
@@ -55,7 +55,7 @@ def views(release: Callable[[str, str], Release]) -> Release:
 
 @pytest.fixture(scope="module")
 def spark(release: Callable[[str, str], Release], events: Release, views: Release, lake: Release) -> Release:
-    """Spark bound to all three, with a history."""
+    """Return spark bound to all three, with a history."""
     made = release("analytics", "spark")
     history = {"history": {"enabled": True, "resources": {"cpu": "200m", "memory": "600Mi"}}}
     made.bring_up({**TINY, **CONNECTORS, **history, "bindings": BINDINGS}, seconds=SLOW)
@@ -64,7 +64,7 @@ def spark(release: Callable[[str, str], Release], events: Release, views: Releas
 
 
 def rows(release: Release, table: str) -> dict[int, str]:
-    """What a client of Cassandra finds in a table."""
+    """Return the rows that a Cassandra client reads from a table."""
     with cassandra_client.connected(release) as session:
         return {row.id: row.text for row in session.execute(f"SELECT id, text FROM {table}", timeout=60)}
 
@@ -76,7 +76,7 @@ def test_spark_connect_takes_records_from_kafka_to_cassandra_and_the_object_stor
 
 
 def taken_to_cassandra_and_the_object_store(spark: Release, views: Release, name: str) -> None:
-    """Spark Connect takes the numbers of Kafka to a table and to a folder of one name, and what is there is right."""
+    """Copy the numbers from Kafka to a table and a folder of the same name with Spark Connect, and verify both."""
     with connected(spark) as session:
         keys = ("bootstrap.servers", "security.protocol", "sasl.mechanism")
         login = {"kafka." + key: session.conf.get("spark.bindings.kafka." + key) for key in keys}
@@ -125,18 +125,18 @@ def test_a_job_takes_them_with_the_same_credentials_and_shows_in_the_history(
     assert not [secret for secret in secrets if secret.encode() in text]
 
 
-# Two of what is bound share one of them.
+# Two of the connectors share a jar.
 JARS = len({line.split()[2] for line in (ROOT / "spark/files/connectors-4.1.txt").read_text().splitlines()[1:]})
 
 
 @pytest.fixture(scope="module")
 def mirror(api: client.CoreV1Api, namespace: str) -> str:
-    """The address of a Maven repository in the namespace: the jars of the image with the connectors."""
+    """Return the address of a Maven repository in the namespace: the jars of the image with the connectors."""
     return serve_jars(api, namespace)
 
 
 def fetched(release: Release, component: str) -> str:
-    """The output of the official image when it fetched the jars for a part."""
+    """Return the output of the official image from fetching the jars for a component."""
     pod = release.pods(component)[-1].metadata.name
     return release.api.read_namespaced_pod_log(pod, release.namespace, container="connectors")
 

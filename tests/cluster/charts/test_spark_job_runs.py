@@ -30,7 +30,7 @@ print("LINES", lines.count(), "EXECUTORS", spark.sparkContext.getConf().get("spa
 
 
 def finished(job: Release, seconds: float = SLOW) -> client.V1Job:
-    """The one job of a release, once it has succeeded or failed for good."""
+    """Return the release's only Job once it has succeeded or permanently failed."""
     batch = client.BatchV1Api(job.api.api_client)
     labels = f"app.kubernetes.io/instance={job.name}"
 
@@ -43,14 +43,14 @@ def finished(job: Release, seconds: float = SLOW) -> client.V1Job:
 
 
 def log(job: Release) -> str:
-    """What all drivers of a release have printed."""
+    """Return the logs of all drivers of a release."""
     names = [pod.metadata.name for pod in job.pods("driver")]
     return "\n".join(job.api.read_namespaced_pod_log(name, job.namespace, container="driver") for name in names)
 
 
 @pytest.fixture(scope="module")
 def lake(release: Callable[[str, str], Release]) -> Release:
-    """An object store with a program and what it reads."""
+    """Return an object store that holds a program and its input."""
     made = release("lake", "object-store")
     made.bring_up()
     s3 = store(f"{made.pods()[0].status.pod_ip}:8333", made.binding(), attempts=5)

@@ -1,4 +1,4 @@
-"""What a Spark job survives: a driver that is killed or evicted, a lost executor, a machine without power. Minutes.
+"""A Spark job survives a killed or evicted driver, a lost executor and a node without power. Takes minutes.
 
 $ANYWHERE_CLUSTER_TOOL is a command that cuts the power of a machine and brings it back: TOOL node off|on NAME.
 """
@@ -15,7 +15,7 @@ from tests.cluster.charts.release import SLOW, Release, eventually
 from tests.cluster.charts.test_spark_job_runs import SMALL, finished, log
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
-# Thirty tasks of two seconds each, whose results lie on the executors until all are done; says how many, and their sum.
+# Thirty two-second tasks whose results stay on the executors until all are done; prints their count and sum.
 LONG = """
 import time
 from operator import add
@@ -38,7 +38,7 @@ RIGHT = "SUMS 3 30000 449985000"
 
 
 def started(release: Callable[[str, str], Release], name: str, executors: int = 1, **values: object) -> Release:
-    """A job of the long program."""
+    """Return a job that runs the long program."""
     job = release(name, "spark-job")
     sized = {**SMALL["executors"], "number": executors}
     answer = job.apply({**SMALL, "executors": sized, "main": {"text": LONG}, **values})
@@ -47,7 +47,7 @@ def started(release: Callable[[str, str], Release], name: str, executors: int = 
 
 
 def done(job: Release) -> int:
-    """How many of its tasks are done, 0 while nobody knows."""
+    """Return the number of finished tasks, or 0 while it is unknown."""
     with contextlib.suppress(OSError, IndexError, ValueError, TypeError):
         applications = json.loads(job.numbers("driver", 4040, "/api/v1/applications"))
         where = f"/api/v1/applications/{applications[0]['id']}/jobs"
@@ -56,26 +56,26 @@ def done(job: Release) -> int:
 
 
 def in_the_middle(job: Release, tasks: int = 5) -> None:
-    """Waits until some tasks are done and most are not."""
+    """Wait until some tasks are done and most are not."""
     number = eventually(lambda: (found := done(job)) >= tasks and found, "some tasks are done", SLOW)
     assert number < 25, "too late"
 
 
 def jobs(job: Release) -> list[client.V1Job]:
-    """The jobs of a release that are there."""
+    """Return the existing Jobs of a release."""
     batch = client.BatchV1Api(job.api.api_client)
     return batch.list_namespaced_job(job.namespace, label_selector=f"app.kubernetes.io/instance={job.name}").items
 
 
 def driver_logs(job: Release) -> str:
-    """What all drivers have printed, nothing while one starts."""
+    """Return the logs of all drivers; empty while a driver is starting."""
     with contextlib.suppress(client.ApiException):
         return log(job)
     return ""
 
 
 def kill(job: Release, pod: str) -> None:
-    """Removes a pod at once, without any time to stop."""
+    """Delete a pod without a grace period."""
     job.api.delete_namespaced_pod(pod, job.namespace, grace_period_seconds=0)
 
 

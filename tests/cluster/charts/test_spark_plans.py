@@ -1,4 +1,4 @@
-"""The larger plans of Spark, with less of everything: a master without power, and workers that follow the load.
+"""Tests of Spark's larger plans with reduced resources: a master that loses power, and autoscaled workers.
 
 $ANYWHERE_CLUSTER_TOOL is a command that cuts the power of a machine and brings it back: TOOL node off|on NAME.
 """
@@ -23,7 +23,7 @@ from tests.cluster.charts.spark_client import (
 )
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
-# The plans say how many workers; each has one core.
+# The plans set the number of workers; each has one core.
 SHRUNK = {
     **TINY,
     **CONNECTORS,
@@ -35,7 +35,7 @@ BY_LOAD = {"minimum": 1, "maximum": 2, "cpuPercent": 40}
 
 @pytest.fixture(scope="module")
 def sums(lake: Release, release: Callable[[str, str], Release]) -> Release:
-    """Spark in the standard plan: three workers, and the master where nothing else stands that a client needs."""
+    """Return Spark in the standard plan: three workers, and the master on a node with nothing else clients need."""
     made = release("sums", "spark")
     made.bring_up(SHRUNK, plan="standard", seconds=SLOW)
     needed = lake.places() | made.places("connect")
@@ -47,7 +47,7 @@ def sums(lake: Release, release: Callable[[str, str], Release]) -> Release:
 
 
 def move(release: Release, component: str, away_from: set[str]) -> None:
-    """Moves the one pod of a part to a machine that is none of these."""
+    """Move a component's only pod to a node other than these."""
     with release.closed(*away_from):
         (pod,) = release.pods(component)
         release.api.delete_namespaced_pod(pod.metadata.name, release.namespace)
@@ -56,7 +56,7 @@ def move(release: Release, component: str, away_from: set[str]) -> None:
 
 
 def busy(release: Release) -> int:
-    """How many workers have an executor of Spark Connect."""
+    """Return the number of workers that run an executor of Spark Connect."""
     return sum(worker["coresused"] > 0 for worker in master(release).get("workers", []) if worker["state"] == "ALIVE")
 
 
@@ -89,7 +89,7 @@ def test_the_machine_of_the_master_loses_power_and_it_remembers(
         ledger.wait_for(3, SLOW)
     report = ledger.report("spark: the master's machine without power for 75 s", writer.read(), seconds)
     assert report.lost == 0
-    # It is the same application, or one that began anew because the master started no executor for the former.
+    # Either the application is the same, or it restarted because the master started no executor for the old one.
     pod = sums.pods("connect")[0].metadata.name
     anew = sum(state.restart_count for state in sums.pods("connect")[0].status.container_statuses)
     assert ({app["id"] for app in master(sums)["activeapps"]} == before) is not bool(anew)
@@ -100,11 +100,11 @@ def test_the_machine_of_the_master_loses_power_and_it_remembers(
 
 @pytest.fixture(scope="module")
 def large(lake: Release, release: Callable[[str, str], Release]) -> Release:
-    """Spark in the large plan, in which the number of workers follows the load: from one to two."""
+    """Return Spark in the large plan, autoscaled between one and two workers."""
     made = release("large", "spark")
     made.bring_up({**SHRUNK, "workers": {**SHRUNK["workers"], "autoscaling": BY_LOAD}}, plan="large", seconds=SLOW)
     warm_up(made)
-    # What starts is load as well, and may have brought a second one for a while.
+    # Starting up also causes load, which may have added a second worker temporarily.
     wait_for_workers(made, 1)
     return made
 

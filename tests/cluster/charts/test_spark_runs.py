@@ -1,4 +1,4 @@
-"""Spark on a real cluster, asked by the client of Spark Connect. The tests follow each other on one release."""
+"""Tests of Spark on a real cluster with the Spark Connect client. The tests run in order on one release."""
 
 import re
 import threading
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.cluster
 
 @pytest.fixture(scope="module")
 def sums(release: Callable[[str, str], Release]) -> Release:
-    """The release that the tests share: the small plan with one core."""
+    """Return the shared release: the small plan with one core."""
     made = release("sums", "spark")
     made.bring_up(TINY, seconds=SLOW)
     wait_for_workers(made, 1)

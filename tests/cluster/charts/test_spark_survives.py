@@ -1,4 +1,4 @@
-"""What Spark's clients see when a part is lost, the number of workers changes, or a new version comes. Minutes.
+"""What Spark's clients see when a component is lost, workers are scaled or Spark is upgraded. Takes minutes.
 
 A client writes one number after the other to a bound object store through Spark Connect; at the end, all that were
 acknowledged are read back.
@@ -25,19 +25,19 @@ from tests.cluster.charts.spark_client import (
 )
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
-EXECUTOR = "[C]oarseGrainedExecutorBackend"  # in the command line of each
+EXECUTOR = "[C]oarseGrainedExecutorBackend"  # in each executor's command line
 BOUND = {"connectors": {"source": "image"}, "bindings": {"objectStore": "lake-binding"}}
 
 
 def values(version: str = "4.1.4", workers: int = 2) -> dict:
-    """Values of the smallest sizes, bound, in a version and with so many workers."""
+    """Return the values for the smallest size, with bindings, in this version and with this many workers."""
     sized = {**TINY, "workers": {**TINY["workers"], "replicas": workers}}
     return {**sized, **BOUND, "serverVersion": version, "image": {"tag": f"{version}-connectors"}}
 
 
 @pytest.fixture(scope="module")
 def sums(lake: Release, release: Callable[[str, str], Release]) -> Release:
-    """Spark with two workers, in the earlier series."""
+    """Return spark with two workers, in the earlier series."""
     made = release("sums", "spark")
     made.bring_up(values("4.0.5"), seconds=SLOW)
     wait_for_workers(made, 2)
@@ -46,7 +46,7 @@ def sums(lake: Release, release: Callable[[str, str], Release]) -> Release:
 
 
 def written(release: Release, what: str, event: Callable[[], None], healthy: Callable[[], None]) -> None:
-    """Lets something happen while a client writes; what was acknowledged must be there."""
+    """Trigger an event while a client writes, and assert that all acknowledged writes are stored."""
     writer = Numbers(release, f"s3a://data/{what.replace(' ', '-')}")
     ledger = Ledger(writer)
     with ledger.running(3):
@@ -74,7 +74,7 @@ def test_a_new_series_comes_while_a_client_writes(sums: Release) -> None:
 
 
 def replaced(release: Release, component: str, old: set[str]) -> None:
-    """Waits until the pods of a part are others than before, and ready."""
+    """Wait until the pods of a component are replaced and ready."""
 
     def ready() -> bool:
         pods = release.pods(component)
@@ -152,7 +152,7 @@ def test_spark_connect_is_killed_and_clients_open_new_sessions(sums: Release) ->
 
 @pytest.fixture
 def lone(lake: Release, release: Callable[[str, str], Release]) -> tuple[Release, str]:
-    """Spark with two workers, and a node on which one of them stands and nothing else that a client needs."""
+    """Return Spark with two workers, and a node that runs one of them and nothing else that clients need."""
     made = release("lone", "spark")
     nodes = [item.metadata.name for item in made.api.list_node().items]
     node = next(name for name in nodes if name not in lake.places())

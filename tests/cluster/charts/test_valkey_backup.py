@@ -1,4 +1,4 @@
-"""Valkey's snapshots: what was kept comes back, key by key, into servers that have changed since."""
+"""Tests of Valkey's snapshots: every key is restored into servers whose data has changed since."""
 
 from collections.abc import Callable
 
@@ -14,12 +14,12 @@ SOON = 600  # seconds until a key expires
 
 
 def raw(release: Release, **more: int) -> redis.Redis:
-    """A client of the only server that takes bytes as they are."""
+    """Return a client of the single server that does not decode responses."""
     return redis.Redis(host=release.pods()[0].status.pod_ip, socket_timeout=10, **login(release), **more)
 
 
 def fill(store: redis.Redis) -> None:
-    """Writes keys of several kinds."""
+    """Write keys of several kinds."""
     store.set(ODD, b"\x00\x01odd")
     store.set("session", "begun", ex=SOON)
     store.hset("basket", mapping={"apples": 3, "pears": 4})
@@ -30,7 +30,7 @@ def fill(store: redis.Redis) -> None:
 
 @pytest.fixture(scope="module")
 def single(release: Callable[[str, str], Release]) -> Release:
-    """One server of the small plan, which this machine may reach."""
+    """Return one server in the small plan, reachable from the test."""
     made = release("kept", "valkey")
     made.install({"networkPolicy": {"clients": "anywhere"}, "persistence": {"size": "1Gi"}})
     return made
@@ -49,7 +49,7 @@ def test_what_was_kept_comes_back_and_what_came_since_stays(single: Release) -> 
     raw(single).flushall()
     raw(single).set("since", "new")
     raw(single).set("n:1", "changed")
-    raw(single).bgsave()  # the server's own file is another one
+    raw(single).bgsave()  # the server's own dump now differs from the snapshot
     single.delete_pod(grace=0)
     assert raw(single).dbsize() <= 2
     raw(single).mset({"since": "new", "n:1": "changed"})

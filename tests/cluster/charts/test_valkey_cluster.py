@@ -1,7 +1,6 @@
-"""Valkey servers that share the keys, and what a client that knows their protocol is told.
+"""Tests of Valkey in cluster mode, as seen by a cluster-aware client.
 
-A write counts as acknowledged once the primary of the key and a replica have it. The tests follow each other on one
-release.
+A write counts as acknowledged once the key's primary and a replica have it. The tests run in order on one release.
 """
 
 import contextlib
@@ -19,7 +18,7 @@ from tests.cluster.charts.valkey_client import SIX, ClusterWriter, by_cluster, d
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 GOAL_PAUSE = 15
 EIGHT = {**SIX, "replicas": 8}
-# Kills the program that moves slots, if it runs, and says so.
+# Kills the program that migrates slots, if it is running, and reports that.
 BREAK_OFF = (
     "for each in /proc/[0-9]*; do if tr '\\0' ' ' <$each/cmdline | grep -q '^valkey-cli .*rebalance'; "
     "then sleep 2; kill -9 ${each#/proc/} && echo killed; fi; done 2>/dev/null"
@@ -28,7 +27,7 @@ BREAK_OFF = (
 
 @pytest.fixture(scope="module")
 def six(release: Callable[[str, str], Release]) -> Release:
-    """Three primaries and three replicas of the earlier series."""
+    """Return three primaries and three replicas of the earlier series."""
     made = release("six", "valkey")
     made.bring_up({**SIX, "serverVersion": "8.1.1"}, plan="cluster")
     return made
@@ -36,7 +35,7 @@ def six(release: Callable[[str, str], Release]) -> Release:
 
 @contextlib.contextmanager
 def written(release: Release, what: str, servers: int = 6, copies: int = 1) -> Iterator[dict]:
-    """A client writes while the block runs; all that was acknowledged is there, and it did not wait past the goal."""
+    """Write while the block runs; assert that no acknowledged write is lost and no pause exceeds the goal."""
     facts: dict = {}
     last = max(numbers(by_cluster(release)), default=0)
     ledger = Ledger(write=ClusterWriter(release), first=(last // 1_000_000 + 1) * 1_000_000, keyed=True)
@@ -52,12 +51,12 @@ def written(release: Release, what: str, servers: int = 6, copies: int = 1) -> I
 
 
 def a_primary(release: Release) -> int:
-    """The number of a server that has slots."""
+    """Return the ordinal of a server that owns slots."""
     return min(shards(release))
 
 
 def places_of_primaries(release: Release, servers: int = 6, copies: int = 1) -> list[str]:
-    """The machine of each primary."""
+    """Return the node of each primary."""
     pods = release.pods()
     return [pods[number].spec.node_name for number in shards(release, servers, copies)]
 
@@ -164,7 +163,7 @@ def test_two_servers_that_lost_their_disks_take_the_places_that_are_free(six: Re
     replica = direct(six, primaries[1]).info("replication")["slave0"]["ip"]
     other = next(number for number, pod in enumerate(six.pods()) if pod.status.pod_ip == replica)
     with written(six, "a primary and another's replica lost their disks") as facts:
-        facts["goal"] = 30  # the shard whose replica is empty acknowledges nothing until it has a copy again
+        facts["goal"] = 30  # a shard with an empty replica acknowledges no write until it has resynced
         for number in (primaries[0], other):
             six.api.delete_namespaced_persistent_volume_claim(f"data-six-{number}", six.namespace)
             six.api.delete_namespaced_pod(f"six-{number}", six.namespace, grace_period_seconds=0)
@@ -178,7 +177,7 @@ def test_what_is_on_the_disks_is_there_when_all_servers_are_killed_at_once(six: 
     first = max(numbers(store), default=0) + 1
     for number in range(first, first + 500):
         store.set(f"ledger:{number}", number)
-    time.sleep(3)  # the log of writes reaches the disk every second
+    time.sleep(3)  # the append-only file is synced to disk every second
     six.kill_all()
     shards(six)
     assert sorted(numbers(by_cluster(six), first)) == list(range(first, first + 500))
@@ -209,7 +208,7 @@ def test_another_kind_is_refused_once_there_are_data(six: Release) -> None:
 def test_a_machine_loses_power_and_comes_back(
     release: Callable[[str, str], Release], power: Callable[[str, str], None]
 ) -> None:
-    """Every shard keeps a primary and a replica; pods of another service may get addresses of those that are gone."""
+    """Every shard keeps a primary and a replica; another service's pods may reuse the lost pods' addresses."""
     nine, three = release("nine", "valkey"), release("three", "valkey")
     nine.bring_up({**SIX, "replicas": 9, "cluster": {"enabled": True, "copies": 2}}, plan="cluster")
     three.bring_up({**SIX, "replicas": 3, "cluster": {"enabled": True, "copies": 0}}, plan="cluster")

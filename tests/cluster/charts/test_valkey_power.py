@@ -1,4 +1,4 @@
-"""Three Valkey servers of which the primary's machine loses power while two clients write, and comes back.
+"""Tests of three Valkey servers whose primary's node loses power and comes back while two clients write.
 
 $ANYWHERE_CLUSTER_TOOL is a command that cuts the power of a machine and brings it back: TOOL node off|on NAME.
 """

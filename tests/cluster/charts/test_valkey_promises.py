@@ -1,4 +1,4 @@
-"""Passwords that stay whoever applies, also when another tool makes the service or takes it over from Helm."""
+"""Passwords stay the same across applies, also when another tool creates the service or takes over from Helm."""
 
 from collections.abc import Callable
 
@@ -11,19 +11,19 @@ pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 
 @pytest.fixture(scope="module")
 def cache(release: Callable[[str, str], Release]) -> Release:
-    """The release that the tests share: one server with a generated password."""
+    """Return the shared release: one server with a generated password."""
     made = release("cache", "valkey")
     made.bring_up()
     return made
 
 
 def kept(made: Release) -> tuple[dict[str, str], dict[str, str], list[str]]:
-    """The passwords of a release, what its clients get, and its pods."""
+    """Return a release's passwords, its binding and its pods."""
     return made.secret("auth"), made.binding(), [pod.metadata.uid for pod in made.pods()]
 
 
 def test_passwords_stay_when_another_tool_applies_what_helm_renders(release: Callable[[str, str], Release]) -> None:
-    """With a look at the cluster; without one, each render makes others."""
+    """Requires rendering with cluster lookups; without them, each render generates new passwords."""
     plain = release("plain", "valkey")
     plain.apply_as_others(plain.rendered(None, "small", *LOOKING))
     plain.wait_for_all()

@@ -1,4 +1,4 @@
-"""Valkey on a real cluster, asked by a real client. The tests of this file follow each other on one release."""
+"""Tests of Valkey on a real cluster with a real client. The tests run in order on one release."""
 
 import urllib.request
 from collections.abc import Callable, Iterator
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.cluster
 
 @pytest.fixture(scope="module")
 def sessions(release: Callable[[str, str], Release]) -> Release:
-    """The release that the tests share, installed with the small plan in the earlier series."""
+    """Return the shared release, installed with the small plan in the earlier series."""
     made = release("sessions", "valkey")
     made.install({"serverVersion": "8.1.1"})
     return made
@@ -22,7 +22,7 @@ def sessions(release: Callable[[str, str], Release]) -> Release:
 
 @contextmanager
 def connected(release: Release, **login: str | None) -> Iterator[redis.Redis]:
-    """A real client, through a port-forward, with the credentials of the binding."""
+    """Return a real client, through a port-forward, with the credentials of the binding."""
     binding = release.binding()
     known = {"username": binding["username"], "password": binding["password"], **login}
     with release.forwarded(6379) as port:

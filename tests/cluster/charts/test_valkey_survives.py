@@ -1,7 +1,7 @@
-"""What three Valkey servers survive, and what two clients are told: one through the proxy, one that asks the sentinels.
+"""Tests of the failures that three Valkey servers survive, as seen by a proxy client and a Sentinel client.
 
-A write counts as acknowledged once the primary and a replica have it. The tests of this file follow each other on one
-release, but for the last ones.
+A write counts as acknowledged once the primary and a replica have it. All but the last tests run in order on one
+release.
 """
 
 import contextlib
@@ -32,7 +32,7 @@ FIVE = {**THREE, "replicas": 5}
 
 @pytest.fixture(scope="module")
 def three(release: Callable[[str, str], Release]) -> Release:
-    """Three servers of the earlier series."""
+    """Return three servers of the earlier series."""
     made = release("trio", "valkey")
     made.bring_up({**THREE, "serverVersion": "8.1.1"}, plan="standard")
     wait_for_sentinels(made)
@@ -41,7 +41,7 @@ def three(release: Callable[[str, str], Release]) -> Release:
 
 @contextlib.contextmanager
 def written(release: Release, what: str, nodes: int = 3) -> Iterator[dict]:
-    """Two clients write while the block runs; all that was acknowledged is there, and neither waited past the goal."""
+    """Write with two clients while the block runs; assert no acknowledged write is lost, no pause exceeds the goal."""
     facts: dict = {}
     clients = {"the proxy": by_proxy(release), "the sentinels": by_sentinel(release)}
     last = max(numbers(clients["the proxy"]), default=0)
@@ -69,11 +69,11 @@ def _report(release: Release, what: str, ledger: Ledger, facts: dict) -> Report:
 
 
 def make_primary(release: Release, number: int) -> None:
-    """Has the server with this number become the primary, by making the others come after it."""
+    """Make the server with this ordinal the primary by giving it precedence in replica-priority."""
     nodes = len(release.pods())
     for other in range(nodes):
         direct(release, other).config_set("replica-priority", 100 if other == number else 200)
-    time.sleep(12)  # the sentinels look every ten seconds
+    time.sleep(12)  # the sentinels poll every ten seconds
     if primary(release, nodes) != number:
         release.procedure("switch-over")
     assert primary(release, nodes) == number

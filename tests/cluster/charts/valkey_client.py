@@ -10,7 +10,7 @@ from redis.sentinel import Sentinel, SentinelConnectionPool, SentinelManagedConn
 
 from tests.cluster.charts.release import Release, eventually
 
-# Small, and reachable at a port of every machine.
+# Small, and exposed on a node port.
 THREE = {
     "replicas": 3,
     "resources": {"cpu": "30m", "memory": "96Mi"},
@@ -33,7 +33,7 @@ SIX = {
 
 
 class Named:
-    """A connection to a pod's own name, which this machine learns from the API instead of the cluster's DNS."""
+    """A connection to a pod's DNS name, resolved through the Kubernetes API instead of the cluster's DNS."""
 
     release: Release
 
@@ -41,7 +41,7 @@ class Named:
         name = self.host
         pods = {pod.metadata.name: pod.status.pod_ip for pod in self.release.pods()}
         if not (address := name if name in pods.values() else pods.get(name.split(".")[0])):
-            raise socket.gaierror(f"{name} has no address")  # as the cluster's DNS answers; no other one is asked
+            raise socket.gaierror(f"{name} has no address")  # like the cluster's DNS; no other resolver is tried
         self.host = address
         try:
             return super()._connect()
@@ -50,13 +50,13 @@ class Named:
 
 
 def login(release: Release) -> dict[str, str]:
-    """User and password of the binding."""
+    """Return the user and password of the binding."""
     binding = release.binding()
     return {"username": binding["username"], "password": binding["password"]}
 
 
 def by_proxy(release: Release, service: str = "", node: str = "", **changes: str | None) -> redis.Redis:
-    """A client of the Service that leads to the primary, at its port of a machine."""
+    """Return a client of the Service that routes to the primary, through its node port."""
     ports = release.api.read_namespaced_service(release.name + service, release.namespace).spec.ports
     store = redis.Redis(
         host=release.machine(node), port=ports[0].node_port, **PATIENCE, **{**login(release), **changes}
@@ -66,7 +66,7 @@ def by_proxy(release: Release, service: str = "", node: str = "", **changes: str
 
 
 def answers(store: redis.Redis) -> bool:
-    """Whether the client gets an answer."""
+    """Return whether the client gets an answer."""
     try:
         return store.ping()
     except redis.RedisError:
@@ -74,7 +74,7 @@ def answers(store: redis.Redis) -> bool:
 
 
 def by_sentinel(release: Release) -> redis.Redis:
-    """A client that asks the sentinels of the binding who the primary is, each time it connects."""
+    """Return a client that asks the binding's sentinels for the primary each time it connects."""
     binding = release.binding()
     plain = type("NamedConnection", (Named, redis.Connection), {"release": release})
     managed = type("NamedPrimary", (Named, SentinelManagedConnection), {"release": release})
@@ -92,7 +92,7 @@ def by_sentinel(release: Release) -> redis.Redis:
 
 
 def by_cluster(release: Release, **user: str) -> RedisCluster:
-    """A client that learns from the servers which of them has a key; their names lead to the pods as they are."""
+    """Return a cluster-aware client; the servers' names resolve to the current pods."""
 
     def address(named: tuple[str, int]) -> tuple[str, int]:
         pods = {pod.metadata.name: pod.status.pod_ip for pod in release.pods()}
@@ -104,7 +104,7 @@ def by_cluster(release: Release, **user: str) -> RedisCluster:
 
 
 def direct(release: Release, number: int) -> redis.Redis:
-    """A client of one server, by the address of its pod."""
+    """Return a client of one server, by the address of its pod."""
     return redis.Redis(host=release.pods()[number].status.pod_ip, **PATIENCE, **login(release))
 
 
@@ -115,28 +115,28 @@ class Writer:
         self.store = store
 
     def __call__(self, number: int) -> None:
-        """Gives when the primary and a replica have the number; raises when they do not say so."""
+        """Return once the primary and a replica have the number; raise if they do not confirm it."""
         both = self.store.pipeline(transaction=False).set(f"ledger:{number}", number).wait(1, 1000).execute()
         if both[1] < 1:
             raise TimeoutError(f"{number} is on no replica yet")
 
 
 class ClusterWriter:
-    """As Writer, for a client that knows which server has a key."""
+    """Like Writer, for a cluster-aware client."""
 
     def __init__(self, release: Release) -> None:
         self.release = release
         self.store = by_cluster(release)
 
     def __call__(self, number: int) -> None:
-        """Gives when the primary of the key and a replica of it have the number; raises when they do not say so."""
+        """Return once the key's primary and one of its replicas have the number; raise if they do not confirm it."""
         key = f"ledger:{number}"
         try:
             self.store.set(key, number)
             node = self.store.get_node_from_key(key)
             copies = self.store.get_redis_connection(node).wait(1, 1000)
         except redis.RedisError:
-            # A client finds the servers anew once nobody answers where they were.
+            # A new client rediscovers the servers when their old addresses stop responding.
             self.store = by_cluster(self.release)
             raise
         if copies < 1:
@@ -144,13 +144,13 @@ class ClusterWriter:
 
 
 def numbers(store: redis.Redis | RedisCluster, first: int = 0) -> list[int]:
-    """The numbers that are there, from the first on."""
+    """Return the stored numbers, starting from the first."""
     found = (int(key.split(":")[1]) for key in store.scan_iter("ledger:*", count=1000))
     return [number for number in found if number >= first]
 
 
 def roles(release: Release, only: list[int] | None = None) -> dict[int, str]:
-    """What each server says it is: primary or replica, and "alone" for a replica without its primary."""
+    """Return each server's reported role: primary or replica, or "alone" for a replica without its primary."""
     found = {}
     for number in range(len(release.pods())) if only is None else only:
         facts = direct(release, number).info("replication")
@@ -161,7 +161,7 @@ def roles(release: Release, only: list[int] | None = None) -> dict[int, str]:
 
 
 def primary(release: Release, nodes: int = 3) -> int:
-    """The number of the primary, once all others are its replicas."""
+    """Return the ordinal of the primary, once all other servers replicate from it."""
 
     def settled() -> int | None:
         try:
@@ -175,7 +175,7 @@ def primary(release: Release, nodes: int = 3) -> int:
 
 
 def shards(release: Release, servers: int = 6, copies: int = 1) -> dict[int, int]:
-    """The slots of each primary by its number, once every slot has one and each primary all of its replicas."""
+    """Return each primary's slots by ordinal, once all slots are assigned and each primary has all its replicas."""
 
     def settled() -> dict[int, int] | None:
         try:
@@ -201,7 +201,7 @@ def shards(release: Release, servers: int = 6, copies: int = 1) -> dict[int, int
 
 
 def known(release: Release) -> list[tuple[str, str, str]]:
-    """What each sentinel knows: replicas, other sentinels, votes needed."""
+    """Return what each sentinel knows: replicas, other sentinels and the quorum."""
     counts = []
     for pod in release.pods():
         ask = ". /settings/lib.sh; sentinel 127.0.0.1 SENTINEL MASTER valkey"
@@ -212,6 +212,6 @@ def known(release: Release) -> list[tuple[str, str, str]]:
 
 
 def wait_for_sentinels(release: Release, servers: int = 3) -> None:
-    """Waits until all sentinels could choose another primary: ten seconds after they began they ask who follows it."""
+    """Wait until all sentinels could fail over; they discover the replicas ten seconds after starting."""
     replicas = [str(servers - 1)] * servers
     eventually(lambda: [each[0] for each in known(release)] == replicas, "the sentinels know the replicas", 60)

@@ -1,4 +1,4 @@
-"""Ways to hurt a running portal, and the claims that must hold once it has had time to recover."""
+"""Fault injection for a running portal, and the assertions that must hold once it has recovered."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ import httpx2 as httpx
 from tests.charts.chart import find_helm
 from tests.support.portal import Portal
 
-# What can be killed, and how its command line looks. Helm is found by its private directory instead.
+# The processes that can be killed, and their command lines. Helm is found by its private directory instead.
 PROCESSES = {
     "worker": r"celery .* worker ",
     "watcher": r"services\.watcher",
@@ -33,7 +33,7 @@ FINAL = {"succeeded", "failed", "cancelled", "superseded"}
 
 
 def helms(portal: Portal) -> list[int]:
-    """Return the ids of the helm processes of this portal that write to a cluster, those without a parent too."""
+    """Return the pids of this portal's helm processes that write to a cluster, including orphans."""
     mark = f"HOME={portal.home}/run/helm-".encode()
     found = []
     for entry in Path("/proc").iterdir():
@@ -48,7 +48,7 @@ def helms(portal: Portal) -> list[int]:
 
 
 def kill(portal: Portal, victim: str, *, wait: float = 20, later: float = 0.0) -> str:
-    """Return what was killed with SIGKILL, "" when none ran; for helm the next one, some seconds after it was seen."""
+    """SIGKILL a process and return which, or "" if none ran; for helm, kill the next one after a delay."""
     end = time.monotonic() + wait
     while True:
         found = helms(portal) if victim == "helm" else portal.find(PROCESSES[victim])
@@ -69,7 +69,7 @@ def kill(portal: Portal, victim: str, *, wait: float = 20, later: float = 0.0) -
 
 @dataclass
 class Api:
-    """The REST API as a client uses it that goes on when the portal is away for a moment."""
+    """A REST API client that retries while the portal is briefly unavailable."""
 
     portal: Portal
     client: httpx.Client = field(init=False)
@@ -79,7 +79,7 @@ class Api:
         self.client = self.portal.client()
 
     def call(self, method: str, path: str, body: Any = None, seconds: float = 60) -> Any:
-        """Return the answer's JSON; a POST is sent again under the same key until it is answered."""
+        """Return the response's JSON; a POST is retried with the same idempotency key until it is answered."""
         headers = {"Idempotency-Key": str(uuid.uuid4())} if method == "POST" else {}
         end = time.monotonic() + seconds
         while True:
@@ -115,14 +115,14 @@ class Api:
         return found
 
     def service(self, name: str) -> dict[str, Any]:
-        """Return the one service of a name; two would be a double install."""
+        """Return the only service with this name; two would mean a double install."""
         found = [s for s in self.call("GET", f"organizations/home/services/?q={name}")["results"] if s["name"] == name]
         assert len(found) == 1, f"{len(found)} services {name}"
         return dict(found[0])
 
 
 def helm_history(kubeconfig: str, name: str) -> list[dict[str, Any]]:
-    """Return what Helm itself says of a release in the namespace of its name, as the cluster's administrator."""
+    """Return Helm's history of a release in the namespace of the same name, read as the cluster's administrator."""
     done = subprocess.run(
         [find_helm(), "-n", name, "history", name, "-o", "json"], capture_output=True, text=True, check=True,
         timeout=60, env={**os.environ, "KUBECONFIG": kubeconfig},
@@ -132,7 +132,7 @@ def helm_history(kubeconfig: str, name: str) -> list[dict[str, Any]]:
 
 
 def assert_one_release(kubeconfig: str, name: str, most: int = 4) -> None:
-    """Claim that the cluster has the release once, in one deployed revision, and nothing pending."""
+    """Assert that the cluster has the release once, with one deployed revision and none pending."""
     history = helm_history(kubeconfig, name)
     states = [revision["status"] for revision in history]
     assert states.count("deployed") == 1, history
@@ -142,7 +142,7 @@ def assert_one_release(kubeconfig: str, name: str, most: int = 4) -> None:
 
 
 def assert_nothing_left(portal: Portal, api: Api, kubeconfig: str, names: list[str]) -> None:
-    """Claim: nothing is held, no helm runs on, no credential lies about, every process is back, no other release."""
+    """Assert that nothing is held, no helm, credential or other release is left, and every process is back."""
     active = api.call("GET", "organizations/home/operations/?state=active")["results"]
     assert active == [], active
     settle = time.monotonic() + 45

@@ -1,4 +1,4 @@
-"""Charts as other people write them: what `helm create` makes, and what people add to it. None knows the portal."""
+"""Third-party style charts that know nothing of the portal: the output of `helm create` with common additions."""
 
 from __future__ import annotations
 
@@ -128,7 +128,7 @@ def add(chart: Path, files: dict[str, str], name: str) -> None:
 
 
 def _depend(chart: Path, sub: str, values: dict[str, object]) -> None:
-    """Put a chart made by `helm create` under another one, behind a condition."""
+    """Add a subchart made by `helm create` to a chart, behind a condition."""
     _create(chart / "charts", sub, image=NGINX, service={"type": "ClusterIP", "port": 8080})
     metadata = yaml.safe_load((chart / "Chart.yaml").read_text())
     metadata.setdefault("dependencies", []).append({"name": sub, "version": "0.1.0", "condition": f"{sub}.enabled"})
@@ -154,7 +154,7 @@ def site(folder: Path, name: str) -> Path:
 
 
 def shop(folder: Path, name: str) -> Path:
-    """Return the archive of a web shop: two copies, hooks, an own kind, a nightly job, a part that is switched off."""
+    """Return the archive of a web shop: two replicas, hooks, a custom kind, a nightly job, a disabled subchart."""
     chart = _create(folder, name, replicaCount=2, image=NGINX, service={"type": "ClusterIP", "port": 8080})
     files = {
         "templates/prepare.yaml": HOOK.replace("EVENT", "pre-install"),
@@ -168,7 +168,7 @@ def shop(folder: Path, name: str) -> Path:
 
 
 def queue(folder: Path, name: str) -> Path:
-    """Return the archive of a queue: volumes, a job that runs once, hooks before and after, a part switched on."""
+    """Return the archive of a queue: volumes, a one-off job, pre and post hooks, an enabled subchart."""
     chart = _create(folder, name, image=NGINX, service={"type": "NodePort", "port": 8080},
                     autoscaling={"enabled": False}, nameOverride="front")  # fmt: skip
     files = {
@@ -225,7 +225,7 @@ spec:
 
 
 def files(folder: Path, name: str) -> Path:
-    """Return the archive of a chart whose volumes an uninstall by Helm alone would take along."""
+    """Return the archive of a chart whose volumes a plain `helm uninstall` would delete."""
     chart = folder / name
     (chart / "templates").mkdir(parents=True)
     (chart / "Chart.yaml").write_text(f"apiVersion: v2\nname: {name}\nversion: 0.1.0\nappVersion: '1.0'\n")
@@ -372,7 +372,7 @@ costs:
 
 
 def ring(folder: Path, name: str) -> Path:
-    """Return the archive of a service whose nodes come and go by commands of its own."""
+    """Return the archive of a service that adds and removes nodes with its own commands."""
     chart = folder / name
     (chart / "templates").mkdir(parents=True)
     (chart / "Chart.yaml").write_text(f"apiVersion: v2\nname: {name}\nversion: 0.1.0\nappVersion: '1.0'\n")
@@ -414,7 +414,7 @@ spec:
 
 
 def shift(folder: Path, name: str) -> Path:
-    """Return the archive of workers with a token that is kept by a look at the cluster, and hours that are text."""
+    """Return the archive of workers with a token preserved by `lookup`, and hours given as strings."""
     chart = folder / name
     (chart / "templates").mkdir(parents=True)
     (chart / "Chart.yaml").write_text(f"apiVersion: v2\nname: {name}\nversion: 0.1.0\nappVersion: '1.0'\n")

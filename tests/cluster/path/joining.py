@@ -1,4 +1,4 @@
-"""What a person has who connects a cluster by the printed command: a machine with kubectl, and a portal elsewhere."""
+"""The setup for joining a cluster with the printed command: a machine with kubectl, and a remote portal."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def portal_elsewhere(kubectl: Callable[..., str]) -> Iterator[Portal]:
 
 @contextmanager
 def portal_that_dials_nothing(kubectl: Callable[..., str]) -> Iterator[tuple[Portal, Inside]]:
-    """Return a portal and its network, out of which no connection leads; two ports of this machine lead to it."""
+    """Return a portal and its network, which allows no outbound connection; two local ports forward to the portal."""
     host = this_machine(kubectl)
     with without_a_way_out() as inside, running_portal(is_first_start=True, ANYWHERE_HOST="0.0.0.0") as started:
         started.stop(seconds=60)
@@ -56,7 +56,7 @@ def portal_that_dials_nothing(kubectl: Callable[..., str]) -> Iterator[tuple[Por
 
 
 def signed_in_by_program(kubeconfig: str, folder: Path) -> dict[str, Any]:
-    """Return the administrator's kubeconfig, changed to sign in by a program as those of clouds do."""
+    """Return the administrator's kubeconfig, changed to use an exec plugin as cloud kubeconfigs do."""
     found: dict[str, Any] = yaml.safe_load(Path(kubeconfig).read_text())
     user = found["users"][0]["user"]
     names = {"clientCertificateData": "client-certificate-data", "clientKeyData": "client-key-data"}
@@ -73,7 +73,7 @@ def signed_in_by_program(kubeconfig: str, folder: Path) -> dict[str, Any]:
 
 @contextmanager
 def only_near(document: dict[str, Any]) -> Iterator[dict[str, Any]]:
-    """Return the kubeconfig with an address of this machine alone, which leads to the API server."""
+    """Return the kubeconfig with a local-only address that is relayed to the API server."""
     cluster = document["clusters"][0]["cluster"]
     host, port = cluster["server"].removeprefix("https://").split(":")
 
@@ -84,7 +84,7 @@ def only_near(document: dict[str, Any]) -> Iterator[dict[str, Any]]:
 
 @contextmanager
 def behind_a_firewall(document: dict[str, Any]) -> Iterator[tuple[dict[str, Any], Inside]]:
-    """Return the kubeconfig as it is in a network whose firewall drops what comes in, and that network."""
+    """Return the kubeconfig for a network whose firewall drops inbound traffic, and that network."""
     cluster = document["clusters"][0]["cluster"]
     host, port = cluster["server"].removeprefix("https://").split(":")
     with firewall(host, int(port)) as inside:
@@ -95,7 +95,7 @@ def behind_a_firewall(document: dict[str, Any]) -> Iterator[tuple[dict[str, Any]
 def run(
     command: str, document: dict[str, Any], folder: Path, enter: Sequence[str] = ()
 ) -> subprocess.CompletedProcess[str]:
-    """Return what the printed command did on a machine with this kubeconfig; `enter` leads into its network."""
+    """Run the printed command with this kubeconfig and return the result; `enter` enters the machine's network."""
     file = folder / "kubeconfig"
     file.write_text(yaml.safe_dump(document))
     environment = {**os.environ, "KUBECONFIG": str(file), "PATH": f"{Path(find_helm()).parent}:{os.environ['PATH']}"}

@@ -1,4 +1,4 @@
-"""Three packages, each with its own client: what is written to it, and how a changed value shows in its server."""
+"""Three packages, each with a client that writes data and reads a changed value back from the server."""
 
 from __future__ import annotations
 
@@ -115,7 +115,7 @@ class Kafka(Installed):
 
 
 class Foreign(Installed):
-    """A chart of CACHE, which says nothing about itself; its name is given when it is published."""
+    """A chart of CACHE without portal metadata; it is named when it is published."""
 
     package, plan, servers, changed = "", "", 2, 20
 

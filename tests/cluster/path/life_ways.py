@@ -1,4 +1,4 @@
-"""The three ways in, each with the same actions on one service; an action returns when its operation has succeeded."""
+"""The three interfaces, each with the same actions on a service; an action returns once its operation succeeds."""
 
 from __future__ import annotations
 

@@ -12,7 +12,7 @@ SLOWLY = 240_000  # milliseconds; the first start of the page and of a kernel on
 
 
 def open_and_compute(aw: CommandLine, name: str) -> None:
-    """Click Open on the page of the service, and have a new notebook multiply."""
+    """Click Open on the service's page and run a multiplication in a new notebook."""
     service = aw.json("services", "show", name)
     found = aw.json("open", name)
     assert (found["title"], found["found"]) == ("JupyterLab", False)
@@ -27,7 +27,7 @@ def open_and_compute(aw: CommandLine, name: str) -> None:
         lab.locator(".jp-Notebook .jp-Cell .cm-content").first.click()
         lab.keyboard.type("6*7", delay=50)
         expect(lab.locator(".jp-Notebook .jp-Cell .cm-content").first).to_have_text("6*7")
-        # JupyterLab connects to a new kernel twice, and forgets what is run in between.
+        # JupyterLab connects to a new kernel twice, and drops any cell that is run in between.
         wait_for(lambda: run_first(lab), "the cell has run", 200)
         expect(lab.locator(".jp-OutputArea-output").first).to_have_text("42")
         assert lab.url.startswith(found["url"].rsplit("/lab", 1)[0])
@@ -35,7 +35,7 @@ def open_and_compute(aw: CommandLine, name: str) -> None:
 
 
 def run_first(lab: Page) -> int:
-    """Run the first cell; gives how many outputs there are a few seconds later."""
+    """Run the first cell and return the number of outputs a few seconds later."""
     lab.locator(".jp-Notebook .jp-Cell .cm-content").first.click()
     lab.get_by_role("button", name="Run this cell and advance").click()
     lab.wait_for_timeout(5000)

@@ -1,4 +1,4 @@
-"""Charts of others for the long test: the values that suit the cluster's images, and a client for what each runs."""
+"""Third-party charts for the long test: values that suit the cluster's images, and a client for each."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ import redis
 
 from catalog.rules import versions
 
-Login = Mapping[str, str]  # what the Connect page shows, by its words
+Login = Mapping[str, str]  # the fields of the Connect page, by label
 TEXT = "kept"
 
 
@@ -30,7 +30,7 @@ class Chart:
 
     @property
     def reference(self) -> str:
-        """Return what the catalogue calls it."""
+        """Return the chart's name in the catalogue."""
         return f"{self.repository}/{self.name}"
 
 
@@ -50,18 +50,18 @@ def missing_in(folder: Path) -> list[str]:
 
 
 class Client:
-    """Speaks to a service with the login that a person was shown; `port` is the one of its address."""
+    """Connects to a service with the login shown to the user; `port` is the port of its address."""
 
-    keeps = True  # what it writes is there after an upgrade
+    keeps = True  # written data survives an upgrade
 
     def __init__(self, port: int, login: Login) -> None:
         self.port, self.login = port, login
 
     def write(self) -> None:
-        """Leave TEXT in the service."""
+        """Store TEXT in the service."""
 
     def read(self) -> str:
-        """Return what was left there."""
+        """Return the stored text."""
         raise NotImplementedError
 
 
@@ -79,7 +79,7 @@ class Postgres(Client):
             return cursor.fetchone()
 
     def write(self) -> None:
-        """Leave the row."""
+        """Write the row."""
         self._run("create table life (step text)", f"insert into life values ('{TEXT}')", "select 1")
 
     def read(self) -> str:
@@ -94,7 +94,7 @@ class Valkey(Client):
         return redis.Redis(port=self.port, password=self.login.get("Password"), decode_responses=True)
 
     def write(self) -> None:
-        """Leave the key."""
+        """Write the key."""
         self._client().set("step", TEXT)
         self._client().save()  # a Deployment starts the new server before the old one writes its data
 
@@ -124,12 +124,12 @@ class Rabbit(Client):
 
 
 class Web(Client):
-    """A page of Prometheus and its kind that says whether it is ready."""
+    """The readiness endpoint of Prometheus and similar servers."""
 
     keeps = False
 
     def read(self) -> str:
-        """Return TEXT when it is."""
+        """Return TEXT if the server is ready."""
         httpx.get(f"http://127.0.0.1:{self.port}/-/ready", timeout=30).raise_for_status()
         return TEXT
 
@@ -140,7 +140,7 @@ class Nats(Client):
     keeps = False
 
     def read(self) -> str:
-        """Return TEXT when it answers."""
+        """Return TEXT if the server responds."""
         with socket.create_connection(("127.0.0.1", self.port), timeout=20) as connection:
             connection.sendall(b"CONNECT {}\r\nPING\r\n")
             received = b""
@@ -153,7 +153,7 @@ class Nats(Client):
 
 @dataclass(frozen=True)
 class Case:
-    """How a chart is used: values in YAML, its client, and the port that this speaks to."""
+    """How a chart is tested: values in YAML, its client, and the port that the client connects to."""
 
     values: str
     client: Callable[[int, Login], Client]
@@ -161,7 +161,7 @@ class Case:
 
 
 POSTGRES = 'image: {tag: "18.6"}\n'
-# Each question starts a runtime of its own, which takes longer than the charts wait where processors are busy.
+# Each probe starts its own runtime, which exceeds the charts' probe timeouts on busy CPUs.
 PATIENCE = (
     "readinessProbe: {initialDelaySeconds: 10, periodSeconds: 10, timeoutSeconds: 90}\n"
     "livenessProbe: {timeoutSeconds: 90}\n"

@@ -1,4 +1,4 @@
-"""Addresses outside the cluster: Connect shows them when the cluster gives them, and the new ones when they change."""
+"""The Connect page shows external addresses once the cluster assigns them, and updates them when they change."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A release made by hand becomes a service: its pod goes on, and the next change is an ordinary one."""
+"""A manually installed release is adopted: its pod keeps running, and the next change works as usual."""
 
 from __future__ import annotations
 

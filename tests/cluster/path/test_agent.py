@@ -26,7 +26,7 @@ Kubectl = Callable[..., str]
 
 @pytest.fixture(scope="module")
 def hidden(kubeconfig: str, kubectl: Kubectl) -> dict[str, Any]:
-    """Return a kubeconfig with the address that the API server has inside the cluster alone."""
+    """Return a kubeconfig with the API server's in-cluster address."""
     record = yaml.safe_load(Path(kubeconfig).read_text())
     address = kubectl("get", "service", "kubernetes", "-o", "jsonpath={.spec.clusterIP}")
     record["clusters"][0]["cluster"]["server"] = f"https://{address}:443"
@@ -43,7 +43,7 @@ def behind(kubectl: Kubectl) -> Iterator[Portal]:
 
 
 def inside(portal: Portal, program: str) -> str:
-    """Return what a program prints that runs with the portal's settings."""
+    """Return the output of a program run with the portal's settings."""
     given = {**os.environ, "ANYWHERE_HOME": str(portal.home), "ANYWHERE_PORT": str(portal.port)}
     environment = {name: value for name, value in given.items() if name not in OF_THE_TEST_RUN}
     command = [sys.executable, "-m", "anywhere.launcher.inside", "manage.py", "shell", "-v", "0", "-c", program]

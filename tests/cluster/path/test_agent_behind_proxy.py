@@ -1,4 +1,4 @@
-"""A cluster whose way out is an HTTP proxy joins a portal with a CA of its own, which then upgrades the agent."""
+"""A cluster behind an HTTP proxy joins a portal that has a private CA; the portal then upgrades the agent."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ from tests.support.company_proxy import company_proxy
 from tests.support.odd_server import make_certificates
 from tests.support.portal import Portal, running_portal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.slow]  # the portal looks for old agents once a minute
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]  # the portal checks for old agents once a minute
 Kubectl = Callable[..., str]
-HOST = "portal.test"  # the proxy alone knows where that is
+HOST = "portal.test"  # only the proxy can resolve this name
 
 
 @dataclass(frozen=True)
 class Company:
-    """A portal, and what people have who reach it through the proxy."""
+    """A portal, and the setup of users who reach it through the proxy."""
 
     portal: Portal
     proxy: str
@@ -39,7 +39,7 @@ class Company:
     api_host: str
 
     def join(self, aw: CommandLine, cluster: str, *options: str) -> CompletedProcess[str]:
-        """Return what the printed command did on a machine behind the proxy."""
+        """Run the printed command on a machine behind the proxy and return the result."""
         way = ("--agent", "--agent-proxy", self.proxy, "--agent-ca", str(self.folder / "authority.pem"))
         printed = aw.run("clusters", "join", cluster, *way, *options, "--no-wait").strip()
         settings = (f"{name}={self.proxy}" for name in ("https_proxy", "HTTPS_PROXY"))
@@ -78,7 +78,7 @@ def aw(company: Company, tmp_path_factory: pytest.TempPathFactory) -> CommandLin
 def agent(
     request: pytest.FixtureRequest, company: Company, aw: CommandLine, kubectl: Kubectl, name: str
 ) -> Iterator[tuple[str, str]]:
-    """Return namespace and name of the agent of a cluster that has joined, as a whole or with one namespace."""
+    """Return the namespace and name of the agent of a cluster that joined cluster-wide or with one namespace."""
     is_whole = request.param == "cluster"
     kubectl("create", "namespace", name)
     kubectl("label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted")

@@ -1,4 +1,4 @@
-"""Somebody is told when a service fails, once, and once more when it works again."""
+"""One notice is sent when a service fails, and one more when it recovers."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def name(kubectl: Callable[..., str]) -> Iterator[str]:
     kubectl("delete", "namespace", chosen, "--wait=false", "--ignore-not-found", check=False)
 
 
-@pytest.mark.slow  # a crash is told after minutes
+@pytest.mark.slow  # a crash takes minutes to raise an alert
 def test_a_crash_is_told_once_and_its_repair_once(
     kubeconfig: str, kubectl: Callable[..., str], name: str, tmp_path: Path
 ) -> None:
@@ -58,7 +58,7 @@ def test_a_crash_is_told_once_and_its_repair_once(
         kubectl("-n", name, "delete", "configmap", "mode")
         kubectl("-n", name, "delete", "pod", "--selector", f"app={name}", "--wait=false")
         wait_for(lambda: len(box.mails) > 1 and len(hook.requests) > 1, "the repair is told", 180)
-        time.sleep(20)  # nothing else follows
+        time.sleep(20)  # no further message arrives
 
         text = box.mails[0].get_body(("plain",)).get_content()  # type: ignore[union-attr]
         events = [json.loads(request.body)["data"]["alerts"] for request in hook.requests]

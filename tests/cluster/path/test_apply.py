@@ -1,4 +1,4 @@
-"""What a real cluster does not take, the ways on from there, and numbers of pods that an autoscaler decides."""
+"""Tests of objects that a real cluster rejects, the recovery actions, and autoscaled replica counts."""
 
 from __future__ import annotations
 
@@ -84,7 +84,7 @@ VALUES = 'size: 1\nautoscaled: false\nmigrate: "true"\nnote: a\n'
 
 @pytest.fixture
 def chart(package: Any) -> Callable[..., str]:
-    """Return a function that publishes a chart of these templates and gives its package's name."""
+    """Return a function that publishes a chart of these templates and returns its package's name."""
 
     def publish(*templates: str) -> str:
         files = {f"{number}.yaml": text.replace("SHELL", SHELL) for number, text in enumerate(templates)}
@@ -99,7 +99,7 @@ def chart(package: Any) -> Callable[..., str]:
 
 
 def actions(operation: dict[str, Any]) -> list[str]:
-    """Return the ways on that an error offers."""
+    """Return the recovery actions that an error offers."""
     return [way["action"] for way in operation["error"]["next"]]
 
 

@@ -1,4 +1,4 @@
-"""A database whose backups go to an object store in another namespace, past a change of the store's keys."""
+"""A database backs up to an object store in another namespace, also after the store's keys change."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def test_backups_arrive_in_an_object_store_of_another_namespace(
         assert ended["state"] == "succeeded", ended["error"]
 
     def backed_up() -> set[str]:
-        """Return what the store holds of the database after one more backup."""
+        """Run another backup and return what the store holds of the database."""
         ended = aw.json("services", "run", name, "backup", "--wait", seconds=400)
         assert ended["state"] == "succeeded", ended["error"]
         login = binding(kubectl, files, f"{files}-binding")

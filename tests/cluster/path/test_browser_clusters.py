@@ -1,4 +1,4 @@
-"""Credentials of real clusters in the browser: another one for the same cluster, and one of a single namespace."""
+"""Tests of real clusters' credentials in the browser: a replacement credential, and one limited to a namespace."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ MINUTE = 60_000
 
 @pytest.fixture
 def space(fresh: Portal, kubectl: Callable[..., str]) -> Iterator[str]:
-    """Return a namespace of this test's own."""
+    """Return a dedicated namespace for this test."""
     name = f"team-{fresh.port}"
     kubectl("create", "namespace", name)
     yield name
@@ -42,7 +42,7 @@ def of_a_team(kubeconfig: str, kubectl: Callable[..., str], space: str, role: st
 
 
 def register(page: Page, kubeconfig: str, name: str) -> None:
-    """Connect a cluster and return on its page."""
+    """Connect a cluster and wait for its page."""
     page.get_by_role("navigation", name="Main", exact=True).get_by_role("link", name="Clusters").click()
     page.get_by_role("link", name="Connect a cluster").first.click()
     dialog = page.get_by_role("dialog")

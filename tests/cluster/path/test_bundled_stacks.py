@@ -1,4 +1,4 @@
-"""The stacks of the catalogue on a real cluster: what one operation makes works together, shown by a job and a cell."""
+"""Tests of the bundled stacks on a real cluster: a job and a notebook cell show that the members work together."""
 
 import base64
 import contextlib
@@ -58,7 +58,7 @@ def binding(kubectl: Kubectl, namespace: str, name: str) -> dict[str, str]:
 
 
 def query(kubectl: Kubectl, namespace: str, name: str, statement: str) -> str:
-    """Return what Cassandra says to a statement in the keyspace of its binding."""
+    """Return the result of a Cassandra statement in the keyspace of the binding."""
     login = binding(kubectl, namespace, name)
     rc = f"[authentication]\nusername = {login['username']}\npassword = {login['password']}\n"
     cqlsh = f"cqlsh --cqlshrc=/tmp/rc -k {login['keyspace-name']}"
@@ -87,7 +87,7 @@ def mirror(kubeconfig: str, kubectl: Kubectl) -> Iterator[dict[str, Any]]:
 
 
 def images_of_spark(kubectl: Kubectl, namespace: str) -> set[str]:
-    """Return the images of all that runs Spark in a namespace."""
+    """Return the images of all Spark workloads in a namespace."""
     images = kubectl("-n", namespace, "get", "pods", "-o", "jsonpath={.items[*].spec.containers[*].image}").split()
     return {image for image in images if "/spark:" in image}
 
@@ -146,7 +146,7 @@ def test_a_spark_job_takes_records_from_kafka_to_cassandra_and_the_object_store_
 
 @pytest.fixture
 def pages() -> Iterator[Callable[[str, str], Page]]:
-    """Return what opens Chromium for a host at the address of an ingress controller."""
+    """Return a function that opens Chromium with a host resolved to the address of an ingress controller."""
     with contextlib.ExitStack() as stack:
 
         def to(host: str, address: str) -> Page:

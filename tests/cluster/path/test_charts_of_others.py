@@ -1,4 +1,4 @@
-"""Charts that nobody here wrote, from their publishers' archives, by the browser: install, sign in, upgrade, uninstall.
+"""Tests of third-party charts from their publishers' archives, in the browser: install, sign in, upgrade, uninstall.
 
 $ANYWHERE_FOREIGN_CHARTS names a folder with one folder for each repository, and in it two versions of each chart, as
 `helm pull` leaves them. `others.CASES` has the values for the images of the cluster.
@@ -60,7 +60,7 @@ def repositories(desk: Seat) -> Iterator[dict[str, HttpRepository]]:
 
 @pytest.fixture
 def permissions(kubectl: Callable[..., str]) -> Iterator[Callable[[str], None]]:
-    """Return a function that applies a manifest as the cluster's administrator; it is taken back in the end."""
+    """Return a function that applies a manifest as the cluster's administrator; it is deleted afterwards."""
     given: list[str] = []
 
     def grant(manifest: str) -> None:
@@ -73,7 +73,7 @@ def permissions(kubectl: Callable[..., str]) -> Iterator[Callable[[str], None]]:
 
 
 def ends(page: Page, title: str) -> None:
-    """Return when the operation's page says so."""
+    """Wait until the operation's page shows this outcome."""
     expect(page.get_by_role("heading", level=1)).to_have_text(title, timeout=10 * MINUTE)  # on a busy machine
 
 
@@ -126,7 +126,7 @@ def connect(page: Page) -> tuple[str, Login]:
 
 
 def upgrade(page: Page, chart: Chart, repository: HttpRepository, name: str) -> None:
-    """Have the repository's newer version offered, and apply it after its plan."""
+    """Make the repository's newer version available, view its plan and apply it."""
     repository.publish(chart.newer.read_bytes())
     service = page.url.partition("/connect")[0]
     page.goto(f"{service.split('/services/')[0]}/repositories")

@@ -1,4 +1,4 @@
-"""A cluster by the command: chosen by context, read, refused where a kubeconfig is a danger, and removed."""
+"""Tests of clusters with the CLI: choosing a context, inspecting, rejecting dangerous kubeconfigs, removing."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def command(fresh: Portal, tmp_path: Path) -> CommandLine:
 
 
 def with_another_context(kubeconfig: str) -> dict[str, Any]:
-    """Return the kubeconfig with a second cluster, which is the current one and is not there."""
+    """Return the kubeconfig with a second, nonexistent cluster as its current context."""
     source: dict[str, Any] = yaml.safe_load(Path(kubeconfig).read_text())
     good = source["contexts"][0]
     source["clusters"].append({"name": "away", "cluster": {"server": "https://192.0.2.1:6443"}})

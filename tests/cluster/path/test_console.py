@@ -1,4 +1,4 @@
-"""Consoles on a real cluster: each is signed in, a viewer stays out, and nothing is left running whatever is cut."""
+"""Consoles on a real cluster are signed in, closed to viewers, and leave no process behind on disconnect."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ LEFT = "for each in /proc/[0-9]*; do tr '\\0' ' ' <$each/cmdline; echo; done 2>/
 
 
 def assert_closed(portal: Portal, viewer: str, service: str, console: str) -> None:
-    """Claim that a viewer sees the service, and gets no console of it."""
+    """Assert that a viewer can see the service but cannot open its console."""
     seen = httpx.get(f"{portal.address}/api/v1/services/{service}/", headers={"Authorization": f"Bearer {viewer}"})
     assert seen.status_code == 200
     refused = ConsolePerson(portal, viewer, service, console=console).end()
@@ -49,7 +49,7 @@ def test_psql_reads_data_and_nothing_is_left_running(
         person.read("40 132")
         aw.wait_for(lambda: left() == 2, what="both run")
         if cut == "closed":
-            person.socket.sock.close()  # as a browser that is gone
+            person.socket.sock.close()  # like a browser that disappeared
         else:
             os.kill(portal.find(r"granian .*asgi")[-1], signal.SIGKILL)
         aw.wait_for(lambda: left() == 0, 20, f"none runs after it was {cut}")
@@ -73,7 +73,7 @@ def test_the_commands_of_kafka_are_signed_in(portal: Portal, aw: CommandLine, na
     assert_closed(portal, viewer, aw.json("services", "show", name)["id"], "kafka")
 
 
-@pytest.mark.slow  # the image of Cassandra is not on every cluster of tests
+@pytest.mark.slow  # not every test cluster has the Cassandra image
 def test_cqlsh_is_signed_in(portal: Portal, aw: CommandLine, name: str, viewer: str) -> None:
     aw.run("install", "cassandra", name, "--cluster", "real", "--namespace", name, "--wait", seconds=420)
     made = """\

@@ -1,4 +1,4 @@
-"""A service under a domain of its own: preflight, the URL that is shown, and what answers there through the Ingress."""
+"""Tests of a service under its own domain: preflight, the URL shown, and the response through the Ingress."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def store(aw: CommandLine, name: str) -> str:
 
 @pytest.fixture
 def issuer(kubectl: Kubectl, name: str) -> Iterator[str]:
-    """Return an issuer. Only the kinds of cert-manager are there: nothing issues the certificate."""
+    """Return an issuer. Only cert-manager's CRDs are installed, so no certificate is issued."""
     kinds = [
         definition("cert-manager.io", "Issuer", "issuers"),
         definition("cert-manager.io", "ClusterIssuer", "clusterissuers", "Cluster"),

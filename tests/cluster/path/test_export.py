@@ -1,4 +1,4 @@
-"""An exported service goes on as it is: its files are used as written, and no object of the release changes."""
+"""An exported service keeps running: its files are used unmodified, and no object of the release changes."""
 
 from __future__ import annotations
 

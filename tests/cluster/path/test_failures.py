@@ -1,4 +1,4 @@
-"""Installs that cannot work: each shows the right cause, soon, and says what to do."""
+"""Installs that cannot succeed quickly show the right cause and what to do."""
 
 from __future__ import annotations
 

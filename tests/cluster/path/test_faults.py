@@ -1,4 +1,4 @@
-"""`kill -9` of any process of the portal at random moments of installs: each converges without a hand.
+"""Installs converge without intervention after `kill -9` of any portal process at a random moment.
 
 $ANYWHERE_FAULTS_SEED repeats a run's moments and victims.
 """
@@ -37,7 +37,7 @@ def names(kubectl: Kubectl, aw: CommandLine) -> Iterator[list[str]]:
 
 @pytest.fixture
 def chance() -> random.Random:
-    """Return the source of chance; its seed is shown when a test fails."""
+    """Return the random number generator; its seed is shown when a test fails."""
     seed = int(os.environ.get("ANYWHERE_FAULTS_SEED") or secrets.randbelow(10**6))
     print(f"ANYWHERE_FAULTS_SEED={seed}")
     random.seed(seed)
@@ -45,7 +45,7 @@ def chance() -> random.Random:
 
 
 def survive(portal: Portal, kubeconfig: str, victims: list[str], chance: random.Random, names: list[str]) -> None:
-    """Install once for each victim, kill it at a random moment, and claim that all is as if nothing had been."""
+    """Install once per victim, kill the victim at a random moment, and assert a full recovery."""
     api = Api(portal)
     for number, victim in enumerate(victims, 1):
         name = f"k-{secrets.token_hex(3)}"

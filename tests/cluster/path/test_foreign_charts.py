@@ -1,4 +1,4 @@
-"""Charts that were not written for the portal: publish, install, true health, mend, uninstall, nothing left."""
+"""Tests of charts not written for the portal: publish, install, accurate health, repair, clean uninstall."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ Kubectl = Callable[..., str]
 
 
 def kinds(kubectl: Kubectl, namespace: str) -> list[str]:
-    """Return kind and name of everything in the namespace that did not come with it."""
+    """Return the kind and name of every object in the namespace, except its default objects."""
     asked = "all,configmaps,secrets,serviceaccounts,jobs,cronjobs,ingresses,roles,rolebindings,networkpolicies,pdb"
     found = kubectl("-n", namespace, "get", asked, "-o", "name").split()
     return sorted(o for o in found if o not in {"configmap/kube-root-ca.crt", "serviceaccount/default"})
 
 
 def assert_gone(kubectl: Kubectl, name: str) -> None:
-    """Claim that nothing of a release is left in its namespace."""
+    """Assert that nothing of a release is left in its namespace."""
     wait_for(lambda: kinds(kubectl, name) in ([], [f"configmap/{name}-prepared"]), "everything is gone", 60)
 
 
@@ -119,7 +119,7 @@ def test_the_host_of_an_ingress_is_shown_and_followed(
     wait_for(lambda: hosts() == [f"moved-{name}.test"], "the new host is shown", 15)
     address = f"http://{gateway(kubectl, name)}/"
 
-    def is_served() -> bool:  # the ingress controller follows the change by itself
+    def is_served() -> bool:  # the ingress controller applies the change asynchronously
         answer = httpx.get(address, headers={"Host": f"moved-{name}.test"}, timeout=10)
         return answer.status_code == 200 and "nginx" in answer.text
 

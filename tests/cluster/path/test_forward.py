@@ -1,4 +1,4 @@
-"""`anywhere connect --forward` on a real cluster: real clients on this machine, and nothing that stays behind."""
+"""Tests of `anywhere connect --forward` on a real cluster: real local clients work, and nothing is left behind."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ SIZE = 30_000_000
 def forwarded(
     aw: CommandLine, name: str, *options: str
 ) -> Iterator[tuple[subprocess.Popen[str], list[dict[str, Any]]]]:
-    """Run `anywhere connect NAME --forward`; gives its process and ports."""
+    """Run `anywhere connect NAME --forward` and yield its process and ports."""
     command = [*aw.program, "connect", name, "--json", "--forward", *options]
     running = subprocess.Popen(command, env=aw.env, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
     assert running.stdout and running.stderr
@@ -144,7 +144,7 @@ def test_kafka_sends_its_clients_to_ports_of_this_machine(aw: CommandLine, name:
     write_and_read(aw, name)
 
 
-@pytest.mark.slow  # the image of Cassandra is not on every cluster of tests
+@pytest.mark.slow  # not every test cluster has the Cassandra image
 def test_cassandra_answers_the_program_that_the_command_shows(
     aw: CommandLine, portal: Portal, name: str, tmp_path: Path
 ) -> None:

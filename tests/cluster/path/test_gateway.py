@@ -1,4 +1,4 @@
-"""A service under a domain that a Gateway of the Gateway API leads to it; Traefik runs here as its controller."""
+"""Tests of a service exposed under a domain through the Gateway API, with Traefik as the controller."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def port(kubectl: Kubectl, kubeconfig: str, tmp_path: Path) -> Iterator[int]:
 
 @pytest.fixture
 def gateway(kubectl: Kubectl, name: str, port: int) -> Iterator[str]:
-    """Return a Gateway that takes *.test from the namespace of this test."""
+    """Return a Gateway that accepts routes for *.test from the namespace of this test."""
     home = f"{name}-infra"
     allowed = {"from": "Selector", "selector": {"matchLabels": {"kubernetes.io/metadata.name": name}}}
     listener = {

@@ -1,4 +1,4 @@
-"""Nodes that come and go by the package's own commands: in order, past a killed worker, with words when they fail."""
+"""Guided scaling runs the package's commands in order, survives a killed worker and explains failures."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ USUAL = {"preflight", "namespace", "apply", "settle", "binding"}
 
 
 def titles(operation: dict[str, Any]) -> list[str]:
-    """Return the titles of the steps that are not every operation's."""
+    """Return the titles of the steps, except those common to all operations."""
     return [step["title"] for step in operation["steps"] if step["name"] not in USUAL]
 
 

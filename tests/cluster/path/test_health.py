@@ -1,4 +1,4 @@
-"""Health as it really is: late successes, schedules whose last run counts, volumes that do not grow."""
+"""Tests of health on a real cluster: late successes, schedules judged by their last run, volumes that do not grow."""
 
 from __future__ import annotations
 
@@ -102,7 +102,7 @@ def last(aw: CommandLine, name: str) -> dict[str, Any]:
 
 
 def alarms(api: Api, name: str) -> list[str]:
-    """Return what Home says of a service that needs a person."""
+    """Return the titles of the items that Home lists as needing attention for a service."""
     found = api.call("GET", "organizations/home/overview/")["needs_attention"]
     return [item["title"] for item in found if name in item["title"]]
 
@@ -141,7 +141,7 @@ def test_a_backup_that_failed_once_is_forgotten_after_a_good_one(
 
 @pytest.fixture
 def stubborn(api: Api, kubectl: Kubectl, name: str) -> Iterator[str]:
-    """Return a storage class that promises to grow volumes and never does, with one volume."""
+    """Return a storage class that allows expansion but never performs it, with one volume."""
     volume = {
         "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": name,
         "hostPath": {"path": f"/tmp/{name}", "type": "DirectoryOrCreate"}, "persistentVolumeReclaimPolicy": "Retain",

@@ -1,4 +1,4 @@
-"""A cluster whose firewall drops what comes in, from the printed command to Kafka and a notebook."""
+"""Tests of a cluster whose firewall drops inbound traffic, from the join command to Kafka and a notebook."""
 
 from __future__ import annotations
 

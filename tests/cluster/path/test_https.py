@@ -1,4 +1,4 @@
-"""The monitoring of a cluster under a domain with a certificate; Traefik runs here as the ingress controller."""
+"""Tests of a cluster's monitoring under a domain with a certificate, with Traefik as the ingress controller."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ Kubectl = Callable[..., str]
 
 @pytest.fixture
 def port(aw: CommandLine, kubectl: Kubectl, kubeconfig: str, name: str, tmp_path: Path) -> Iterator[int]:
-    """Return the port at which Traefik answers by https for the Ingresses of a class named as the service."""
+    """Return Traefik's HTTPS port for the Ingresses of the class named after the service."""
     number = free_ports()
     made = {
         "apiVersion": "networking.k8s.io/v1", "kind": "IngressClass", "metadata": {"name": name},
@@ -40,7 +40,7 @@ def port(aw: CommandLine, kubectl: Kubectl, kubeconfig: str, name: str, tmp_path
             yield number
     finally:
         kubectl("delete", "ingressclass", name)
-        # The portal would take it for the monitoring of its cluster in later tests.
+        # Otherwise the portal would use it as the cluster's monitoring in later tests.
         aw.run("services", "uninstall", name, "--delete-data", "--confirm", name, "--wait", code=None)
 
 
@@ -53,7 +53,7 @@ def install(aw: CommandLine, api: Api, name: str) -> None:
 
 
 def page(host: str, port: int, folder: Path) -> str:
-    """Return what answers for the host; "" unless its certificate is of the folder's authority.pem."""
+    """Return the page served for the host; "" unless its certificate is signed by the folder's authority.pem."""
     trusting = ("--cacert", str(folder / "authority.pem"), "--connect-to", f"{host}:443:127.0.0.1:{port}")
     command = ["curl", "-sSL", *trusting, f"https://{host}/"]
     return subprocess.run(command, capture_output=True, text=True, check=False).stdout

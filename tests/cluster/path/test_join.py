@@ -1,4 +1,4 @@
-"""A cluster connects by the printed command, with a kubectl that signs in by a program: directly and by an agent."""
+"""A cluster joins with the printed command and a kubectl that uses an exec plugin: directly and by an agent."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def aw(portal: Portal, tmp_path_factory: pytest.TempPathFactory) -> CommandLine:
 
 @pytest.fixture
 def document(kubeconfig: str, tmp_path: Path) -> dict[str, Any]:
-    """Return a kubeconfig that signs in by a program."""
+    """Return a kubeconfig that uses an exec plugin."""
     return signed_in_by_program(kubeconfig, tmp_path)
 
 

@@ -1,4 +1,4 @@
-"""Three Kafka nodes by the command line: no acknowledged record is lost, and three do not become one."""
+"""Tests of three Kafka nodes with the CLI: no acknowledged record is lost, and three nodes cannot shrink to one."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class Client:
         }
 
     def make_topic(self, copies: int = 3) -> None:
-        """Make the topic: three partitions, each on so many nodes."""
+        """Create the topic with three partitions and this replication factor."""
         admin = AdminClient(self.login)
         admin.create_topics([NewTopic(TOPIC, 3, copies)])[TOPIC].result(60)
         wait_for(lambda: self.in_sync() == copies, "all replicas in sync", 60)
@@ -49,7 +49,7 @@ class Client:
         return min((len(partition.isrs) for partition in partitions.values()), default=0)
 
     def write(self, records: list[str], meanwhile: dict[int, Callable[[], Any]]) -> set[str]:
-        """Return the acknowledged records; `meanwhile` says what to do after how many were handed over."""
+        """Return the acknowledged records; `meanwhile` gives the actions to run after given numbers of records."""
         acknowledged: set[str] = set()
         more: dict[str, Any] = {"acks": "all", "enable.idempotence": True, "delivery.timeout.ms": 120000}
         producer = Producer({**self.login, **more})
@@ -67,7 +67,7 @@ class Client:
         return acknowledged
 
     def read(self, least: int) -> set[str]:
-        """Return what is in the topic, once it is at least so much."""
+        """Return the records in the topic, once there are at least this many."""
         consumer = Consumer({**self.login, "group.id": "reader", "enable.auto.commit": False})
         consumer.assign([TopicPartition(TOPIC, number, 0) for number in range(3)])
         found: set[str] = set()

@@ -1,4 +1,4 @@
-"""From the first install to the last uninstall by each way in; a real client reads its data after each step."""
+"""Tests of a service from install to uninstall through each interface; a real client reads its data after each step."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ Kubectl = Callable[..., str]
 
 @pytest.fixture(params=["browser", "rest", "command"])
 def way(request: Any, portal: Portal, aw: CommandLine, api: Api, name: str) -> Iterator[Browser | Rest | Command]:
-    """Return each way in."""
+    """Return each interface in turn."""
     if request.param != "browser":
         yield Rest(api, name) if request.param == "rest" else Command(aw, name)
         return

@@ -1,4 +1,4 @@
-"""A node that is off for five minutes is told in one message, and its return in another, whatever ran on it."""
+"""A node that is off for five minutes causes one message, and its return another, whatever ran on it."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.cluster.path.conftest import publish
-from tests.cluster.path.test_alerts import name  # noqa: F401  (a namespace without the portal that others share)
+from tests.cluster.path.test_alerts import name  # noqa: F401  (a namespace without the shared portal)
 from tests.cluster.path.test_health import SERVICE, chart
 from tests.cluster.path.told import Told, telling_portal
 from tests.support.power import off
@@ -62,12 +62,12 @@ def test_a_node_that_is_off_is_told_once(
             assert [service["name"] for service in alert["affected"]] == [f"s{number}" for number in range(SERVICES)]
             assert (alert["affected_count"], alert["severity"]) == (SERVICES, "critical")
         wait_for(lambda: len(told.hook.requests) > 1 and len(told.box.mails) > 1, "its return is told", 300)
-        time.sleep(60)  # nothing else follows
+        time.sleep(60)  # no further message arrives
         assert [event for event, _ in _told(told)] == ["opened", "resolved"]
         assert len(told.box.mails) == len(told.hook.requests) == 2
 
 
 def _told(told: Told) -> list[tuple[str, str]]:
-    """Return (event, code) of all that the webhook got."""
+    """Return (event, code) of every message that the webhook received."""
     alerts = [one for request in told.hook.requests for one in json.loads(request.body)["data"]["alerts"]]
     return [(one["event"], one["code"]) for one in alerts]

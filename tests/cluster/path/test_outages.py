@@ -1,4 +1,4 @@
-"""The API server goes away during an install and comes back: the install ends well, the truth is shown, others go on.
+"""An API server outage during an install: the install succeeds, the status is accurate, other work continues.
 
 Collected only with $ANYWHERE_CLUSTER_TOOL, the command that switches the API server off and on.
 """
@@ -33,14 +33,14 @@ def practice(aw: CommandLine) -> str:
 
 @pytest.fixture
 def name(kubectl: Kubectl, aw: CommandLine) -> Iterator[str]:
-    """Return a name of this test's own, for a service and its namespace."""
+    """Return a name unique to this test, for a service and its namespace."""
     chosen = f"o-{secrets.token_hex(3)}"
     yield chosen
     kubectl("delete", "namespace", chosen, "--wait=false", "--ignore-not-found", check=False)
 
 
 def reachability(api: Api) -> dict[str, Any]:
-    """Return what the portal says of the real cluster."""
+    """Return the reachability that the portal reports for the real cluster."""
     clusters = api.call("GET", "organizations/home/clusters/?q=real")["results"]
     found: dict[str, Any] = next(c for c in clusters if c["name"] == "real")["reachability"]
     return found
@@ -55,7 +55,7 @@ def install_on(api: Api, cluster: str) -> float:
 
 
 def outlast(portal: Portal, kubeconfig: str, name: str, practice: str, *, begins: float, lasts: float) -> None:
-    """Switch the API server off some seconds into an install, for some seconds, and claim what must hold."""
+    """Switch the API server off for a while during an install, and assert that the portal recovers."""
     api = Api(portal)
     usual = install_on(api, practice)
     operation = api.install("valkey", name, plan="small")

@@ -1,4 +1,4 @@
-"""Whose a release and its volumes are: two organizations share the cluster, and kept data is really kept."""
+"""Tests of ownership of releases and volumes when two organizations share a cluster, and of keeping data."""
 
 from __future__ import annotations
 

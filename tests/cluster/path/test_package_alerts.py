@@ -1,4 +1,4 @@
-"""Each package under load: its panels have values, and a real fault is told with its remedy, and its repair, too."""
+"""For each package under load, panels have values, and a real fault is notified with its remedy, then resolved."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ KAFKA = "exec NAME-0 -c kafka -- bash -c '. /etc/kafka/settings/admin.sh;"
 CASSANDRA = "exec NAME-0 -c cassandra -- bash -c"
 CQLSH = 'HOME=/tmp cqlsh -u app -p "$(cat /auth/password)"'
 CQL = "CREATE TABLE app.one (id int PRIMARY KEY); CONSISTENCY TWO; SELECT id FROM app.one"
-PATIENT = dict.fromkeys(  # nodes of a busy test machine take longer to connect than the chart allows
+PATIENT = dict.fromkeys(  # on a busy machine, nodes take longer to connect than the chart allows
     ("socket.connection.setup.timeout.ms", "socket.connection.setup.timeout.max.ms"), 10_000
 )
 NO_IMAGE = ("set image statefulset/NAME *=docker.io/library/missing:1",)
@@ -63,7 +63,7 @@ while time.monotonic() - began < 1800:
 
 @dataclass(frozen=True)
 class Fault:
-    """What breaks a service and what mends it, as arguments of kubectl; without them it comes and goes by itself."""
+    """The kubectl arguments that break a service and that repair it; without them the fault is self-resolving."""
 
     package: str
     alert: str
@@ -106,9 +106,9 @@ FAULTS = (
 
 @dataclass(frozen=True)
 class Load:
-    """The panel that only load raises over `idle`, and the load beside `helm test`, as arguments of kubectl.
+    """The panel that only load raises above `idle`, and the kubectl arguments for load besides `helm test`.
 
-    `series` is the label of the one that counts. `idle` is above 0 where probes and exporters are counted too.
+    `series` is the label of the series to check. `idle` is above 0 where probes and exporters are counted too.
     """
 
     panel: str
@@ -117,7 +117,7 @@ class Load:
     idle: float = 0
 
 
-LOADS = {  # rates are of five minutes: 6000 requests at once are 20 a second
+LOADS = {  # rates are over five minutes: a burst of 6000 requests is 20 a second
     "postgresql": Load(
         "Commits",
         ("""exec NAME-0 -c postgresql -- sh -c 'yes "SELECT 1;" | head -6000 | psql -U postgres -o /dev/null'""",),
@@ -138,7 +138,7 @@ LOADS = {  # rates are of five minutes: 6000 requests at once are 20 a second
     ),
     "object-store": Load("Traffic", series="in"),
     "jupyter": Load("Requests", series="204"),  # a file is deleted; probes get 200
-    "model-server": Load("Requests per replica"),  # of POST alone
+    "model-server": Load("Requests per replica"),  # counts POST only
     "spark": Load("Spark Connect jobs"),  # see _run_long_job
     "spark-job": Load("Finished tasks", series="done"),  # of PROGRAM
 }  # fmt: skip
@@ -148,7 +148,7 @@ SPARK_WAIT = "WHERE id > 0 OR reflect('java.lang.Thread', 'sleep', 40000L) = 'nu
 
 @pytest.fixture(scope="module")
 def told(kubeconfig: str, kubectl: Callable[..., str], tmp_path_factory: pytest.TempPathFactory) -> Iterator[Told]:
-    """Return a portal that tells, with monitoring on its cluster until the end of the tests."""
+    """Return a portal that sends notices, with monitoring on its cluster until the tests end."""
     with telling_portal(kubeconfig, tmp_path_factory.mktemp("told")) as made:
         try:
             install_monitoring(made.api)
@@ -159,7 +159,7 @@ def told(kubeconfig: str, kubectl: Callable[..., str], tmp_path_factory: pytest.
 
 @pytest.fixture(scope="module")
 def courses(request: pytest.FixtureRequest, told: Told, kubectl: Callable[..., str]) -> Iterator[Courses]:
-    """Return the course of each package that is tested. They run side by side, the last and longest first."""
+    """Return a future for each tested package's scenario. They run in parallel, the last and longest first."""
     chosen = [item.callspec.params["fault"] for item in request.session.items if item.module is request.module]
     with ThreadPoolExecutor(AT_ONCE) as pool:
         yield {fault.package: pool.submit(_run, told, kubectl, fault) for fault in reversed(chosen)}
@@ -171,7 +171,7 @@ def test_panels_fill_and_a_fault_is_told(courses: Courses, fault: Fault) -> None
 
 
 def _run(told: Told, kubectl: Callable[..., str], fault: Fault) -> None:
-    """Install the package in a namespace of its own, and break and mend it."""
+    """Install the package in its own namespace, then break and repair it."""
     name = f"{os.environ.get('ANYWHERE_CLUSTER_PREFIX', 't')}-{secrets.token_hex(3)}"
     try:
         _tell(told, kubectl, fault, name)
@@ -185,7 +185,7 @@ def _tell(told: Told, kubectl: Callable[..., str], fault: Fault, name: str) -> N
         return [(one["event"], one["code"]) for one in alerts if one["service"] == name]
 
     def is_mailed(event: str, title: str) -> bool:
-        texts = [mail.get_body(("plain",)) for mail in list(told.box.mails)]  # several alerts may be in one
+        texts = [mail.get_body(("plain",)) for mail in list(told.box.mails)]  # a mail may hold several alerts
         lines = [line for text in texts if text for line in text.get_content().splitlines()]
         return any(line.startswith(event) and line.endswith(title) for line in lines)
 
@@ -232,7 +232,7 @@ def _run_long_job(kubectl: Callable[..., str], name: str) -> None:
 
 
 def _shows_load(metrics: Mapping[str, Any], package: str) -> bool:
-    """Return whether each panel of the package has values, and the one that tells of load is above its idle value."""
+    """Return whether each panel of the package has values, and the load panel is above its idle value."""
     if metrics["state"] != "ready":
         return False
     dashboard = yaml.safe_load((ROOT / package / "monitoring" / "dashboard.yaml").read_text())

@@ -1,4 +1,4 @@
-"""A chart with objects that the portal may not make: the install waits for the permissions and goes on by itself."""
+"""If the portal may not create a chart's objects, the install waits for permissions and resumes automatically."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ metadata: {name: "{{ .Release.Name }}"}
 
 @pytest.fixture
 def chart(kubectl: Callable[..., str], api: Api, tmp_path: Path) -> Iterator[str]:
-    """Return a package with an object of a kind that its cluster knows, and the portal's account not."""
+    """Return a package with an object of a kind that the cluster knows but the portal's account may not use."""
     name = f"rbac-{secrets.token_hex(2)}"
     kubectl("apply", "-f", "-", stdin=foreign.CRD.replace("NAME", name))
     folder = tmp_path / name

@@ -1,4 +1,4 @@
-"""What a person is told before anything is done is what the cluster does then."""
+"""Preflight and plans predict what the cluster then does."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def preflight(aw: CommandLine, api: Api, package: str, name: str, **values: Any)
 
 
 def test_a_plan_lists_only_what_changes(package: Any, aw: CommandLine, name: str) -> None:
-    """A token read by lookup stays, hours are no numbers, and nothing is changed by asking."""
+    """A token read by `lookup` is unchanged, hours stay strings, and a dry run changes nothing."""
     aw.json("install", package(foreign.shift), name, "--cluster", "real", "--wait")
     assert aw.json("services", "change", name, "--set", "workers=1", "--dry-run")["changes"] == []
     [change] = aw.json("services", "change", name, "--set", "workers=2", "--dry-run")["changes"]

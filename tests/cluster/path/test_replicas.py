@@ -1,4 +1,4 @@
-"""Two whole portals on one database: the agent of a cluster hangs on one, people ask the other, and one is killed."""
+"""Two portals share a database: an agent connects to one, users call the other, and one is killed."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ def aw(
 
 
 def kill(portal: Portal) -> None:
-    """End every process of a portal at once, as a machine without power does."""
+    """Kill every process of a portal at once, as a power cut would."""
     assert portal.process
     for pid in [portal.process.pid, *portal.processes()]:
         try:

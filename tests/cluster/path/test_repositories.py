@@ -1,4 +1,4 @@
-"""Packages from repositories of others: added by command, installed, upgraded after a refresh, and left whole."""
+"""Tests of third-party repositories: add with the CLI, install, upgrade after a refresh, and leave intact."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def pack(folder: Path, name: str, version: str) -> Path:
 
 @pytest.fixture(params=["http", "oci"])
 def repository(request: pytest.FixtureRequest) -> Iterator[tuple[tuple[str, ...], Publish]]:
-    """Return (what `repositories add` gets, a function that publishes an archive there)."""
+    """Return (the arguments for `repositories add`, a function that publishes an archive there)."""
     if request.param == "http":
         with served(HttpRepository()) as charts:
             yield (charts.url,), lambda archive: charts.publish(archive.read_bytes())

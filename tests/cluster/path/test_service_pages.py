@@ -1,4 +1,4 @@
-"""The pages of the catalogue's services, opened with one click in Chromium; pictures are in each test's folder."""
+"""Tests of opening the web pages of the catalogue's services in Chromium; screenshots are in each test's folder."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ from tests.cluster.path.notebook import open_and_compute
 from tests.support.browser import PATIENCE, chromium, seat, sign_in
 from tests.support.command_line import CommandLine
 
-pytestmark = [pytest.mark.cluster, pytest.mark.slow]  # their images are not on every cluster of tests
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]  # not every test cluster has their images
 OFFLINE = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE *.localhost"
 ODD = "Zürich + <b> 100%?.html"
 LOGIN = {"region": "us-east-1", "access-key-id": "PAGETESTPAGETEST0000", "secret-access-key": "p" * 40}
 
 
 def install(aw: CommandLine, package: str, name: str, namespace: str, folder: Path, **values: Any) -> None:
-    """Install a package with these values, and return when it runs."""
+    """Install a package with these values and wait until it runs."""
     file = folder / f"{package}.json"
     file.write_text(json.dumps(values))
     where = ("--cluster", "real", "--namespace", namespace)
@@ -38,7 +38,7 @@ def install(aw: CommandLine, package: str, name: str, namespace: str, folder: Pa
 
 @contextmanager
 def opened(aw: CommandLine, name: str, folder: Path) -> Iterator[Page]:
-    """Return the tab that a click on Open gives."""
+    """Return the tab that a click on Open opens."""
     service = aw.json("services", "show", name)
     aw.json("open", name)
     with chromium(OFFLINE) as browser, seat(browser, aw.portal.address) as here:
@@ -114,7 +114,7 @@ def test_spark_leads_from_its_master_to_a_worker_and_an_application(aw: CommandL
             page.locator(f"a[href*='{link}']").first.click()
             page.get_by_role("heading", name=heading).wait_for()
             assert urlsplit(page.url).netloc == urlsplit(master).netloc
-            page.wait_for_function("() => typeof jQuery === 'function'")  # its scripts come the same way
+            page.wait_for_function("() => typeof jQuery === 'function'")  # its scripts load the same way
 
 
 def test_a_model_is_asked_from_the_page_of_its_server(aw: CommandLine, name: str, s3: Any, tmp_path: Path) -> None:
@@ -124,7 +124,7 @@ def test_a_model_is_asked_from_the_page_of_its_server(aw: CommandLine, name: str
     install(aw, "model-server", f"{name}-m", name, tmp_path, **values)
     with opened(aw, f"{name}-m", tmp_path) as page:
         expect(page).to_have_title(re.compile("MLServer"), timeout=PATIENCE)
-        # Swagger UI, which draws the page, comes from the internet: the test asks what that would ask.
+        # Swagger UI, which renders the page, loads from the internet, so the test makes its request instead.
         described = page.evaluate("async () => (await fetch('/v2/docs/dataplane.json')).json()")
         assert "/v2/models/{model_name}/infer" in described["paths"]
         ask = """async (request) => {

@@ -1,4 +1,4 @@
-"""A chart that says nothing of the portal: a form, a login that works, an upgrade of its kind, and its data kept."""
+"""A chart without portal metadata gets a form and a working login, has its CRD upgraded, and keeps its data."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A chart as people find them: a kind in crds/, a needed value, no schema; and values as people write them."""
+"""Tests of a typical public chart (a CRD in crds/, a required value, no schema) with values as users write them."""
 
 from __future__ import annotations
 

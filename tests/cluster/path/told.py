@@ -1,4 +1,4 @@
-"""A portal that tells a mailbox and a webhook of the alerts on the real cluster, and monitoring in it."""
+"""A portal that sends the real cluster's alerts to a mailbox and a webhook, and monitoring for that cluster."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A database chart in the style of public ones: comments, a kept password, notes, labels with its version, a kind."""
+"""A database chart in the style of public ones: comments, a kept password, notes, version labels, a CRD."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ VERSION = "    - {name: %s, served: true, storage: %s, schema: {openAPIV3Schema:
 
 
 def database(folder: Path, name: str, version: str = "1.0.0", kinds: tuple[str, ...] = ("v1",)) -> Path:
-    """Return the archive of a version of the chart, whose kind is defined in these versions; the last one is stored."""
+    """Return the archive of a chart version whose CRD has these API versions; the last is the storage version."""
     chart = folder / version / name
     (chart / "templates").mkdir(parents=True)
     (chart / "Chart.yaml").write_text(f"apiVersion: v2\nname: {name}\nversion: {version}\nappVersion: '18.6'\n")

@@ -1,6 +1,6 @@
-"""What docker-compose.yml describes, run by Kubernetes: each service with its image, command, environment and volumes.
+"""Runs docker-compose.yml on Kubernetes: each service with its image, command, environment and volumes.
 
-It shows that the parts find each other. What only Docker does is not shown: published ports and health checks.
+This shows that the components reach each other. Docker-only features are not tested: published ports and health checks.
 """
 
 from __future__ import annotations
@@ -60,7 +60,7 @@ def objects(name: str, service: dict[str, Any]) -> list[dict[str, Any]]:
         "securityContext": {"fsGroup": ACCOUNT} if is_ours else {},
     }  # fmt: skip
     owned = [number for number, one in enumerate(service.get("tmpfs", [])) if f"uid={ACCOUNT}" in one]
-    if owned:  # Kubernetes gives them to nobody
+    if owned:  # Kubernetes does not set their owner
         paths = [f"/{number}" for number in owned]
         mine = [{"name": f"memory-{number}", "mountPath": f"/{number}"} for number in owned]
         give = {"name": "own", "image": service["image"], "command": ["chown", f"{ACCOUNT}:{ACCOUNT}", *paths]}
@@ -74,7 +74,7 @@ def objects(name: str, service: dict[str, Any]) -> list[dict[str, Any]]:
 
 
 class Space:
-    """The namespace that all of it lives in."""
+    """The namespace that all the services run in."""
 
     def __init__(self) -> None:
         self.name = f"compose-{secrets.token_hex(3)}"

@@ -1,4 +1,4 @@
-"""The portal on Kubernetes: its image built, its chart installed, and used there on that very cluster."""
+"""Tests of the portal on Kubernetes: build its image, install its chart, and use it to manage that same cluster."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ HOST = "portal.test"
 
 @dataclass(frozen=True)
 class Place:
-    """The namespace the portal lives in, with the tools to look at it."""
+    """The portal's namespace, with helpers to inspect it."""
 
     namespace: str
     helm: str
@@ -77,7 +77,7 @@ def place(image: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Plac
 
 @pytest.fixture(scope="module")
 def portal(place: Place) -> Place:
-    """The portal installed from its image, on a database and a broker from our own charts."""
+    """Return the portal installed from its image, on a database and a broker from our own charts."""
     for name, chart in (("portal-db", "postgresql"), ("portal-broker", "valkey")):
         place.install(name, place.charts / chart, "-f", str(place.charts / chart / "plans" / "small.yaml"))
     settings = {
@@ -95,7 +95,7 @@ def portal(place: Place) -> Place:
 
 @pytest.fixture(scope="module")
 def client(portal: Place) -> Iterator[httpx.Client]:
-    """An HTTP client that came through the ingress and is signed in as the first administrator."""
+    """Return an HTTP client that connects through the ingress, signed in as the first administrator."""
     login = {"email": "admin@anywhere.local", "password": portal.secret("anywhere-keys", "admin-password")}
     with httpx.Client(base_url=f"http://{INGRESS}", headers={"Host": HOST}, timeout=30) as http:
         wait_for(lambda: http.get("/readyz").status_code == 200, seconds=60)
@@ -113,7 +113,7 @@ def organization(client: httpx.Client) -> str:
 
 @pytest.fixture(scope="module")
 def cluster(client: httpx.Client, organization: str) -> dict[str, Any]:
-    """The cluster the portal runs on, registered with itself."""
+    """Return the cluster the portal runs on, registered with itself."""
     kubeconfig = Path(os.environ["KUBECONFIG"]).read_text()
     answer = client.post(
         f"/api/v1/organizations/{organization}/clusters/", json={"name": "home", "kubeconfig": kubeconfig}

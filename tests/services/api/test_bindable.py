@@ -1,4 +1,4 @@
-"""What a service that is being installed can be bound to."""
+"""Tests of which services a new service can be bound to."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The check of a name says where data is kept that an install under it would find again."""
+"""The name check reports kept data that an install under that name would reuse."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Labels of services: what may stand in them, how services are found by them, and that their alerts carry them."""
+"""Tests of service labels: validation, filtering by label, and their presence on alerts."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Stacks over HTTP: what is shown, what is asked, what is refused."""
+"""Tests of the stack API: responses, requests and errors."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The alert rules of services become alerts, asked of a Prometheus that speaks the documented API."""
+"""The alert rules of services are evaluated against a Prometheus with the documented API and become alerts."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ class World:
         return found["state"], {rule["name"]: rule["state"] for rule in found["rules"]}
 
     def alerts(self):
-        """Return {title: state} of what people see."""
+        """Return {title: state} of the alerts that users see."""
         return dict(Alert.objects.exclude(state="pending").values_list("title", "state"))
 
 

@@ -1,4 +1,4 @@
-"""How to connect: what is no secret is told at once, the rest only when asked for."""
+"""Tests of connection details: non-secret data is returned at once, secrets only on request."""
 
 from __future__ import annotations
 

@@ -28,7 +28,7 @@ pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("
 
 
 class Browser:
-    """The other end of the WebSocket."""
+    """The client end of the WebSocket."""
 
     def __init__(self) -> None:
         self.sent: asyncio.Queue[dict[str, Any]] = asyncio.Queue()
@@ -60,7 +60,7 @@ class Browser:
 
 @asynccontextmanager
 async def opened(service: Service, headers: dict[str, str], query: str = "") -> AsyncIterator[Browser]:
-    """Open a console as a browser or program does; leaving is a closed tab."""
+    """Open a console as a browser or program does; leaving the block acts like closing the tab."""
     browser = Browser()
     given = {"host": "testserver", **headers}
     scope = {

@@ -1,4 +1,4 @@
-"""What is read of a service to export it, with charts that Helm renders."""
+"""Tests of the data read from a service for its export, with charts that Helm renders."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Forwarded ports over the portal's WebSocket, on a practice cluster: who may, how it ends, what is written down."""
+"""Tests of port forwarding over the portal's WebSocket, on a practice cluster: access, closing, the audit trail."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ SESSION = "5b0c7a52-6a3e-4d5e-9b0f-0a4f5d9f7f11"
 
 
 class Program:
-    """The other end of the WebSocket."""
+    """The client end of the WebSocket."""
 
     def __init__(self) -> None:
         self.sent: asyncio.Queue[dict[str, Any]] = asyncio.Queue()
@@ -38,7 +38,7 @@ class Program:
         self.sent.put_nowait({"type": "websocket.receive", "bytes" if isinstance(data, bytes) else "text": data})
 
     async def end(self) -> tuple[bytes, dict[str, Any]]:
-        """Return all bytes that came, and why it ended."""
+        """Return all received bytes and the reason for closing."""
         received, told = b"", {}
         async with asyncio.timeout(20):
             while (answer := await self.answers.get())["type"] != "websocket.close":
@@ -117,7 +117,7 @@ async def test_only_those_who_see_the_credentials_may(web, token, monkeypatch):
     await web.organization.memberships.aupdate(role=Role.MEMBER)
     monkeypatch.setattr(port_stream, "CHECK_SECONDS", 0.5)
     async with opened(web, token) as program:
-        program.send(b"GET / HTTP/1.1\r\n")  # the answer comes after the whole head
+        program.send(b"GET / HTTP/1.1\r\n")  # the response needs the complete header
         while not await PortForward.objects.aexists():
             await asyncio.sleep(0.05)
         await ApiToken.objects.all().adelete()
@@ -173,7 +173,7 @@ async def test_a_machine_that_fell_asleep_holds_nothing_open(monkeypatch):
     client = forward_socket.SocketClient(program.sent.get, program.answers.put)
     program.send(b"select 1")
     assert await client.read() == b"select 1"
-    with pytest.raises(TimeoutError):  # it never gave a sign of life, so nobody misses them
+    with pytest.raises(TimeoutError):  # the client never sent heartbeats, so none are expected
         await asyncio.wait_for(client.read(), 1)
     program.send("")
     assert await asyncio.wait_for(client.read(), 10) is None

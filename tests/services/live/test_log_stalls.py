@@ -1,4 +1,4 @@
-"""Which silence of a followed log has it requested again."""
+"""Tests of when a silent log stream is requested again."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Logs of a service on a practice cluster: whole and in order, over restarts and cuts on either side."""
+"""Logs on a practice cluster stay complete and in order across restarts and disconnects on either side."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def service(service: Service) -> Service:
 
 
 def check(reader: Reader) -> None:
-    """Fail when a line is missing or there twice: the practice cluster prints them at even distances."""
+    """Fail if a line is missing or duplicated; the practice cluster prints lines at regular intervals."""
     assert not reader.gaps and not reader.skipped
     for pod in {line["pod"] for line in reader.lines}:
         times = [line["time"] for line in reader.lines if line["pod"] == pod]
@@ -83,7 +83,7 @@ async def test_logs_wait_for_a_reader_who_is_slower(service, practice, install):
         async for batch in reader.read():
             skipped += batch.skipped
             if not count and batch.lines:
-                await asyncio.sleep(4)  # more is written meanwhile than is held
+                await asyncio.sleep(4)  # more is written meanwhile than the buffer holds
             count += sum(len(line.text) for line in batch.lines)
             if count > 4 * held:
                 break

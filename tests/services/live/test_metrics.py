@@ -114,13 +114,13 @@ def test_without_monitoring_there_is_what_is_used_now(there):
 
 
 def df(blocks):
-    """Return what df prints when a GiB is not available, a part of which is only reserved."""
+    """Return df output for a volume with 1 GiB unavailable, part of which is only reserved."""
     row = f"/dev/sdb1 {blocks} 900000 {blocks - 2**20} 54% /var/my data"
     return f"Filesystem 1024-blocks Used Available Capacity Mounted on\n{row}\n"
 
 
 def with_volume(there, *answers):
-    """Return a service whose claim two running containers mount, and the commands that get these answers there."""
+    """Return a service whose claim two running containers mount, and the commands run there, given these outputs."""
     made, ran = service(there, is_practice=False), []
     mounts = [{"name": "tmp", "mountPath": "/tmp"}, {"name": "data", "mountPath": "/var/my data"}]
     spec = {
@@ -188,7 +188,7 @@ def test_the_cluster_itself_tells_what_is_used(there):
         there.put(
             {
                 "apiVersion": "metrics.k8s.io/v1beta1",
-                "kind": "Pod",  # the fake makes the plural of it
+                "kind": "Pod",  # the fake derives the plural from this
                 "metadata": {"name": name, "namespace": "shop"},
                 "containers": [usage],
             }  # fmt: skip
@@ -421,7 +421,7 @@ def test_rest_sends_no_query_of_a_package_for_another_namespace(there, settings,
     assert refusal.value.code == "package.dashboard"
     made = service(there, is_practice=False, package=package)
     assert 'redis_connected_clients{namespace="shop"' in through_rest(there, made)[1]
-    package.versions.update(digest=cache.store(foreign))  # as if publishing had let it pass
+    package.versions.update(digest=cache.store(foreign))  # as if publishing had accepted it
     queries = through_rest(there, made)[1]
     assert 'namespace="shop"' in queries and "bank" not in queries
 

@@ -1,4 +1,4 @@
-"""The monitoring of a cluster: installed, one that was there, or none."""
+"""Tests of a cluster's monitoring: installed by the portal, pre-existing, or absent."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def answers(path, query):
 
 
 class Place:
-    """A cluster with a member of its organization, who asks."""
+    """A cluster, and a member of its organization who sends the requests."""
 
     def __init__(self):
         self.there = fakes.FAKES.cluster(SERVER)

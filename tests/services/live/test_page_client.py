@@ -1,4 +1,4 @@
-"""The way from the gate to a pod, on a practice cluster."""
+"""Tests of the connection from the gate to a pod, on a practice cluster."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Web pages of services as the gate serves them: a service of the test answers behind a forwarded port."""
+"""Tests of services' web pages as the gate serves them, with a test server behind a forwarded port."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ class Port:
 
 
 async def _answer(request: web.Request) -> web.StreamResponse:
-    """The service: says what it was asked."""
+    """Act as the service: echo the request."""
     if request.path == "/upload":
         size = 0
         async for piece in request.content.iter_any():
@@ -164,7 +164,7 @@ def _application(handler: Any) -> web.Application:
 
 
 def _open(service: Service, email: str = "alice@example.com", **query: str) -> tuple[str, Any, Client]:
-    """Return the host name of the service's page, what the portal answers at its address there, and the browser."""
+    """Return the host name of the service's page, the portal's response for its URL, and the browser."""
     page = page_visits.pages_of(service, ["web-80"])["web-80"]
     browser = Client()
     browser.force_login(factories.User.objects.get(email=email))
@@ -173,7 +173,7 @@ def _open(service: Service, email: str = "alice@example.com", **query: str) -> t
 
 @sync_to_async
 def opened(service: Service, **query: str) -> tuple[str, str, Client]:
-    """Return the host name, the address that signs in there, and the browser."""
+    """Return the host name, its sign-in URL, and the browser."""
     label, answer, browser = _open(service, **query)
     assert answer.status_code == 302, answer.content
     return label, answer["Location"], browser
@@ -451,7 +451,7 @@ async def test_after_a_failure_the_cluster_is_looked_for_anew(gate, monkeypatch)
 
     async def look_up(stream: ClusterStream) -> None:
         looked.append(stream)
-        gate.ports["error"] = None  # as when its name leads to the new address
+        gate.ports["error"] = None  # as if its name now resolved to the new address
 
     monkeypatch.setattr(ClusterStream, "look_up", look_up)
     label, cookie, _ = await entered(gate)

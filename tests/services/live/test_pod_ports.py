@@ -1,4 +1,4 @@
-"""Which pod answers behind a port of a service."""
+"""Tests of choosing the pod behind a service's port."""
 
 from __future__ import annotations
 

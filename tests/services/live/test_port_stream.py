@@ -1,4 +1,4 @@
-"""One forwarded connection: how it ends, and that slow readers are waited for."""
+"""Tests of one forwarded connection: closing, and backpressure from slow readers."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ LONG = Limits(60, 60)
 
 
 class Side:
-    """A port or a client: what it says, and what it was told."""
+    """A fake port or client: the data that it sends, and the data that it received."""
 
     def __init__(self, *says: bytes | None, slow: float = 0) -> None:
         self.says, self.slow, self.heard, self.signs = list(says), slow, b"", 0

@@ -1,4 +1,4 @@
-"""Install, change, scale, roll back, retry: whatever is killed, cut off or asked meanwhile, one is deployed."""
+"""Install, change, scale, rollback and retry deploy one revision despite kills, outages and new requests."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def calls_of_an_install(world: World) -> int:
 
 
 def assert_deployed_once(world: World, service: Service, operation: Operation, *, revisions: int = 1) -> None:
-    """Claim that Helm has one deployed revision, the portal as many revisions as intents, and nothing is held."""
+    """Assert that Helm has one deployed revision, the portal has `revisions` revisions, and nothing is held."""
     name = service.name
     assert world.cell.states(name).count("deployed") == 1
     assert world.cell.states(name)[-1] == "deployed"
@@ -302,7 +302,7 @@ def test_a_cluster_that_is_cut_off_before_any_call_is_tried_again_until_it_is_ba
 
         world.cell.plan(number, cut_off)
         state = work(operation)
-        if state == "succeeded":  # the call's failure is of no importance, as that of a look at quotas is not
+        if state == "succeeded":  # the failed call was not essential, such as reading quotas
             world.cell.reachable = True
             continue
         assert state == "verifying", number
@@ -338,7 +338,7 @@ def test_a_cancel_before_any_call_says_what_was_left_and_a_retry_finishes(world)
 
         def ask(asked: Operation = operation) -> None:
             operations.cancel(asked)
-            time.sleep(0.3)  # the heartbeat sees it
+            time.sleep(0.3)  # time for the heartbeat to notice
 
         world.cell.plan(number, ask)
         work(operation)
@@ -473,7 +473,7 @@ def test_a_change_that_does_not_settle_is_a_failed_revision_to_go_back_from(worl
     world.cell.logs["db", "db-0"] = ["no such file"]
     operation = world.change(service, values={"replicas": 2})
     Operation.objects.filter(pk=operation.pk).update(deadline_at=timezone.now() + timedelta(seconds=2))
-    runner.run(str(operation.pk))  # a deadline goes by real time
+    runner.run(str(operation.pk))  # deadlines use real time
     assert Operation.objects.get(pk=operation.pk).error["code"] == "operation.deadline_passed"
     rows = Revision.objects.filter(service=service).order_by("number").values_list("number", "status")
     assert list(rows) == [(1, "superseded"), (2, "failed")]
@@ -506,7 +506,7 @@ def test_a_change_cancelled_after_it_was_applied_is_a_revision_to_go_back_from(w
 
 
 def failed_upgrade(world):
-    """A service whose new version never came to run, and which nobody can use."""
+    """Return a service that is unusable because its new version never became ready."""
     service = world.installed()
     world.cell.becomes_ready = False
     operation = world.change(service, values={"image": "store:1.1"})

@@ -1,4 +1,4 @@
-"""What a cluster does not take fails at once, with a way on that a retry can go; what others scale stays theirs."""
+"""A rejected apply fails at once and offers an action for the retry; replica counts set by others are kept."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ HOOK = {
 
 
 def also_renders(world, *objects):
-    """Have the chart make these objects too."""
+    """Make the chart render these objects too."""
     render = world.cell.render
     world.cell.render = lambda request: [*render(request), *objects]
 
@@ -164,7 +164,7 @@ def test_how_long_a_hook_may_run_is_set_by_the_service_its_package_or_us(world, 
     assert world.cell.requests[0].timeout_seconds == seconds
 
 
-# numbers of pods that others decide
+# replica counts set by others
 
 
 def replicas(world):
@@ -172,7 +172,7 @@ def replicas(world):
 
 
 def scaled_by(world, manager, number, subresource="scale"):
-    """Have somebody set the number of pods, as the cluster notes it."""
+    """Set the replica count as another field manager, and record that in managedFields."""
     live = world.cell.objects["apps/v1", "StatefulSet", "db", "db"]
     live["spec"]["replicas"] = number
     fields = {"f:spec": {"f:replicas": {}}}

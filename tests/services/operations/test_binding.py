@@ -1,4 +1,4 @@
-"""What of a login is kept in plain text."""
+"""Tests of which parts of a login are stored in plain text."""
 
 from base64 import b64encode
 from types import SimpleNamespace

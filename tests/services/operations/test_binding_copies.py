@@ -24,7 +24,7 @@ COPY = "files-binding.files"
 
 
 def render(request: ReleaseRequest) -> list[dict[str, Any]]:
-    """Return the objects of the store as an API server keeps them, its pods with what `bindings` names mounted."""
+    """Return the store's objects as an API server stores them; its pods mount the Secrets that `bindings` names."""
     secret, workload, *others = conftest.render(request)
     secret["type"] = "servicebinding.io/s3"
     secret["data"] = {key: b64encode(text.encode()).decode() for key, text in secret.pop("stringData").items()}
@@ -53,7 +53,7 @@ def copy_in(world: World, namespace: str, name: str = COPY) -> dict[str, Any] | 
 
 
 def password(world: World, namespace: str, name: str = COPY) -> str:
-    """Return the password of a Secret as it is kept."""
+    """Return the password of a Secret as it is stored."""
     found = copy_in(world, namespace, name)
     assert found is not None
     return str(found["data"]["password"])
@@ -119,7 +119,7 @@ def test_nothing_is_copied_for_a_service_of_another_organization(world, files):
     credential = Credential(cluster=cluster, purpose="portal", kind="token")
     credential.secret = {"token": "t"}
     credential.save(force_insert=True)
-    for namespace in ("spy", "db"):  # also where the copy of somebody else is
+    for namespace in ("spy", "db"):  # including the namespace that holds someone else's copy
         _, operation = service_requests.request_install(
             other, stranger, cluster=cluster, version=world.version, name="spy", namespace=namespace, values=bound()
         )

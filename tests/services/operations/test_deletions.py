@@ -1,4 +1,4 @@
-"""Nothing is deleted by its name alone: an object that another release has taken over, or made anew, stays."""
+"""Nothing is deleted by name alone: an object that another release has taken over or recreated stays."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ OTHER_RELEASE = {"meta.helm.sh/release-name": "other", "meta.helm.sh/release-nam
 
 
 def once(world: World, is_due: Callable[[str, str], bool], happen: Callable[[], object]) -> None:
-    """Have something happen before the first call for which `is_due` holds."""
+    """Run an action before the first call for which `is_due` holds."""
     note = world.cell.called
 
     def called(verb: str, what: str) -> None:

@@ -1,4 +1,4 @@
-"""Edits of a service: nobody's change is lost, sizes stay, and who did not see the newest state is told."""
+"""Tests of editing a service: no update is lost, sizes are kept, and edits based on stale state are reported."""
 
 from __future__ import annotations
 
@@ -127,7 +127,7 @@ def test_a_plan_lists_the_values_that_return_to_their_defaults(world):
     }  # fmt: skip
 
 
-# the state that was seen
+# the state that an edit is based on
 
 
 def test_a_change_to_a_service_that_somebody_changed_is_refused_with_what_changed(world):
@@ -188,7 +188,7 @@ def test_a_merge_patch_is_taken_under_its_own_media_type(world):
     assert (answer.status_code, answer.json()["changes"][0]["after"]) == (202, "store:1.4")
 
 
-# how it is told
+# how an edit is reported
 
 
 def test_a_change_that_was_applied_and_does_not_work_offers_the_last_working_revision_first(world):
@@ -223,7 +223,7 @@ def test_a_replaced_request_names_the_newer_one_and_advises_nothing_against_it(w
 
 
 def without_storage(world: World, *, lasts: bool = True) -> None:
-    """Have the cluster seen without storage classes, so that its preflight refuses everything, or as before."""
+    """Remove the storage classes from the cluster's inventory, so that preflight always fails, or restore them."""
     inventory = dict(world.cluster.inventory)
     inventory["storage_classes"] = [] if lasts else [{"name": "standard", "is_default": True, "expandable": True}]
     world.cluster.inventory = inventory

@@ -1,4 +1,4 @@
-"""What comes to work after its operation had failed gets its address, and nobody is alarmed any more."""
+"""A service that becomes healthy after its operation failed gets its address and no longer needs attention."""
 
 from __future__ import annotations
 
@@ -26,13 +26,13 @@ def comes_to_work(world: World) -> None:
 
 
 def seen_healthy(service: Service) -> None:
-    """Write what the watcher writes when everything works."""
+    """Record the healthy state as the watcher would."""
     now = timezone.now()
     Service.objects.filter(pk=service.pk).update(verdict="healthy", health_since=now, observed_at=now)
 
 
 def too_slow(world: World, operation: Operation) -> Operation:
-    """Return the operation once it has given up waiting."""
+    """Return the operation once it has timed out."""
     world.cell.becomes_ready = False
     Operation.objects.filter(pk=operation.pk).update(deadline_at=timezone.now() + timedelta(seconds=2))
     ended = finish(operation)
@@ -42,7 +42,7 @@ def too_slow(world: World, operation: Operation) -> Operation:
 
 
 def finish_late(service: Service) -> Operation | None:
-    """Return the operation that beat's message made, carried out; None when there was nothing to do."""
+    """Run and return the operation that the beat task created; None if there was nothing to do."""
     tasks.finish_late()
     found = Operation.objects.filter(kind="finish", subject_id=service.pk).order_by("-created_at").first()
     if found is not None and found.state == "queued":

@@ -1,4 +1,4 @@
-"""Nodes that come and go by the package's own commands: in order, once each, whoever is killed in between."""
+"""Guided scaling runs the package's commands in order and once each, even if a worker is killed in between."""
 
 from __future__ import annotations
 
@@ -59,9 +59,9 @@ upgrades:
 
 @dataclass
 class RingCell(Cell):
-    """A cluster whose StatefulSets have pods and claims, and that writes down which command ran where."""
+    """A cluster whose StatefulSets have pods and claims, and that records which command ran in which pod."""
 
-    ran: list[tuple[str, str]] = field(default_factory=list)  # (pod, words), as they began
+    ran: list[tuple[str, str]] = field(default_factory=list)  # (pod, words), in order of start
     dies_in: str = ""  # the word of the command in which the worker is killed
     answers: dict[str, SimulatedResult] = field(default_factory=dict)
     pending: set[str] = field(default_factory=set)  # pods that do not start
@@ -77,7 +77,7 @@ class RingCell(Cell):
         return self.answers.get(command[0], SimulatedResult(output=[(STDOUT, f"{command[0]} is done\n")]))
 
     def put(self, obj: Object) -> Object:
-        """Return the stored object; pods follow the number of a StatefulSet."""
+        """Return the stored object; pods follow the replica count of a StatefulSet."""
         stored = super().put(obj)
         if stored["kind"] == "StatefulSet":
             self._keep_pods(stored)
@@ -95,7 +95,7 @@ class RingCell(Cell):
             super().put({**new, "status": {"phase": "Pending"}} if pod in self.pending else new)
 
     def words(self) -> list[str]:
-        """Return what ran, with the pod it ran in."""
+        """Return the commands that ran, each with its pod."""
         return [f"{pod}: {words}" for pod, words in self.ran]
 
     def claims(self, namespace: str = "ring") -> list[str]:
@@ -132,7 +132,7 @@ def cell() -> RingCell:
 
 @pytest.fixture
 def ring(world: World) -> World:
-    """Return the world with the package `ring`, whose nodes come and go one by one."""
+    """Return the world with the package `ring`, whose nodes are added and removed one at a time."""
     world.version = publish_ring(world, "oneAtATime: true")
     return world
 
@@ -165,7 +165,7 @@ def scale(ring: World, service: Service, replicas: int) -> Operation:
 
 
 def applied(ring: World) -> list[tuple[int, bool]]:
-    """Return the number and the confirmation of every apply."""
+    """Return `replicas` and `mayShrink` of every apply."""
     return [(values["replicas"], values.get("mayShrink", False)) for values in ring.cell.applied]
 
 
@@ -407,7 +407,7 @@ def test_a_cancel_between_steps_says_what_is_left(ring):
         operations.cancel(operation)
         import time
 
-        time.sleep(0.3)  # the heartbeat sees it
+        time.sleep(0.3)  # time for the heartbeat to notice
         return answer(namespace, pod, command)
 
     ring.cell.commands = cancel

@@ -1,4 +1,4 @@
-"""A release belongs to one service, whatever others call theirs: every way a row can be there without its release."""
+"""A release belongs to one service despite name clashes; covers every way a row can exist without its release."""
 
 from __future__ import annotations
 
@@ -78,7 +78,7 @@ def test_a_refused_install_is_not_installed_and_leaves_the_release_of_its_name_a
     service.refresh_from_db()
     assert service.is_installed is False
     assert uninstall_preview.preview_uninstall([service])["deleted"] == []
-    world.cell.reachable = False  # nothing of it is there, so nothing is asked of the cluster
+    world.cell.reachable = False  # nothing was installed, so the cluster is not contacted
     assert_taken_off(world, service, uninstall(world, service))
     assert (world.cell.states(), claims(world)) == (["deployed"], ["data-db-0"])
 
@@ -148,7 +148,7 @@ def test_two_organizations_on_one_cluster_cannot_take_a_name_from_each_other(wor
     assert refused.value.detail == errors.release_of_other_organization().detail
     assert world.cluster.name not in str(refused.value)
     assert finish(others.install("mine")[1]).state == "succeeded"
-    Service.objects.filter(pk=service.pk).update(name="hidden")  # as if the rows did not tell
+    Service.objects.filter(pk=service.pk).update(name="hidden")  # hide the clash from the database
     refused_later, operation = others.install()
     ended = finish(operation)
     assert (ended.error["code"], refused_later.is_installed) == ("preflight.name_taken", False)
@@ -183,7 +183,7 @@ def test_the_kept_data_of_one_organization_is_not_found_by_another(world, others
 
 
 def test_the_release_of_an_earlier_portal_is_told_by_the_operations_that_made_it(world, others):
-    """Two services had come to share one release: it stays with the one that made it."""
+    """Two services had ended up sharing one release: it stays with the service that created it."""
     service = world.installed()
     thief = factories.service(
         others.organization, "db", cluster=others.cluster, package=world.version.package, namespace="db"
@@ -430,6 +430,6 @@ def test_a_release_whose_service_was_taken_off_the_list_can_be_adopted_again(wor
     owner = str(service.pk)
     assert ownership.unmanaged_owners([owner, "of-another-portal"], world.organization.pk) == set()
     finish(service_requests.request_uninstall(service, world.owner, delete_data=False, confirm="", forget=True))
-    assert world.cell.releases["db", "db"][-1].owner == owner  # the cluster was not asked
+    assert world.cell.releases["db", "db"][-1].owner == owner  # the cluster was not contacted
     assert ownership.unmanaged_owners([owner, "of-another-portal"], world.organization.pk) == {owner}
     assert ownership.unmanaged_owners([owner], others.organization.pk) == set()

@@ -1,4 +1,4 @@
-"""An install that lacks permissions waits for them, and goes on by itself."""
+"""An install that lacks permissions waits for them and resumes automatically."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ MANIFEST = grants.manifest("db", "portal", "anywhere", GADGETS, "")
 
 @pytest.fixture
 def lacking(world, monkeypatch):
-    """Have the cluster say that gadgets may not be created, for as long as that is so."""
+    """Make the cluster deny creating gadgets for as long as the permission is missing."""
     world.cell.forbidden.add(("create", "gadgets"))
     check, asked = preflight.check, []
 

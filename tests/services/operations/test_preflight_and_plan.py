@@ -1,4 +1,4 @@
-"""Preflight and plan: they answer, touch nothing, and show no secret."""
+"""Preflight and plan return results, change nothing and show no secret."""
 
 from __future__ import annotations
 
@@ -238,7 +238,7 @@ def test_a_host_name_an_issuer_and_a_certificate_are_looked_for(world: World, mo
     monkeypatch.setattr(world.cell, "render", lambda request: [*whole(request), ingress])
 
     def codes() -> tuple[set[str], set[str], set[str]]:
-        """Return what an install, and what a change of the service, would be told: (install, refusals, warnings)."""
+        """Return the finding codes of an install and of a change of the service: (install, refusals, warnings)."""
         asked = service_requests.request_preflight(
             world.organization, world.owner, version=world.version, plan="small", values={}, name="other",
             namespace="db", clusters=[world.cluster],
@@ -259,7 +259,7 @@ def test_a_host_name_an_issuer_and_a_certificate_are_looked_for(world: World, mo
 
 
 def objects_with_a_kind_of_their_own() -> list[dict[str, Any]]:
-    """Return the definition of a kind and an object of it, as a chart brings them."""
+    """Return a CRD and an object of its kind, as a chart ships them."""
     names, meta = {"kind": "Widget", "plural": "widgets"}, {"name": "widgets.example.org"}
     spec = {"group": "example.org", "scope": "Namespaced", "names": names, "versions": [{"name": "v1"}]}
     crd = {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": meta, "spec": spec}

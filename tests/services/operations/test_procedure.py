@@ -1,4 +1,4 @@
-"""Procedures of a package: offered as the values allow, run step by step, past killed workers; and its nodes."""
+"""Tests of procedures (offered according to the values, run step by step, resumed after kills) and of nodes."""
 
 from __future__ import annotations
 
@@ -143,7 +143,7 @@ def test_a_procedure_takes_no_other_operations_place(world, service):
 
 
 def asked(world: World, service: Service) -> list[dict[str, Any]]:
-    """Return what the API says of the nodes."""
+    """Return the API's response for the service's nodes."""
     answer = factories.client(world.owner).get(f"/api/v1/services/{service.pk}/nodes/")
     assert answer.status_code == 200, answer.content
     return answer.json()["results"]

@@ -1,4 +1,4 @@
-"""A rolling restart: every pod is replaced once, one at a time, whoever is killed in between."""
+"""A rolling restart replaces every pod once, one at a time, even if a worker is killed in between."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ class RollingCell(Cell):
     """A cluster whose StatefulSets take one step each time that pods are listed; their status is always "ready"."""
 
     created: list[str] = field(default_factory=list)
-    most_down: int = 0  # of the pods of a set, at once
+    most_down: int = 0  # the most pods of a set that were down at once
     new_pods_start: bool = True
 
     def called(self, verb: str, what: str) -> None:
-        """Note the call, and let the controller work."""
+        """Record the call and run one controller step."""
         super().called(verb, what)
         if what == "v1/pods":
             for one in [obj for key, obj in self.objects.items() if key[1] == "StatefulSet"]:

@@ -1,4 +1,4 @@
-"""Stacks: one operation, a service of its own for each member, whatever is killed, stopped or broken on the way."""
+"""A stack is one operation with a service per member, even when steps are killed, stopped or fail."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def install(world: World, version: Version, name: str = "x", **options: Any) -> 
 
 
 def work_all(operation: Operation, turns: int = 60) -> Operation:
-    """Return the operation once it has ended; one worker at a time takes what is due."""
+    """Return the operation once it has ended; one worker at a time runs the due operations."""
     for _ in range(turns):
         operation.refresh_from_db()
         if operation.state in FINAL:
@@ -194,11 +194,11 @@ def test_taken_names_are_refused(world, pair):
     assert Stack.objects.count() == 1
 
 
-# It fits all together, or nothing is made
+# The whole stack fits, or nothing is created
 
 
 def with_requests(world: World, cores: str) -> None:
-    """Have each pod ask for so many cores of the cluster's eight."""
+    """Make each pod request this many of the cluster's eight cores."""
     plain = world.cell.render
 
     def render(request):
@@ -361,7 +361,7 @@ def test_a_worker_killed_between_two_members_goes_on_where_it_was(world, pair, b
 
 
 def until_member(operation: Operation, member: str) -> Operation:
-    """Return the member's operation, asked for and not begun."""
+    """Return the member's operation, requested but not started."""
     for _ in range(40):
         child = Operation.objects.filter(parent=operation, subject_name=f"x-{member}").first()
         if child is not None:
@@ -613,7 +613,7 @@ def test_a_change_of_a_stack_and_its_worker_never_wait_for_each_other(world, pai
     holds, got = threading.Event(), []
 
     def change() -> None:
-        """Take the rows of a stack in the order in which requests take them, while its worker makes the members."""
+        """Lock the stack's rows in the order that requests use, while its worker creates the members."""
         try:
             with transaction.atomic(), connection.cursor() as cursor:
                 Stack.objects.select_for_update().get(pk=row.pk)

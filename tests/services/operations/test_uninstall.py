@@ -219,7 +219,7 @@ def test_an_uninstall_that_was_cancelled_after_the_release_was_gone_is_finished_
         operations.cancel(first)
         time.sleep(0.3)
 
-    world.cell.plan(last - 1, cancel)  # when it looks whether all is gone
+    world.cell.plan(last - 1, cancel)  # during the check that all is gone
     assert work(first) == "cancelled"
     assert world.cell.releases.get(("db", "db"), []) == []
     ended = finish(service_requests.request_uninstall(service, world.owner, delete_data=False, confirm=""))
@@ -248,7 +248,7 @@ def test_a_change_of_a_stack_and_an_uninstall_of_its_last_service_never_wait_for
     holds, got = threading.Event(), []
 
     def change() -> None:
-        """Take the rows in the order in which requests take them."""
+        """Lock the rows in the order that requests use."""
         try:
             with transaction.atomic(), connection.cursor() as cursor:
                 Stack.objects.select_for_update().get(pk=stack.pk)

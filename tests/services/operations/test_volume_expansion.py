@@ -1,4 +1,4 @@
-"""Growing volumes: claims first, then the set around its running pods; nothing shrinks, nothing is half done."""
+"""Volume expansion grows the claims, then recreates the set around its pods; nothing shrinks or is half done."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def grown(world: World, *, expandable: bool = True) -> None:
-    """Put what the cluster would have: a claim of the set, and its class."""
+    """Create the objects that the cluster would have: a claim of the StatefulSet, and its storage class."""
     world.cell.put({
         "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-db-0", "namespace": "db"},
         "spec": {"resources": {"requests": {"storage": "1Gi"}}, "storageClassName": "standard"},
@@ -114,7 +114,7 @@ def test_a_cancel_while_the_set_is_made_anew_leaves_no_pods_without_their_set(wo
         note(verb, what)
         if verb == "delete":
             operations.cancel(operation)
-            time.sleep(0.3)  # the heartbeat sees it
+            time.sleep(0.3)  # time for the heartbeat to notice
 
     note: Any = world.cell.called
     world.cell.called = cancel_after_the_delete

@@ -1,4 +1,4 @@
-"""What an API server's refusals mean, in the words of Kubernetes 1.36."""
+"""Tests of interpreting API server rejections, using the messages of Kubernetes 1.36."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def test_a_refusal_leads_to_a_finding_that_tells_the_reason(refusal: DryRunResul
 
 
 def forbidden(kind: str, resource: str, *, is_namespaced: bool = True, **fields: Any) -> DryRunResult:
-    """Return the refusal of an object for want of a right."""
+    """Return the rejection of an object for a missing permission."""
     obj = {"apiVersion": "v1", "kind": kind, "metadata": {"name": "db"}, **fields}
     refusal = f'cannot create resource "{resource}"'
     return DryRunResult(

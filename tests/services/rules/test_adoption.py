@@ -1,4 +1,4 @@
-"""A release that gets a plan goes on with the values it had."""
+"""An adopted release that is assigned a plan keeps its values."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The plan's differences: what changes, what restarts, what cannot be; never a secret."""
+"""Tests of a plan's diff: what changes, what restarts, what is impossible; it never shows a secret."""
 
 from __future__ import annotations
 

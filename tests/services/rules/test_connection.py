@@ -1,4 +1,4 @@
-"""Where a service answers, and how to use it."""
+"""Tests of a service's endpoints and usage instructions."""
 
 from __future__ import annotations
 

@@ -55,7 +55,7 @@ def test_a_console_runs_in_the_pods_of_its_component_and_prefers_one_that_runs()
 @pytest.mark.parametrize("shell", ["sh", "bash"])
 def test_the_guard_ends_all_that_was_started_once_its_input_ends(shell: str, tmp_path):
     id_ = uuid.uuid4().hex
-    (tmp_path / "bash").symlink_to(shutil.which(shell) or shell)  # the guard takes bash where there is one
+    (tmp_path / "bash").symlink_to(shutil.which(shell) or shell)  # the guard prefers bash if available
     path = {"PATH": f"{tmp_path}:/usr/bin:/bin"}
     keeper = subprocess.Popen(guard(id_, 60), env=path, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
     assert keeper.stdout and keeper.stdout.readline() == b"ready\n"

@@ -1,4 +1,4 @@
-"""What a service asks for, in the package's own terms."""
+"""Tests of the resources that a service requests, in the package's own terms."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What an upgrade may do to the definitions of custom kinds."""
+"""Tests of the changes that an upgrade may make to CRDs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What rendered objects ask of a cluster."""
+"""Tests of what rendered objects require of a cluster."""
 
 import pytest
 
@@ -21,7 +21,7 @@ def stateful_set(volumes=(), templates=(), kind="StatefulSet", folder="/tmp", **
         (stateful_set([{"name": "data", "emptyDir": {}}]), ["db"]),
         (stateful_set([CLAIM]), []),
         (stateful_set(templates=[{"metadata": {"name": "data"}}]), []),
-        (stateful_set([{"name": "data", "emptyDir": {}}], kind="Deployment"), []),  # it keeps nothing by its nature
+        (stateful_set([{"name": "data", "emptyDir": {}}], kind="Deployment"), []),  # stateless by design
         (stateful_set([{"name": "data", "emptyDir": {}}], kind="Deployment", folder="/data"), ["db"]),
         (stateful_set([{**CLAIM, "name": "data"}], kind="Deployment", folder="/data"), []),
         (stateful_set(**{"helm.sh/hook": "test"}), []),

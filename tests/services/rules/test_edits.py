@@ -9,7 +9,7 @@ from services.rules.edits import Intent, changes, is_named, is_removed, patched
 
 @pytest.mark.parametrize(
     ("values", "patch", "expected"),
-    [  # RFC 7396, appendix A, where maps are values; a map emptied by a patch overrides nothing and goes
+    [  # RFC 7396, appendix A, the cases with maps; a map emptied by a patch overrides nothing and is dropped
         ({"a": "b"}, {"a": "c"}, {"a": "c"}),
         ({"a": "b"}, {"b": "c"}, {"a": "b", "b": "c"}),
         ({"a": "b"}, {"a": None}, {}),

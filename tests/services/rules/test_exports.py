@@ -1,4 +1,4 @@
-"""What the files for other tools say, held against the schemas of the tools' own kinds and against their parsers."""
+"""Tests of the files exported for other tools, checked against those tools' CRD schemas and parsers."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from services.rules.exports.description import (
 )
 from services.rules.exports.formats import TOOLS, export
 
-KINDS = json.loads((Path(__file__).parent / "export_kinds.json").read_text())  # of the CRDs, what is written here
+KINDS = json.loads((Path(__file__).parent / "export_kinds.json").read_text())  # the CRD fields that we write
 ODD = {
     "text": "a: b # c",
     "yes": "yes",
@@ -146,7 +146,7 @@ def test_a_comment_tells_of_a_chart_that_was_replaced(tool):
 
 
 def test_what_is_left_out_is_read_from_the_release():
-    """The command runs as it is written, with a Helm that answers as the real one does."""
+    """The command is run verbatim, with a stub that responds like the real Helm."""
     values = {"auth": {"password": "p'1", "user": "me"}, "odd-key": {'a"b': "2"}, "users": [{"password": "3"}]}
     left_out = [LeftOut("auth.password"), LeftOut('odd-key.a"b'), LeftOut("users")]
     text = next(one.text for one in export(release(left_out=left_out), "flux").commands if "jq" in one.text)

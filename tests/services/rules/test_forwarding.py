@@ -1,4 +1,4 @@
-"""What of a service can be brought to a person's machine."""
+"""Tests of which ports of a service can be forwarded to a user's machine."""
 
 from __future__ import annotations
 

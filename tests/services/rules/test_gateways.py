@@ -1,4 +1,4 @@
-"""Which Gateways lead a domain to a namespace, and at what address it then answers."""
+"""Tests of which Gateways route a domain to a namespace, and the resulting address."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ def route(name="notes", namespace="lab", host="a.test", to="web", path="/"):
 
 
 def allowed(**rule):
-    """Return what a listener says of the namespaces it takes routes from."""
+    """Return a listener's allowedRoutes with this namespace rule."""
     return {"allowedRoutes": {"namespaces": rule}}
 
 
 def selector(key, operator, *values):
-    """Return the rule for namespaces by one expression."""
+    """Return a namespace rule with one selector expression."""
     return allowed(**{"from": "Selector", "selector": {"matchExpressions": [
         {"key": key, "operator": operator, "values": list(values)}
     ]}})  # fmt: skip

@@ -1,4 +1,4 @@
-"""Guards refuse before anything is touched, and say why and which way leads there."""
+"""Guards reject a change before anything is modified, and give the reason and a way to reach the goal."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Lines and errors of logs by minute: where they are not known there is no number."""
+"""Tests of log line and error counts per minute; unknown minutes have no count."""
 
 from __future__ import annotations
 

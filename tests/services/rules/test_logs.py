@@ -1,4 +1,4 @@
-"""Lines of logs: cut, cleaned, told apart when a log is read on, and put in order of time."""
+"""Tests of log lines: splitting, sanitizing, deduplicating when a log is resumed, and ordering by time."""
 
 from __future__ import annotations
 
@@ -182,9 +182,9 @@ def test_a_filter_needs_text_and_level():
     assert LineFilter().choose(lines) == lines and not LineFilter()
 
 
-# reading on
+# resuming
 
-TIMES = (1, 2, 2, 2, 4, 3, 5)  # three at once, and two out of order, as output and errors are written
+TIMES = (1, 2, 2, 2, 4, 3, 5)  # three with one timestamp, two out of order, as with stdout and stderr
 
 
 @pytest.mark.parametrize("known", range(1, len(TIMES) + 1))
@@ -367,7 +367,7 @@ def test_a_container_that_has_just_crashed_will_start_again():
 @pytest.mark.parametrize(
     ("last", "known", "start", "runs"),
     [
-        (CRASHED, (), "2026-01-31T12:00:00", [FIRST, SECOND]),  # it tells why the container fails
+        (CRASHED, (), "2026-01-31T12:00:00", [FIRST, SECOND]),  # the previous run shows why the container fails
         (LONG_AGO, (), "2026-01-31T12:00:00", [SECOND]),
         (LONG_AGO, (FIRST,), "2026-01-31T12:00:00", [FIRST, SECOND]),  # it may not have been read to its end
         (LONG_AGO, (FIRST, SECOND), "2026-01-31T12:00:00", [SECOND]),

@@ -1,4 +1,4 @@
-"""The limits of containers stand in a rule where Prometheus has none."""
+"""Container limits are substituted into a rule when Prometheus does not have them."""
 
 from __future__ import annotations
 

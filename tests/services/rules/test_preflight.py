@@ -128,7 +128,7 @@ def test_an_old_cluster():
 
 
 def answers(objects: list[dict[str, Any]], **refused: str) -> list[DryRunResult]:
-    """Return what an API server says that takes everything: a pod of each workload, and its claims."""
+    """Return the dry-run results of an API server that accepts everything: a pod per workload, and its claims."""
     found = []
     for obj in objects:
         name, spec = obj["metadata"]["name"], obj["spec"]

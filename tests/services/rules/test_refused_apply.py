@@ -1,4 +1,4 @@
-"""What a person reads when a cluster did not take a release, and the ways that are offered."""
+"""Tests of the message and the actions offered when a cluster rejects a release."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""In which rounds nodes come and go, what runs where, and what a failed operation leaves to the next one."""
+"""Tests of scaling rounds: their order, which command runs where, and what a failed operation leaves to the next."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ ENTRY: dict[str, Any] = {
 
 
 def plan(before: int, after: int, live: LiveWorkload | None = None, **more: Any) -> list[Round]:
-    """Return the rounds of one workload from one number to another."""
+    """Return the rounds that scale one workload from one replica count to another."""
     entry = {**ENTRY, **more}
     now = live or LiveWorkload("StatefulSet", before, tuple(f"db-{n}" for n in range(before)))
     return rounds.plan({"scaling": [entry]}, [entry], "db", "shop", {"db": now}, {"db": after})

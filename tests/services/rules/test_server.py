@@ -1,4 +1,4 @@
-"""The version of the server: what the values choose, else what the chart brings."""
+"""The server version comes from the values, or else from the chart."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ UPGRADES = {"upgrades": [{"path": "serverVersion", "from": "17", "to": "18", "ho
     (GUARDS, [{"image": {"tag": "17.2"}}, {}, {"image": {"tag": "18.6"}}], "17.2"),
     (GUARDS, [{}, {"image": {"tag": "17.2"}}, {"image": {"tag": "18.6"}}], "17.2"),
     (UPGRADES, [{"serverVersion": "17.5"}, {}, {}], "17.5"),
-    (GUARDS, [{}, {}, {"image": {"tag": ""}}], "1.2"),  # the chart takes its own
+    (GUARDS, [{}, {}, {"image": {"tag": ""}}], "1.2"),  # the chart uses its default
     (GUARDS, [{"image": {"tag": "latest"}}, {}, {}], "1.2"),
     (GUARDS, [{}, {}, {}], "1.2"),
     ({}, [{"image": {"tag": "18.6"}}], "1.2"),

@@ -1,4 +1,4 @@
-"""Ranges of versions, refused ways, commands after one; and all refusals together."""
+"""Tests of version ranges, rejected upgrade paths, post-upgrade commands, and all refusals together."""
 
 from __future__ import annotations
 

@@ -56,7 +56,7 @@ def test_who_is_affected_by_a_withdrawn_version(provider, install, web):
 
 
 def test_text_stays_text_in_spreadsheets(provider, install):
-    install.version.version = "-1+cmd"  # none that can be published: the table does not rely on that
+    install.version.version = "-1+cmd"  # not a publishable version, but the export must not rely on that
     install.version.save()
     rows = list(csv.DictReader(io.StringIO(provider.get(f"{TEAM}installs/export/").content.decode())))
     assert [(row["organization"], row["version"]) for row in rows] == [("beta", "'-1+cmd")]

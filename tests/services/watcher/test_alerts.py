@@ -1,4 +1,4 @@
-"""The watcher tells of failures while no worker does."""
+"""The watcher sends notices of failures while no worker does."""
 
 from __future__ import annotations
 

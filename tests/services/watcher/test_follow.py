@@ -1,4 +1,4 @@
-"""Following one kind through cuts, forgotten versions and servers of different ages."""
+"""Tests of watching one kind across disconnects, expired resource versions and different server versions."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ class ScriptedStream:
 
 
 class Noted:
-    """A sink that notes what it is given."""
+    """A sink that records its calls."""
 
     def __init__(self) -> None:
         self.known: dict[str, Kept] = {}
@@ -76,29 +76,29 @@ class Noted:
         self.blind: list[str] = []
 
     def is_relevant(self, kind: str, namespace: str) -> bool:
-        """Return whether it is ours."""
+        """Return whether the object is ours."""
         return namespace == "shop"
 
     def on_object(self, kind: str, obj: Kept) -> None:
-        """Note an object."""
+        """Record an object."""
         self.known[obj["metadata"]["name"]] = obj
 
     def on_deleted(self, kind: str, namespace: str, name: str) -> None:
-        """Note that it went."""
+        """Record a deletion."""
         self.known.pop(name, None)
 
     def on_listed(self, kind: str, names: set[tuple[str, str]], namespace: str = "") -> None:
-        """Note that these are all."""
+        """Record that the list is complete."""
         self.completed.append(names)
         self.known = {name: obj for name, obj in self.known.items() if ("shop", name) in names}
 
     def on_forbidden(self, kind: str) -> None:
-        """Note that it cannot be seen."""
+        """Record that access is forbidden."""
         self.blind.append(kind)
 
 
 async def follow_script(stream: ScriptedStream, source: ObjectSource = PODS) -> Noted:
-    """Return what was noted when the script is over."""
+    """Return the recorded calls once the script has ended."""
     sink = Noted()
     task = asyncio.create_task(Follower(stream, source, sink).run())  # type: ignore[arg-type]
     await asyncio.wait_for(stream.done.wait(), 20)

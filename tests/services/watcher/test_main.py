@@ -1,4 +1,4 @@
-"""The watcher beside practice clusters with real Helm releases in them."""
+"""Tests of the watcher against practice clusters with real Helm releases."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the watcher does not load: it runs all the time, beside workers that have it."""
+"""Tests of the modules that the watcher must not import: it runs constantly, next to workers that load them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Who belongs to whom in what is known of a cluster."""
+"""Tests of how the object cache assigns a cluster's objects to their owners."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ READ = {source.kind: source for source in SOURCES}
 
 
 def raw(kind: str, name: str, owner: tuple[str, str] | None = None, **more: Any) -> dict[str, Any]:
-    """Return a raw object, owned by (kind, name) if told."""
+    """Return a raw object, owned by (kind, name) if given."""
     meta: dict[str, Any] = {"name": name, "namespace": "shop", "uid": f"{kind}-{name}", "resourceVersion": "1"}
     if owner:
         meta["ownerReferences"] = [{"kind": owner[0], "name": owner[1], "controller": True}]

@@ -1,4 +1,4 @@
-"""Restarts of containers are told once each, with why the one before had ended."""
+"""Each container restart is reported once, with the previous termination reason."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ def pod(count: int, code: int | None = None, reason: str = "Error"):
         (pod(0), pod(1, 1), 1),
         (pod(1, 1), pod(1, 1), 0),
         (pod(1), pod(4, 1), 3),
-        (None, pod(7, 1), 1),  # read for the first time: only the last one is known
-        (None, pod(7), 0),  # of a pod that is ready again nobody knows when
+        (None, pod(7, 1), 1),  # first observation: only the last restart is known
+        (None, pod(7), 0),  # the restart time of a pod that is ready again is unknown
         (None, pod(0, 1), 0),
         ({"metadata": {"name": "web-0"}}, pod(0), 0),
     ],

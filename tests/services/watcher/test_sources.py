@@ -26,7 +26,7 @@ CASES = Path(__file__).parents[2] / "anywhere/kubernetes/health"
 OBJECTS = [path for path in sorted(CASES.glob("*/*.yaml")) if path.parent.name not in ("service", "cause")]
 NO = {"status": "False"}
 
-# What is wrong with one object of each kind, and the code that the service must get by it.
+# A faulty object of each kind, and the code that its service must get as a result.
 WRONG: dict[tuple[str, str], tuple[dict[str, Any], str]] = {
     ("apps/v1", "Deployment"): ({"spec": {"replicas": 2}}, "workload.progressing"),
     ("apps/v1", "StatefulSet"): ({"status": {"observedGeneration": 1}}, "workload.progressing"),
@@ -86,7 +86,7 @@ class Api:
         self.objects = {"/api/v1/secrets": [release], path: [obj]}
 
     async def get(self, path: str, *_: Any, **__: Any) -> Any:
-        """Return that the server answers, and the kinds of a group that it was not born with."""
+        """Return a response to the reachability check, or the kinds of a custom API group."""
         if path == "/api":
             return {}
         if path == "/apis/example.org/v1":
@@ -95,7 +95,7 @@ class Api:
         raise NotFound(path)
 
     async def watch(self, path: str, query: Mapping[str, str], **_: Any) -> AsyncIterator[tuple[str, dict[str, Any]]]:
-        """Return what there is, then nothing more."""
+        """Return the existing objects, then no further events."""
         for obj in self.objects.get(path, []):
             yield "ADDED", obj
         yield "BOOKMARK", {"metadata": {"resourceVersion": "9", "annotations": {INITIAL_END: "true"}}}
@@ -103,20 +103,20 @@ class Api:
 
 
 class News:
-    """Notes what is found of services."""
+    """Records the health updates of services."""
 
     def __init__(self) -> None:
         self.codes: list[str] = []
 
     def on_health(self, update: HealthUpdate, manifest: Manifest | None, digest: str) -> None:
-        """Note the code."""
+        """Record the code."""
         self.codes.append(update.code)
 
     def on_event(self, event: Any) -> None:
-        """Take an event."""
+        """Ignore an event."""
 
     def on_reachability(self, reachability: Any) -> None:
-        """Take whether the cluster is there."""
+        """Ignore a change of reachability."""
 
 
 def test_there_are_cases_of_objects() -> None:

@@ -1,4 +1,4 @@
-"""While no worker runs the watcher tells of failures, from every source that workers have for services."""
+"""While no worker runs, the watcher reports failures from every source that workers use for services."""
 
 from __future__ import annotations
 

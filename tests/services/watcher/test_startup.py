@@ -1,4 +1,4 @@
-"""A startup probe that fails while a pod starts is no event of a service; one that failed for too long is."""
+"""A failing startup probe is not a service event while the pod starts, only once it has failed for too long."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ from tests.support import factories
 
 
 class Events:
-    """Notes the events of services."""
+    """Records the events of services."""
 
     def __init__(self) -> None:
         self.messages: list[str] = []
 
     def on_event(self, event: ServiceEvent) -> None:
-        """Note what it says."""
+        """Record the event's message."""
         self.messages.append(event.event["message"])
 
 

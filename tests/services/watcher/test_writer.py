@@ -1,4 +1,4 @@
-"""What a cluster says is written whatever it says, and one odd word keeps nobody else's news back."""
+"""Any text from a cluster can be stored, and one unusual string does not block other services' updates."""
 
 from __future__ import annotations
 
@@ -31,18 +31,18 @@ def services() -> list[Service]:
 
 
 def finding(service: Service, word: str = "", objects: dict[str, Any] | None = None) -> HealthUpdate:
-    """Return what was found of a service, with a word in every text."""
+    """Return a health update for a service, with `word` in every text."""
     return HealthUpdate(service.pk, "degraded", f"pod.{word}", f"It says {word}.", NOW, NOW, True, objects)
 
 
 def event(uid: str, word: str = "") -> dict[str, Any]:
-    """Return a cluster's event, with a word in every text."""
+    """Return a cluster event with `word` in every text."""
     about = {"kind": "Pod", "name": f"pod{word}"}
     return {"metadata": {"uid": uid}, "involvedObject": about, "reason": f"R{word}", "message": word, "count": 1}
 
 
 def written(watcher: Watcher) -> None:
-    """Return when the watcher has written what waited."""
+    """Wait until the watcher has written the pending updates."""
 
     async def write() -> None:
         await watcher._write()

@@ -1,4 +1,4 @@
-"""The addresses of clusters: what is shown, what is refused, who sees what."""
+"""Tests of the cluster API: responses, rejected requests and visibility."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Connecting a cluster by a command: who gets one, what its code opens, and what ends it."""
+"""Tests of joining a cluster: who can create a join, what its code authorizes, and when it ends."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def ask(api: Any, **body: Any) -> tuple[dict[str, Any], str]:
 
 
 def facts(code: str, **more: Any) -> dict[str, Any]:
-    """Return what the script tells of the fake cluster."""
+    """Return the facts that the join script reports for the fake cluster."""
     told = {
         "code": code,
         "identity": "uid-of-kube-system",
@@ -181,7 +181,7 @@ SERVICE = {"clusterIP": "10.96.0.1", "ports": [{"port": 443}]}
 
 
 def hidden(code: str, **more: Any) -> dict[str, Any]:
-    """Return the facts of a cluster that only the machine with kubectl reaches."""
+    """Return the facts of a cluster that is reachable only from the machine running kubectl."""
     root = {"ca.crt": certificate("inside", days=(-1, 3650))[0]}
     return facts(code, cluster={"server": "https://127.0.0.1:6443"}, root=root, service=SERVICE, **more)
 

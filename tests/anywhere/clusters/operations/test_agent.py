@@ -1,4 +1,4 @@
-"""The agent of a cluster: upgraded with the portal, and gone with the cluster."""
+"""A cluster's agent is upgraded with the portal and removed with the cluster."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def test_an_agent_of_another_version_gets_the_code_of_this_one(hidden, fake, mon
     monkeypatch.setattr("anywhere.gate.holders.connected_agents", lambda: {str(hidden.pk): "old"})
     with monkeypatch.context() as late:
         late.setattr(agent, "BUDGET_SECONDS", -1, raising=False)
-        assert agent.upgrade_agents() == 0  # the next round goes on
+        assert agent.upgrade_agents() == 0  # the next run continues the work
     assert agent.upgrade_agents() == 1
     assert of_the_agent(fake, hidden)["ConfigMap"]["data"]["agent.py"] != "old"
     assert "GATE" in of_the_agent(fake, hidden)["Secret"]["data"]

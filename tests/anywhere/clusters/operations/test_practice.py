@@ -1,4 +1,4 @@
-"""Practice clusters through the real gateways: made, registered, told to fail, restricted, removed."""
+"""Tests of practice clusters through the real gateways: create, register, inject faults, restrict, remove."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def simulator(tmp_path_factory: pytest.TempPathFactory) -> Iterator[PracticeServ
 
 @pytest.fixture
 def portal(simulator: PracticeServer, settings: Any) -> PracticeServer:
-    """Return the server, known to the portal."""
+    """Return the practice server, with the portal configured to use it."""
     settings.HOME = simulator.home
     settings.CONNECTOR = "anywhere.clusters.gateways.connect"
     settings.ALLOW_LOOPBACK_CLUSTERS = True
@@ -123,7 +123,7 @@ def test_without_the_simulator_nothing_is_pretended(settings, acme, alice, carry
 def test_without_its_package_none_is_offered_and_one_that_is_left_can_be_removed(
     cluster, acme, alice, carry_out, settings, monkeypatch
 ):
-    monkeypatch.setitem(sys.modules, "practice", None)  # Python finds no such package then
+    monkeypatch.setitem(sys.modules, "practice", None)  # makes importing the package fail
     settings.PRACTICE_ENABLED = False
     with pytest.raises(PracticeUnavailable):
         actions.request_practice(acme, alice)

@@ -1,4 +1,4 @@
-"""Reading a cluster anew, renewing its token, removing it."""
+"""Tests of refreshing a cluster, renewing its token and removing it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Registering a cluster: what is created there, what is kept here, what a failure leaves."""
+"""Tests of registering a cluster: the objects created in it, the data stored, and what a failure leaves behind."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def register(acme: Any, alice: Any, **options: Any) -> Operation:
 
 
 def kinds(fake: Any, namespace: str = "") -> set[tuple[str, str, str]]:
-    """Return what was made there; accounts are named after the registration, `namespace` among it."""
+    """Return the objects created in the cluster; account names derive from the registration, including `namespace`."""
     ours = [key for key, obj in fake.objects.items() if "anywhere" in obj["metadata"].get("labels", {}).values()]
     name = account_name(Organization.objects.get(slug="acme").pk, SERVER, namespace)
     return {(kind, space, called.replace(name, "account")) for _, kind, space, called in ours}

@@ -1,4 +1,4 @@
-"""What the portal creates for itself, and what it reports when it has fewer permissions."""
+"""Tests of the objects that the portal creates for its own access, and its report of missing permissions."""
 
 from __future__ import annotations
 

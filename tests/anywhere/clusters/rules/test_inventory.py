@@ -1,4 +1,4 @@
-"""Sums over what a cluster has."""
+"""Tests of the totals of a cluster's inventory."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the script that connects a cluster is told to create there."""
+"""Tests of the objects that the join script creates in a cluster."""
 
 from __future__ import annotations
 

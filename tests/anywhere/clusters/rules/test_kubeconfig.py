@@ -1,4 +1,4 @@
-"""What is taken from a kubeconfig, and every hostile one that is refused (K rows)."""
+"""Tests of the fields read from a kubeconfig, and of rejecting hostile kubeconfigs."""
 
 from __future__ import annotations
 

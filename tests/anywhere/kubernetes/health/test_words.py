@@ -1,4 +1,4 @@
-"""The words of health."""
+"""Tests of the text of health messages."""
 
 import pytest
 
@@ -16,5 +16,5 @@ def test_the_end_of_a_text_is_cut_between_words() -> None:
 )
 def test_a_cut_leaves_no_part_of_a_secret(padding: int, secret_text: str) -> None:
     text = shorten_start(f"{'x' * 30} {secret_text} {'y' * padding}", 70)
-    whole = secret_text if secret_text == "Sup3rS3cretWord" else ""  # only the one who knows it can tell
+    whole = secret_text if secret_text == "Sup3rS3cretWord" else ""  # a bare word is not recognizable as a secret
     assert "3cretWord" not in text.replace(whole or "nothing", "")

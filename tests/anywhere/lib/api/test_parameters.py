@@ -1,4 +1,4 @@
-"""Queries, addresses and bodies that are a little off: taken where they are clear, else refused with what is taken."""
+"""Slightly wrong queries, URLs and bodies are accepted if unambiguous, else rejected with the accepted forms."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""JSON that has one meaning is taken, all else is refused."""
+"""Only unambiguous JSON is accepted."""
 
 from __future__ import annotations
 

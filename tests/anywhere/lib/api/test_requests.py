@@ -1,4 +1,4 @@
-"""What every address does the same way: limits, refusals, pages, ETags, idempotency."""
+"""Tests of behaviour common to all endpoints: limits, errors, pagination, ETags, idempotency."""
 
 from __future__ import annotations
 

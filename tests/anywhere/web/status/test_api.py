@@ -1,4 +1,4 @@
-"""The state of the portal itself, as its administrators see it."""
+"""Tests of the portal's status API for administrators."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def admin(person):
 
 
 def run_everything() -> None:
-    """Have a process of each kind be alive."""
+    """Mark one process of each kind as alive."""
     for kind in ("web", "events", "worker", "watcher", "beat"):
         process_heartbeats.record(f"{kind}@a", kind)
 

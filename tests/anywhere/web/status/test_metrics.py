@@ -1,4 +1,4 @@
-"""What Prometheus reads: who may, what is counted, and that any web process gives the same answer."""
+"""Tests of the Prometheus endpoint: access, what is counted, and that all web processes respond alike."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def _no_counts(settings):
 
 
 def samples(text: str) -> dict[tuple[str, ...], float]:
-    """Return the samples by name and values of labels, in the order of the labels' names."""
+    """Return the samples keyed by metric name and label values, sorted by label name."""
     return {
         (one.name, *(value for _, value in sorted(one.labels.items()))): one.value
         for family in text_string_to_metric_families(text)
@@ -45,7 +45,7 @@ def samples(text: str) -> dict[tuple[str, ...], float]:
 
 
 def scrape(client) -> dict[tuple[str, ...], float]:
-    """Return what Prometheus reads."""
+    """Return the result of a Prometheus scrape."""
     answer = client.get("/metrics", headers={"Authorization": f"Bearer {TOKEN}"})
     assert answer.status_code == 200, answer.content
     return samples(answer.content.decode())
