@@ -16,7 +16,7 @@ FORWARD = "`anywhere connect NAME --forward` forwards a local port to the servic
 
 def export_tool_unknown(tools: Iterable[str]) -> InvalidRequest:
     """Return the error with the tools to choose from."""
-    return InvalidRequest.of_field("to", f"Name the tool: {', '.join(tools)}.")
+    return InvalidRequest.of_field("to", f"Choose a tool: {', '.join(tools)}.")
 
 
 def logs_too_long() -> TimedOut:
@@ -217,7 +217,9 @@ class CannotShare(UserFault):
 
 def not_shareable(package: str) -> CannotShare:
     """Return the error of a package without a `domain`."""
-    return CannotShare.of_field("domain", f"{package} does not say which values share it. Change its values instead.")
+    return CannotShare.of_field(
+        "domain", f"{package} does not declare which values set its domain. Change its values instead."
+    )
 
 
 def no_certificates(package: str, field: str) -> CannotShare:
@@ -609,7 +611,7 @@ class StoreRefuses(ForbiddenFault):
 
 def store_refuses(service: str, status: int, reason: str) -> StoreRefuses:
     """Return the error for an unsuccessful S3 response."""
-    advice = " This page may do what the service's key may." if status == 403 else ""
+    advice = " This page has only the permissions of the service's access key." if status == 403 else ""
     detail = f"{service} answers {reason or status}.{advice}"
     return StoreRefuses(detail, http_status=status if status in (403, 404) else 502, reason=reason)
 
@@ -629,7 +631,7 @@ def code_used() -> VisitEnded:
 
 def foreign_page() -> ForeignRequest:
     """Return the error for a cross-site request."""
-    return ForeignRequest("Another web page sent this request. Only the page itself may.")
+    return ForeignRequest("Another web page sent this request. Cross-site requests are not allowed.")
 
 
 def visit_ended() -> VisitEnded:
@@ -659,7 +661,7 @@ def too_many_consoles(most: int) -> TooManyRequests:
 
 def too_many_log_streams(most: int) -> TooManyRequests:
     """Return the error for a user who has reached the limit of log streams."""
-    return TooManyRequests(f"You follow {most} logs already. Close one.", retry_after=5)
+    return TooManyRequests(f"You have {most} log streams open already. Close one.", retry_after=5)
 
 
 def input_cannot_end() -> ConsoleUnavailable:

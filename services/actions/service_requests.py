@@ -172,7 +172,7 @@ def _change_summary(service: Service, choice: Choice, hook_seconds: int | None) 
     if choice.values != service.values or choice.secrets != (service.secrets or {}):
         phrases.append("values")
     if hook_seconds not in (None, service.hook_seconds):
-        phrases.append(f"time of hooks → {hook_seconds} s")
+        phrases.append(f"hook timeout → {hook_seconds} s")
     return "Change " + (", ".join(phrases) or "nothing")
 
 

@@ -21,7 +21,7 @@ class AlertRuleOut(Out):
     name = serializers.CharField()
     summary = serializers.CharField()
     severity = serializers.ChoiceField(choices=Severity.choices)
-    seconds = serializers.IntegerField(help_text="How long it holds before the alert opens.")
+    seconds = serializers.IntegerField(help_text="How long the expression must be true before the alert opens.")
     state = serializers.ChoiceField(choices=["inactive", "pending", "firing", "off", "refused"])
     detail = serializers.CharField(allow_blank=True)
 

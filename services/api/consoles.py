@@ -24,10 +24,10 @@ from services.selectors import service_details
 
 READ_SECONDS = 20.0
 TEXT = """\
-Return what can be opened, and where: the programs that the package names, and a shell of any container.
+Return the available consoles and where they run: the programs that the package declares, and a shell in any container.
 
 A console is a WebSocket at `services/{id}/console/?console=psql`, also with `pod`, `container`, `cols`, `rows`, and
-`tty=false` for piped input. The manual has its messages.
+`tty=false` for piped input. The documentation describes its messages.
 """
 
 

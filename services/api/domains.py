@@ -40,7 +40,7 @@ class DomainIn(In):
     def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:
         """Reject a certificate combined with a Gateway, which has its own."""
         if attrs.get("gateway") and (attrs.get("issuer") or attrs.get("tls_secret")):
-            raise serializers.ValidationError({"gateway": "The certificate is that of the Gateway: choose none here."})
+            raise serializers.ValidationError({"gateway": "The Gateway has its own certificate: choose none here."})
         return attrs
 
 

@@ -16,10 +16,11 @@ from services.live import connection
 from services.selectors import service_details
 
 TEXT = """\
-Return the ports of a service that can be forwarded to the local machine, and the clients that its package names.
+Return the ports of a service that can be forwarded to the local machine, and the clients that its package declares.
 
-A WebSocket at `services/{id}/forward/?endpoint=NAME` is one TCP connection to it, also with `node` where a port has
-one, and with a `session` (a UUID) for all connections that the audit trail counts as one. The manual has its messages.
+A WebSocket at `services/{id}/forward/?endpoint=NAME` carries one TCP connection to the endpoint. Add `node` if the port
+has one. Connections with the same `session` (a UUID) count as one in the audit trail. The documentation describes
+the WebSocket's messages.
 """
 
 

@@ -26,23 +26,24 @@ from services.rules.logs.lines import Line
 PAGE_SECONDS = 10.0  # a page request occupies a thread of the web process
 
 TEXT = """\
-Return the logs of all containers of a service as one, in order of time.
+Return the logs of all containers of a service, merged in chronological order.
 
 With `Accept: application/json` this is a page: the last lines, or with `after` those that follow an earlier page. With
-`Accept: text/event-stream` it is a stream: the lines that are there, then each as it comes. Its events are `containers`
+`Accept: text/event-stream` it is a stream: the existing lines, then new ones as they come. Its events are `containers`
 (first, and whenever one of them starts, ends or fails), `lines`, `problem` while the cluster cannot be read (the stream
 stays open and continues) and `end`. A client whose connection was cut sends the last `id` as `Last-Event-ID` and gets
 what follows, without repeats and as far as the node still has it. With `download` it is a text file.
 
-Secrets of the service, and what looks like one, are masked. A line longer than 16384 bytes is cut, and says so. Up to
-50 containers are read at once. A cluster keeps only the last lines of a container, and none of a deleted pod.
+The service's secrets, and text that looks like a secret, are masked. A line longer than 16384 bytes is truncated and
+marked as such. Up to 50 containers are read at once. A cluster keeps only the last lines of a container, and none of a
+deleted pod.
 """
 
 
 class LogLineOut(Out):
     """A log line. `level` is empty if the line has no level."""
 
-    time = serializers.CharField(allow_blank=True, help_text="As its node wrote it; clocks of nodes may differ.")
+    time = serializers.CharField(allow_blank=True, help_text="The node's timestamp; node clocks may differ.")
     pod = serializers.CharField()
     container = serializers.CharField()
     level = serializers.ChoiceField(choices=["", *LEVELS])
@@ -88,18 +89,18 @@ class ServiceLogs(ApiView):
         operation_id="services_logs",
         description=TEXT,
         parameters=[
-            OpenApiParameter("pod", str, many=True, description="Only of this pod. May be repeated."),
-            OpenApiParameter("container", str, many=True, description="Only of containers of this name."),
+            OpenApiParameter("pod", str, many=True, description="Filter by pod. May be repeated."),
+            OpenApiParameter("container", str, many=True, description="Filter by container name."),
             OpenApiParameter("previous", bool, description="Logs of each container's run before its last restart."),
             OpenApiParameter("since", str, description="A time as `2026-01-31T12:00:00Z`, or an age: `10m`, `2h`."),
             OpenApiParameter("q", str, description="Only lines with this text, ignoring case."),
-            OpenApiParameter("level", str, many=True, enum=LEVELS, description="Only of this level. May be repeated."),
+            OpenApiParameter("level", str, many=True, enum=LEVELS, description="Filter by level. May be repeated."),
             OpenApiParameter(
                 "limit", {"type": "integer", "minimum": 1},
-                description="How many of the existing lines, the newest ones: 10000 at most. 1000 when left out, "
-                "and all with `since`, `after` or `download`.",
+                description="How many of the newest existing lines to return: 10000 at most. Defaults to 1000, "
+                "or to all lines with `since`, `after` or `download`.",
             ),
-            OpenApiParameter("after", str, description="The `id` of a page or event: only what follows it."),
+            OpenApiParameter("after", str, description="Return only the lines after the page or event with this `id`."),
             OpenApiParameter("follow", bool, description="`false` ends after the existing lines or a `problem`."),
             OpenApiParameter("download", bool, description="As a text file. The download is audited."),
         ],

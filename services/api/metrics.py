@@ -97,7 +97,7 @@ class MetricsOut(Out):
     detail = serializers.CharField(allow_blank=True)
     source = serializers.CharField(allow_blank=True)  # type: ignore[assignment]
     to = serializers.DateTimeField()
-    step = serializers.IntegerField(help_text="Seconds between two times.")
+    step = serializers.IntegerField(help_text="Interval between the points of `times`, in seconds.")
     times = serializers.ListField(child=serializers.IntegerField(), help_text="In seconds since 1970; at most 300.")
     panels = PanelOut(many=True)
     marks = MarkOut(many=True)

@@ -27,9 +27,9 @@ class PageOut(Out):
 
     name = serializers.CharField()
     title = serializers.CharField()
-    found = serializers.BooleanField(help_text="No package names it: the port speaks HTTP by its name or number.")
-    url = serializers.CharField(help_text="Where the page is. Whoever is not signed in there is sent to the portal.")
-    open_path = serializers.CharField(help_text="Path in the portal that signs in there and leads to the page.")
+    found = serializers.BooleanField(help_text="Not declared by the package: detected from the port's name or number.")
+    url = serializers.CharField(help_text="URL of the page. Visitors without a session are redirected to the portal.")
+    open_path = serializers.CharField(help_text="Portal path that signs the user in to the page and redirects to it.")
 
 
 class PagesOut(Out):

@@ -68,7 +68,7 @@ class ProviderInstalls(ApiView):
         parameters=[
             OpenApiParameter("package", str),
             OpenApiParameter("version", str),
-            OpenApiParameter("affected", bool, description="`true`: those that have a withdrawn version."),
+            OpenApiParameter("affected", bool, description="`true`: only services on a withdrawn version."),
         ],
         responses=page_of(ProviderInstallOut),
     )

@@ -37,7 +37,7 @@ class PackageRefOut(Out):
     """A reference to a package."""
 
     name = serializers.CharField()
-    provider = serializers.CharField(help_text="With the name it is the reference provider/name.")
+    provider = serializers.CharField(help_text="The first part of the package reference provider/name.")
     title = serializers.CharField()
     icon_url = serializers.CharField()
 
@@ -146,7 +146,7 @@ class ServiceOut(Out):
         source="version.successor", help_text="The version or package that its publisher says to use in its place."
     )
     channel = serializers.CharField(
-        source="channel.name", default=None, allow_null=True, help_text="The channel that it follows."
+        source="channel.name", default=None, allow_null=True, help_text="The release channel that the service follows."
     )
     server_version = serializers.SerializerMethodField()
     plan = serializers.CharField()
@@ -254,7 +254,7 @@ class ClusterNameOut(Out):
 class ReplicasOut(Out):
     """The desired replicas by component, and the generation of the desired state."""
 
-    generation = serializers.IntegerField(help_text="For the next If-Match.")
+    generation = serializers.IntegerField(help_text="Send it as If-Match with the next change.")
     replicas = serializers.DictField(child=serializers.IntegerField())
 
 
@@ -330,7 +330,7 @@ class PreflightIn(In):
     plan = serializers.CharField(required=False, allow_blank=True, max_length=40)
     name = serializers.CharField(required=False, allow_blank=True, max_length=63)
     namespace = serializers.CharField(required=False, allow_blank=True, max_length=63)
-    values = ValuesField(required=False, help_text="Those of a stack are by member.")
+    values = ValuesField(required=False, help_text="For a stack, the values are keyed by member.")
     without = serializers.ListField(child=serializers.CharField(max_length=20), required=False, max_length=12)
     clusters = serializers.ListField(child=serializers.UUIDField(), required=False, max_length=50)
 
@@ -404,7 +404,7 @@ class ChangeIn(In):
 
 
 def _domain() -> DomainIn:
-    help_text_ = "Share the service under a domain, or no longer (null): a change of the values that its package names."
+    help_text_ = "Share the service under a domain; null stops sharing. Changes the values that its package declares."
     return DomainIn(required=False, allow_null=True, help_text=help_text_)
 
 
@@ -421,7 +421,7 @@ class PlanIn(ChangeIn):
     values = ValuesField(required=False, allow_null=True)
     domain = _domain()
     merge = serializers.BooleanField(
-        required=False, default=False, help_text="The values are a merge patch, as PATCH of the service takes it."
+        required=False, default=False, help_text="Treat the values as a merge patch, as in PATCH of the service."
     )
     revision = serializers.IntegerField(required=False, min_value=1)
     replicas = serializers.IntegerField(required=False, min_value=0, max_value=1000)
@@ -506,7 +506,7 @@ class EditOut(Out):
 class ChangedMeanwhileOut(ProblemOut):
     """The error for a change to a service that was modified since the client read it, with the edits made since."""
 
-    generation = serializers.IntegerField(help_text="For the next If-Match.")
+    generation = serializers.IntegerField(help_text="Send it as If-Match with the next change.")
     edits = EditOut(many=True)
 
 
@@ -529,7 +529,9 @@ class EndpointOut(Out):
     port = serializers.IntegerField()
     scope = serializers.ChoiceField(choices=["inside", "outside"])
     protocol = serializers.CharField()
-    url = serializers.CharField(allow_blank=True, help_text="What a browser opens from outside; empty without a page.")
+    url = serializers.CharField(
+        allow_blank=True, help_text="External URL for a browser; empty if there is no web page."
+    )
 
 
 class SnippetOut(Out):
@@ -552,7 +554,7 @@ class ConnectOut(Out):
     port_forward = serializers.CharField(allow_blank=True)
     domain = DomainOut(allow_null=True, help_text="null where the package cannot be shared under a domain.")
     is_found = serializers.BooleanField(
-        help_text="Whether address and login were found by rules, since the package names none."
+        help_text="Whether the address and login were auto-detected because the package declares none."
     )
 
 

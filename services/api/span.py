@@ -12,9 +12,9 @@ from anywhere.lib.times import parse_time
 from services.rules.metrics.grid import LONGEST, RANGES
 
 SPAN = [
-    OpenApiParameter("range", str, enum=list(RANGES), description="Until now. `1h` when left out."),
-    OpenApiParameter("from", str, description="A time as `2026-01-31T12:00:00Z`, in place of `range`."),
-    OpenApiParameter("to", str, description="A time, with `from`; now when left out."),
+    OpenApiParameter("range", str, enum=list(RANGES), description="A time range that ends now. Defaults to `1h`."),
+    OpenApiParameter("from", str, description="Start time, such as `2026-01-31T12:00:00Z`, instead of `range`."),
+    OpenApiParameter("to", str, description="End time; requires `from`. Defaults to now."),
 ]
 
 

@@ -63,7 +63,7 @@ class StackOut(Out):
     package = serializers.SerializerMethodField()
     version = serializers.CharField(source="version.version")
     plan = serializers.CharField()
-    generation = serializers.IntegerField(read_only=True, help_text="For the next If-Match.")
+    generation = serializers.IntegerField(read_only=True, help_text="Send it as If-Match with the next change.")
     state = serializers.ChoiceField(choices=StackState.choices)
     operation = OperationOut(allow_null=True)
     health = serializers.SerializerMethodField()

@@ -29,7 +29,7 @@ IF_MATCH = OpenApiParameter(
     str,
     OpenApiParameter.HEADER,
     description="The ETag of the stack as you saw it, or its generation in quotes. When one of its services was "
-    "changed since, the response is 412 and lists the changes. Without the header no state is required.",
+    "changed since, the response is 412 and lists the changes. Without the header the request is unconditional.",
 )
 ACCEPTED = {202: OperationOut, (412, CONTENT_TYPE): ChangedMeanwhileOut}
 PARAMETERS = [

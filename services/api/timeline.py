@@ -21,12 +21,13 @@ from services.selectors.timeline import KINDS, MOST, in_order, kept_days, timeli
 
 LOG = "log"
 TEXT = f"""\
-Return what happened to a service in a span of time, newest first: health, operations, alerts (also those of its whole
-cluster), Kubernetes events, and restarts of containers. Events of one reason that came close together are one entry
-with their number. Of health, operations, alerts, and events with restarts there are at most {MOST} entries each; `cut`
-names the kinds that had more: ask for a shorter span.
+Return what happened to a service in a time range, newest first: health, operations, alerts (also those of its whole
+cluster), Kubernetes events, and restarts of containers. Events with the same reason that are close in time are merged
+into one entry with a count. Health, operations, alerts, and events together with restarts are limited to {MOST} entries
+each; `cut` lists the kinds that were truncated: request a shorter range.
 
-`kind=log` adds how many lines and errors the service logged. Only this asks the cluster, and may take some seconds.
+`kind=log` adds how many lines and errors the service logged. Only this kind queries the cluster, which may take
+some seconds.
 """
 
 
@@ -38,11 +39,11 @@ class TimelineEntryOut(Out):
     at = serializers.DateTimeField()
     until = serializers.DateTimeField(allow_null=True)
     severity = serializers.ChoiceField(choices=Severity.choices)
-    verdict = serializers.ChoiceField(choices=Verdict.choices, allow_null=True, help_text="Of health only.")
-    title = serializers.CharField(help_text="Of an event or restart its reason.")
+    verdict = serializers.ChoiceField(choices=Verdict.choices, allow_null=True, help_text="Health entries only.")
+    title = serializers.CharField(help_text="For an event or a restart, its reason.")
     detail = serializers.CharField(allow_blank=True)
     count = serializers.IntegerField(help_text="How often it happened.")
-    objects = serializers.ListField(child=serializers.CharField(), help_text="The first ones it was about.")
+    objects = serializers.ListField(child=serializers.CharField(), help_text="The first objects involved.")
     by = serializers.CharField(allow_null=True, help_text="Who asked for an operation.")
     operation = serializers.UUIDField(allow_null=True)
     alert = serializers.UUIDField(allow_null=True)
@@ -53,7 +54,7 @@ class LogCountsOut(Out):
 
     state = serializers.ChoiceField(choices=["ready", "no_lines", "unreachable"])
     detail = serializers.CharField()
-    step = serializers.IntegerField(help_text="Seconds between two times.")
+    step = serializers.IntegerField(help_text="Interval between the points of `times`, in seconds.")
     times = serializers.ListField(child=serializers.IntegerField(), help_text="In seconds since 1970.")
     lines = serializers.ListField(child=serializers.IntegerField(allow_null=True))
     errors = serializers.ListField(child=serializers.IntegerField(allow_null=True))  # type: ignore[assignment]

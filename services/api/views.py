@@ -51,7 +51,7 @@ FILTERS = {
     "verdict": "The health verdict.",
     "namespace": "Name.",
     "stack": "Name or id.",
-    "label": "`name=value`, or a name alone for any value. Those of different names must all match.",
+    "label": "`name=value`, or a name alone for any value. Filters on different labels must all match.",
     "state": "`present` when left out.",
     "q": "Words that must all be found in the names of service, package, cluster, stack or namespace.",
 }
@@ -72,7 +72,8 @@ IF_MATCH = OpenApiParameter(
     str,
     OpenApiParameter.HEADER,
     description="The ETag of the service or of its values as you saw them, or the generation in quotes. When the "
-    "service was changed since, the response is 412 and lists the changes. Without the header no state is required.",
+    "service was changed since, the response is 412 and lists the changes. Without the header the request is "
+    "unconditional.",
 )
 ACCEPTED = {202: OperationOut, (412, CONTENT_TYPE): shapes.ChangedMeanwhileOut}
 

@@ -36,7 +36,9 @@ VOLUME_CACHE_SECONDS = 60
 
 NOT_INSTALLED = "This cluster has no monitoring, so there is no history. Install it on the cluster's page."
 NOT_SEEN = "The service has no pods yet. The first values come about a minute after they start."
-NO_DATA = "There is no data in this time range. After monitoring or the service is installed they take about a minute."
+NO_DATA = (
+    "There is no data in this time range. Data arrives about a minute after monitoring or the service is installed."
+)
 RARE_VALUES = "There is no data in this time range yet: its plots have one point every {}. Choose a shorter range."
 SIMULATED = "This is a practice cluster: its containers do not really run, and the series are simulated."
 NO_RIGHT = "The portal may not query Prometheus there. Replace the credential on the cluster's page."

@@ -24,7 +24,7 @@ NOT_INSTALLED = "Install monitoring to see how CPU, memory, disk and the service
 SIMULATED = "The series of a practice cluster are simulated."
 INSTALLING = "Monitoring is being installed. The first values come a minute after it runs."
 NO_PERMISSIONS = (
-    "The portal's account in this cluster may not query Prometheus, as it was made before there was monitoring. "
+    "The portal's account in this cluster may not query Prometheus, as it was created before monitoring was supported. "
     "Replace the credential of the cluster."
 )
 OTHER_NAME = "The portal's account in this cluster may only query a Prometheus with a standard name."
@@ -75,7 +75,7 @@ def check(kubernetes: KubernetesGateway, endpoint: Endpoint) -> tuple[str, str]:
             endpoint.namespace, endpoint.proxied, "/api/v1/query", {"query": "vector(1)"}, seconds=ASK_SECONDS
         )
     except Forbidden:
-        by_hand = f"By hand: allow get and create on services/proxy with the name {endpoint.proxied}."
+        by_hand = f"To fix it manually, allow get and create on services/proxy with the name {endpoint.proxied}."
         return "no_rights", f"{NO_PERMISSIONS if endpoint.proxied in PROMETHEUS else OTHER_NAME} {by_hand}"
     except NotFound:
         return "unreachable", f"There is no Prometheus at {place}."

@@ -168,7 +168,7 @@ def not_ready_in_time(reason: str, missing: Sequence[str], minutes: int, kind: s
 def nothing_to_restart(service: str) -> OperationFailed:
     """Return the failure of a restart of a service that has no running workload."""
     return OperationFailed(
-        f"{service} has no Deployment, StatefulSet or DaemonSet that runs. Jobs and the pods of operators are not "
+        f"{service} has no running Deployment, StatefulSet or DaemonSet. Jobs and operator-managed pods are not "
         "restarted.",
         code="restart.no_workloads",
         title="There is nothing to restart",

@@ -114,7 +114,7 @@ def _has_status(seen: LiveObjects, condition: str, phase: str) -> bool:
 
 @contextmanager
 def watched(run: Run, gateways: Gateways, objects: Sequence[Object], namespace: str) -> Iterator[HookWatcher]:
-    """Watch the hooks while Helm runs inside; poll them once more when Helm fails."""
+    """Watch the hooks in the background while Helm runs in the `with` block."""
     watch = HookWatcher(gateways, awaited_hooks(objects), namespace)
     if not watch.hooks:
         yield watch
@@ -127,7 +127,7 @@ def watched(run: Run, gateways: Gateways, objects: Sequence[Object], namespace: 
 
 
 def failure(run: Run, watch: HookWatcher, message: str) -> OperationFailed | None:
-    """Return the failure of the last hook that was seen, with its output; None when none was seen."""
+    """Poll the hooks once more; return the failure of the last one seen, with its output, or None if none was seen."""
     try:
         watch.check()
     except GatewayError:

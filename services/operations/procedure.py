@@ -12,7 +12,7 @@ from services.rules import procedures
 from services.rules.commands import Task
 from services.selectors import effective_values
 
-AGAIN = "Correct what the output names, then run it again from its first command; each can be repeated."
+AGAIN = "Fix the problem shown in the output, then rerun the procedure from the start; each command can be repeated."
 
 
 @handler("procedure", steps=(("look", "Find the pods"),), deadline_seconds=15 * 60, verifies=True)

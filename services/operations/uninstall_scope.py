@@ -17,7 +17,7 @@ from services.operations import live_objects
 RELEASE_NAME_ANNOTATION = "meta.helm.sh/release-name"
 CLAIM_RETENTION_POLICY = "persistentVolumeClaimRetentionPolicy"
 ABSENT = "absent"  # placeholder uid of a missing object: it never matches an object created later
-CUSTOM_KIND_NOTE = "With every object of this kind in the whole cluster."
+CUSTOM_KIND_NOTE = "Includes every object of this kind in the whole cluster."
 SHARED_OBJECT_NOTE = "It is not in the service's namespace, so others may use it."
 
 

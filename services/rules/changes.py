@@ -117,7 +117,7 @@ def deleted(obj: Object, namespace: str) -> ObjectChange:
 
 def claim_deleted(claim: str, pod: str, namespace: str) -> ObjectChange:
     """Return the change for a departing pod's volume, which is deleted after the pod has handed over its data."""
-    effect = f"Deletes the volume of {pod} when it has left"
+    effect = f"Deletes the volume of {pod} after the pod is removed"
     return ObjectChange("PersistentVolumeClaim", claim, namespace, "delete", "", effect, "data")
 
 

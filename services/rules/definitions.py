@@ -34,7 +34,7 @@ def others(definition: Object, namespaces: Iterable[str]) -> str:
     """Return the warning that a CRD change also affects other namespaces."""
     shown = sorted(set(namespaces))
     more = f" and {len(shown) - 5} more" if len(shown) > 5 else ""
-    return f"{definition['metadata']['name']} changes for others, too: it is used in {', '.join(shown[:5])}{more}."
+    return f"{definition['metadata']['name']} changes cluster-wide: it is used in {', '.join(shown[:5])}{more}."
 
 
 def is_current(live: Object, wanted: Object) -> bool:

@@ -20,9 +20,11 @@ def problem_with(labels: Mapping[str, str]) -> str:
     """Return why these labels are invalid, "" when they are valid."""
     for name, value in labels.items():
         if not _NAME.fullmatch(name):
-            return f"A label's name has up to 63 letters, digits, dashes, dots, slashes and underscores: {name[:60]}"
+            return (
+                f"A label's name may have up to 63 letters, digits, dashes, dots, slashes and underscores: {name[:60]}"
+            )
         if not _VALUE.fullmatch(value):
-            return f"The value of {name} has up to 63 letters, digits, dashes, dots and underscores."
+            return f"The value of {name} may have up to 63 letters, digits, dashes, dots and underscores."
     return f"A service has at most {MOST} labels." if len(labels) > MOST else ""
 
 

@@ -243,7 +243,7 @@ def _shortages(pod: demands.PodDemand, nodes: Sequence[Any], free: Sequence[Mapp
         + ("" if left["pods"] >= 1 else ", which accepts no more pods")
         for node, left in emptiest
     ]
-    return [f"It requests {_amounts(pod.cpu, pod.memory)} on one node; free are {'; '.join(per_node)}"]
+    return [f"It requests {_amounts(pod.cpu, pod.memory)} on one node; available: {'; '.join(per_node)}"]
 
 
 def _amounts(cpu: float, memory: float) -> str:

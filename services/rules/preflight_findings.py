@@ -107,7 +107,7 @@ def pod_security_of_new_namespaces(level: str, namespace: str) -> Finding:
     return Finding(
         "warning", "preflight.pod_security", f"New namespaces enforce {level} Pod Security",
         f"Whether the pods comply is known once {namespace} exists.",
-        "To know it before, choose a namespace that exists.", "namespace",
+        "To check in advance, choose a namespace that exists.", "namespace",
     )  # fmt: skip
 
 
@@ -118,7 +118,7 @@ def binding_missing(secret: str, namespace: str) -> Finding:
     """Return the finding of a binding Secret that the values refer to but that does not exist."""
     return Finding(
         "error", "preflight.binding_missing", f"The Secret {secret} does not exist",
-        f"The service is to be bound with it, and {namespace} has no such Secret.",
+        f"The service needs it for a binding, and {namespace} has no such Secret.",
         "Choose a service that is installed, or leave the value empty.",
     )  # fmt: skip
 
@@ -209,7 +209,7 @@ def gateway_closed(name: str, namespace: str) -> Finding:
     return Finding(
         "error", "preflight.gateway_closed", f"The Gateway {name} accepts no routes from {namespace}",
         "The allowedRoutes of its listeners say which namespaces may use it.",
-        "Choose another one, or have its owner let this namespace in.", "domain",
+        "Choose another one, or ask its owner to allow this namespace.", "domain",
     )  # fmt: skip
 
 
@@ -235,7 +235,7 @@ def certificate_missing(secret: str, namespace: str) -> Finding:
     """Return the finding of a TLS Secret that does not exist."""
     return Finding(
         "warning", "preflight.certificate_missing", f"The certificate {secret} does not exist",
-        f"{namespace} has no such Secret, so browsers will warn of the address.",
+        f"{namespace} has no such Secret, so browsers will show a certificate warning.",
         f"Create it: kubectl --namespace {namespace} create secret tls {secret} --cert=tls.crt --key=tls.key", "domain",
     )  # fmt: skip
 
@@ -244,7 +244,7 @@ def open_to_all(host: str) -> Finding:
     """Return the finding of a service that is about to be shared without authentication."""
     return Finding(
         "warning", "preflight.open_to_all", f"Whoever reaches {host} can use the service",
-        "It asks nobody to sign in.",
+        "It has no authentication.",
         "Choose a domain that only your own network reaches, or have the ingress controller ask for a password.",
         "domain",
     )  # fmt: skip

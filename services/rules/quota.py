@@ -46,7 +46,7 @@ def shortages(quotas: Sequence[Object], items: Sequence[QuotaItem]) -> dict[str,
                 lacking.append(f"{_amount(name, left)} of {name}, and {_amount(name, needs[name])} are requested")
         if lacking:
             title = quota["metadata"]["name"]
-            found[title] = quota_exceeded(f"{title} leaves {'; '.join(lacking)}.")
+            found[title] = quota_exceeded(f"{title} has room for {'; '.join(lacking)}.")
     return found
 
 

@@ -79,8 +79,8 @@ def _permission_request(user: str, verb: str, resource: str, group: str, namespa
     verbs = "get,list,watch,create,update,patch,delete"
     return {
         "action": "ask",
-        "title": "Ask for the missing right",
-        "detail": f"{user} may not {verb} {what}. Whoever runs the cluster can allow it, then retry: "
+        "title": "Ask for the permission",
+        "detail": f"{user} may not {verb} {what}. A cluster administrator can allow it, then retry: "
         f"kubectl create {kind} {role}{scope} --verb={verbs} --resource={what} && "
         f"kubectl create {kind}binding {role}{scope} --{kind}={role} {_subject(user)}",
     }

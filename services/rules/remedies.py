@@ -5,9 +5,9 @@ from __future__ import annotations
 REMEDIES = {
     "capacity": "Free resources on the cluster, add a node, or choose a smaller plan.",
     "container": "Read the service's logs: the last lines before the container stopped tell why.",
-    "container.out_of_memory": "Choose a larger plan, or raise the memory limit among the values.",
+    "container.out_of_memory": "Choose a larger plan, or raise the memory limit in the values.",
     "image": "Check that the registry answers and the image exists, then retry.",
-    "placement": "Check the cluster's nodes: their taints, labels and volumes keep the pods off.",
+    "placement": "Check the cluster's nodes: their taints, labels and volumes prevent the pods from being scheduled.",
     "pod": "Check the service's events, which name the pod and the node.",
     "quota": "Raise the quota of the namespace, or choose a smaller plan.",
     "release.missing": "Somebody removed the release from the cluster. Retry to install it again.",

@@ -348,7 +348,7 @@ def _first_error(group: ExceptionGroup) -> GatewayError:
         if unknown is not None:
             raise unknown
         logger.error("watcher.odd_answer", exc_info=odd)
-        return BadResponse("The portal cannot read what the cluster says.")
+        return BadResponse("The portal cannot parse the cluster's response.")
     error: BaseException | None = matching
     while isinstance(error, BaseExceptionGroup):
         error = error.exceptions[0]

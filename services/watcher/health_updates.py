@@ -142,7 +142,7 @@ def _observe(
 
 def _health_without_workloads(is_applied: bool) -> Health:
     if not is_applied:
-        return Health(PROGRESSING, "release.pending", "Helm is sending the objects.")
+        return Health(PROGRESSING, "release.pending", "Helm is applying the objects.")
     return Health(HEALTHY, "", "It has no workload of its own; its objects are in the cluster.")
 
 

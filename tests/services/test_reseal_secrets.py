@@ -44,7 +44,7 @@ def test_the_older_key_is_needed_no_more(sealed_with_the_old_key, settings, caps
     assert Operation.objects.get(pk=operation.pk).input == {"values": "canary"}
     assert Credential.objects.get(pk=credential.pk).secret == {"token": "canary"}
     call_command("reseal_secrets")
-    assert capsys.readouterr().out.startswith("0 sealed")
+    assert capsys.readouterr().out.startswith("0 re-encrypted")
 
 
 def test_a_value_whose_key_is_not_given_is_counted_and_stays(sealed_with_the_old_key, settings):

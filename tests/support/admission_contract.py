@@ -47,15 +47,19 @@ def against(gateways: Gateways, objects: list[Object], place: DryRunNamespace) -
 
 
 QUOTAS = {
-    "limits of two pods": ({"hard": {"limits.cpu": "50m"}}, "q leaves 0.05 cores of limits.cpu, and 0.06 cores are"),
-    "two pods": ({"hard": {"pods": "2"}}, "q leaves 2 of pods, and 3 are"),
-    "claims of the default class": (
-        {"hard": {"standard.storageclass.storage.k8s.io/requests.storage": "2Gi"}}, "q leaves 2 GiB of standard.",
+    "limits of two pods": (
+        {"hard": {"limits.cpu": "50m"}}, "q has room for 0.05 cores of limits.cpu, and 0.06 cores are",
     ),
-    "no StatefulSet": ({"hard": {"count/statefulsets.apps": "0"}}, "q leaves 0 of count/statefulsets.apps, and 1 are"),
+    "two pods": ({"hard": {"pods": "2"}}, "q has room for 2 of pods, and 3 are"),
+    "claims of the default class": (
+        {"hard": {"standard.storageclass.storage.k8s.io/requests.storage": "2Gi"}}, "q has room for 2 GiB of standard.",
+    ),
+    "no StatefulSet": (
+        {"hard": {"count/statefulsets.apps": "0"}}, "q has room for 0 of count/statefulsets.apps, and 1 are",
+    ),
     "pods of no priority class": ({"hard": {"pods": "0"}, "scopes": ["PriorityClass"]}, ""),
     "pods that ask for nothing": ({"hard": {"pods": "0"}, "scopes": ["BestEffort"]}, ""),
-    "pods that stay": ({"hard": {"pods": "1"}, "scopes": ["NotTerminating"]}, "q leaves 1 of pods, and 3 are"),
+    "pods that stay": ({"hard": {"pods": "1"}, "scopes": ["NotTerminating"]}, "q has room for 1 of pods, and 3 are"),
 }  # fmt: skip
 BROKEN = {
     "restricted": (

@@ -29,7 +29,7 @@ def check_keys() -> None:
             except CannotDecrypt as error:
                 raise CommandError(
                     f"{error.detail} Set ANYWHERE_FIELD_KEYS to the keys that this database was used with. "
-                    "When they are lost permanently, set ANYWHERE_ACCEPT_LOST_KEYS=1: services sealed with "
+                    "When they are lost permanently, set ANYWHERE_ACCEPT_LOST_KEYS=1: services encrypted with "
                     "them can only be uninstalled "
                     "then, and clusters need a new kubeconfig."
                 ) from None

@@ -38,15 +38,15 @@ def reseal_all(model: type[models.Model], sealed: Sealed) -> tuple[int, int]:
 class Command(BaseCommand):
     """Prints how many values were re-encrypted; exits with status 1 if any still needs an older key."""
 
-    help = "Seal all stored secrets with the first key of ANYWHERE_FIELD_KEYS. Safe to repeat."
+    help = "Re-encrypt all stored secrets with the first key of ANYWHERE_FIELD_KEYS. Safe to repeat."
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Reseal the secrets; CommandError when a value still needs an older key."""
         counts = [reseal_all(model, sealed) for model, sealed in sealed_columns()]
         done, left = sum(count for count, _ in counts), sum(count for _, count in counts)
-        self.stdout.write(f"{done} sealed with the newest key.")
+        self.stdout.write(f"{done} re-encrypted with the newest key.")
         if left:
             raise CommandError(
                 f"{left} still need an older key: keep it, and run this again. A value that changed meanwhile is "
-                "sealed then; one whose key is lost cannot be."
+                "re-encrypted then; one whose key is lost cannot be."
             )

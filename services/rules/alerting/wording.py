@@ -35,7 +35,7 @@ def _cause(rule: Rule, state: Active) -> str:
     shown = [text for text in dict.fromkeys(named) if text]
     more = f" and {len(shown) - MAX_NAMED} more" if len(shown) > MAX_NAMED else ""
     of = f" for {'; '.join(shown[:MAX_NAMED])}{more}" if shown else ""
-    return f"The alert rule {rule.name} holds{of}."
+    return f"The alert rule {rule.name} is firing{of}."
 
 
 def unknown_since(when: datetime, why: str) -> str:

@@ -17,7 +17,7 @@ from services.rules.exports.description import Export, LeftOut, ReleaseDescripti
 _JQ_KEY = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\Z")
 _VALUES_KEY = "values.yaml"
 _TOKEN = "The repository is on this portal: its password is an API token of yours, and any user name will do."
-_ONE_HAND = "{0} and Anywhere would undo each other's changes. Once {0} has the release, remove its entry here: {1}"
+_ONE_HAND = "{0} and Anywhere would undo each other's changes. Once {0} manages the release, remove its entry here: {1}"
 
 
 def export(release: ReleaseDescription, tool: str) -> Export:
@@ -45,8 +45,8 @@ def helm(release: ReleaseDescription) -> Export:
     notes = []
     if release.left_out:
         notes.append(
-            "--reset-then-reuse-values takes what is left out from the release. For a new release, set it in a second "
-            "values file."
+            "--reset-then-reuse-values takes the omitted secrets from the release. For a new release, set them in "
+            "a second values file."
         )
     return Export(file_name, _head(release) + to_yaml(dict(release.values)), commands, notes)
 
@@ -71,10 +71,10 @@ def argocd(release: ReleaseDescription) -> Export:
             for one in release.ignored
         ]
         spec["syncPolicy"] = {"syncOptions": ["RespectIgnoreDifferences=true"]}
-        notes.append("ignoreDifferences keeps the secrets that the cluster has, and what was made from them.")
+        notes.append("ignoreDifferences keeps the secrets in the cluster, and the fields derived from them.")
     if release.ignored is None:
         notes.append(
-            "The chart does not render without what is left out, and Argo CD reads no values from Secrets. Name an "
+            "The chart does not render without the omitted secrets, and Argo CD reads no values from Secrets. Name an "
             "existing Secret in the values if the chart can take one, or add the values with a plugin for secrets."
         )
     commands = []
@@ -125,7 +125,7 @@ def flux(release: ReleaseDescription) -> Export:
         spec["valuesFrom"] = [{"kind": "Secret", "name": secret, "valuesKey": _VALUES_KEY}]
         make = f"kubectl create secret generic {secret} --namespace {release.namespace}"
         text = f"{_read_secrets(release)} \\\n  | {make} --from-file={_VALUES_KEY}=/dev/stdin"
-        commands.append(ShellCommand("Copy what is left out into the Secret that the file names", text))
+        commands.append(ShellCommand("Copy the omitted secrets into the Secret that the file references", text))
     spec["values"] = dict(release.values)
     objects = [
         {
@@ -164,7 +164,9 @@ def terraform(release: ReleaseDescription) -> Export:
     if release.left_out:
         variable = f"{name.replace('-', '_')}_secret_values"  # shell variables cannot contain dashes
         variables.append(variable)
-        commands.append(ShellCommand("Set what is left out", f'export TF_VAR_{variable}="$({_read_secrets(release)})"'))
+        commands.append(
+            ShellCommand("Set the omitted secrets", f'export TF_VAR_{variable}="$({_read_secrets(release)})"')
+        )
         lines += ["", f"  values = [var.{variable}, {values}]"]
     else:
         lines += ["", f"  values = [{values}]"]

@@ -11,7 +11,7 @@ const rule: AlertRules['rules'][number] = {
   severity: 'critical',
   seconds: 120,
   state: 'firing',
-  detail: 'The alert rule CacheDown holds for pod cache-0.',
+  detail: 'The alert rule CacheDown is firing for pod cache-0.',
 }
 const rules: AlertRules = {
   state: 'ready',
@@ -28,7 +28,7 @@ test('the overview says which alert rules hold', async () => {
   answer('get', 'services/s1/alert-rules/', rules)
   renderAt('/o/tern/services/s1')
   expect(await screen.findByRole('img', { name: 'Alert open' })).toBeInTheDocument()
-  expect(await card()).toHaveTextContent('A server is unreachable.The alert rule CacheDown holds for pod cache-0.')
+  expect(await card()).toHaveTextContent('A server is unreachable.The alert rule CacheDown is firing for pod cache-0.')
   expect(screen.getByRole('img', { name: 'Inactive' })).toBeInTheDocument()
   expect(await violations()).toEqual([])
 })
