@@ -295,7 +295,7 @@ test('the cluster a person picked stays picked when it stops fitting, and nothin
   await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c3', plan: 'standard' }))
 })
 
-/** An answer in which the chart refuses the values: nothing was found out about the cluster. */
+/** A preflight result in which the chart rejects the values, so the cluster was not checked. */
 const refusedBy = (detail: string) =>
   operation('p1', 'succeeded', {
     clusters: [

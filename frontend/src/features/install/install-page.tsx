@@ -55,7 +55,7 @@ export function InstallPage(): ReactElement {
   )
 }
 
-/** Waits for the previous values of a service being reinstalled; without them it is the normal form. */
+/** Waits for the previous values of a service being reinstalled; without them, shows the normal form. */
 function WithFormer({ org, item }: { org: string; item: Package }): ReactElement {
   const { from } = useSearch({ from: '/app/o/$org/catalogue/$package/install' })
   const values = useQuery({ ...serviceValuesQuery(from ?? ''), enabled: from !== undefined && item.kind === 'package' })

@@ -52,7 +52,7 @@ export interface InstallFormState {
   refusal: string | null
   /** False while the form has its own validation errors. */
   valid: boolean
-  /** The resources it would request; null while unknown. */
+  /** The resources that the install would request; null while unknown. */
   takes: Checked['requests']
   checking: boolean
   checkError: string | null
@@ -62,7 +62,7 @@ export interface InstallFormState {
   options: ClusterOptions | null
   bindable: Bindable[] | null
   fieldErrors: FieldErrors
-  /** The same without the chart's error, which already names its value. */
+  /** `fieldErrors` without the chart's error, whose message already contains the value's path. */
   pathErrors: FieldErrors
   ownErrors: Record<string, string[]>
   problem: unknown

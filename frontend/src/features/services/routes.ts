@@ -61,7 +61,7 @@ const timelineRoute = createRoute({
   validateSearch: readTimelineView,
   component: lazyRouteComponent(() => import('./timeline/timeline-page'), 'TimelinePage'),
 })
-/** The target of links to a service's events. */
+/** Redirects links to a service's events to its timeline. */
 const eventsRoute = createRoute({
   getParentRoute: () => serviceRoute,
   path: '/events',

@@ -224,7 +224,7 @@ export function ServiceLayout(): ReactElement {
   const path = useLocation({ select: (location) => location.pathname })
   const known = query.data !== undefined
   const close = () => void navigate({ to: '/o/$org/services/$id', params: { org, id }, search: {}, replace: true })
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another path, or the first data, draws other tabs
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the tabs change with the path and on first load
   useEffect(() => {
     const show = () =>
       document.querySelector('.tabs [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' })

@@ -139,7 +139,7 @@ function given(over: Partial<Service> = {}): void {
   answer('get', 'organizations/tern/clusters/', listOf([]))
   answer('get', 'services/s1/uninstall/', removal)
 }
-/** The page an operation is shown on is not what these tests are about. */
+/** Stubs the operation with a 404, since these tests do not cover the operation page. */
 const swallowOperation = (id: string) => answer('get', `operations/${id}/`, problem('x', 'On the way', ''), 404)
 
 function asViewer(): void {

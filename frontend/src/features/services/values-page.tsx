@@ -77,7 +77,7 @@ export function ValuesPage(): ReactElement | null {
               <summary className="pad">
                 <Icon name="right" className="chev" />
                 <h2>Everything</h2>
-                <span className="faint small">defaults, plan and yours together; secrets are masked</span>
+                <span className="faint small">defaults, plan and custom values; secrets are masked</span>
               </summary>
               <div className="pad" style={{ paddingTop: 0 }}>
                 <CodeBlock text={values.merged_yaml} label="all values" />

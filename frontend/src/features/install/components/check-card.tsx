@@ -24,7 +24,7 @@ export interface CheckCardProps {
 /** The text shown while there is no cluster to check. */
 function absence(clusters: Checked[] | undefined): string {
   if (!clusters) return 'Your clusters could not be checked.'
-  return clusters.length === 0 ? 'Connect a cluster to see what is checked there.' : installTexts.fitsNowhere
+  return clusters.length === 0 ? 'Connect a cluster to run the checks.' : installTexts.fitsNowhere
 }
 
 function Findings({ checked, refusal, valid, checking }: CheckCardProps & { checked: Checked }): ReactElement {

@@ -1,4 +1,4 @@
-/** All clusters with their fit; one that cannot be selected stays visible with the reason. */
+/** All clusters with their preflight verdicts; a cluster that cannot be selected is listed with the reason. */
 
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -43,8 +43,8 @@ function FindingsSummary({ findings }: { findings: Finding[] }): ReactElement | 
 }
 
 /**
- * One cluster. One that does not fit cannot be selected, but stays selected if it was; the best alternative is then one
- * click away.
+ * A cluster's radio option. A cluster that does not fit cannot be selected; if it is already selected, it stays so and
+ * a button offers the best alternative.
  */
 function Option({
   checked,

@@ -53,7 +53,7 @@ export function NameBlock(props: NameBlockProps): ReactElement {
     <fieldset className="block">
       <legend>Name</legend>
       <p className="lead">
-        {item.kind === 'stack' ? 'It is the prefix of its service names.' : 'It is part of the service’s address.'} It
+        {item.kind === 'stack' ? 'It prefixes the stack’s service names.' : 'It is part of the service’s address.'} It
         cannot be changed later.
       </p>
       {check?.kept?.cluster === props.cluster && check.kept.namespace === namespace && (

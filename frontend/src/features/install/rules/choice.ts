@@ -7,7 +7,7 @@ import { installTexts } from './texts'
 type Checked = PreflightResult['clusters'][number]
 const order: Record<Checked['verdict'], number> = { fits: 0, risk: 1, no: 2 }
 
-/** Best first; the sort is stable. */
+/** Sorts clusters by preflight verdict, best first; the sort is stable. */
 export function bestFirst(clusters: Checked[]): Checked[] {
   return [...clusters].sort((a, b) => order[a.verdict] - order[b.verdict])
 }

@@ -12,7 +12,7 @@ function place(path: string, message: string): number {
   return message.search(new RegExp(`${path.includes('.') ? '(?<![\\w.-])' : '^'}${escaped(path)}(?![\\w-])`))
 }
 
-/** The error at the first visible field that it names; empty if it names none. */
+/** Assigns the message to the first visible field whose path it contains; empty if there is no such field. */
 export function refusalAtField(message: string, schema: Schema, merged: Values): FieldErrors {
   const fields = fieldsOf(schema)
   const [first] = fields

@@ -5,7 +5,7 @@ export const installTexts = {
   fitsNowhere: 'None of your clusters can run it. See the reason under each cluster.',
   clusterGone: 'The cluster you chose is no longer connected. Choose another.',
   doesNotFit: (cluster: string, why?: string) =>
-    `It does not fit on ${cluster}${why ? `: ${why}` : ''}. Choose another cluster, or follow the advice there.`,
+    `It does not fit on ${cluster}${why ? `: ${why}` : ''}. Choose another cluster, or apply the suggested fix.`,
   invalidValues: 'Some values are invalid. Correct them first.',
   valueRefused: (refusal: string) => `A value has errors: ${refusal}`,
   checking: 'Checking your clusters against your choices…',
@@ -15,7 +15,7 @@ export const installTexts = {
     'so choose the plan it had. To start empty, choose another name.',
   title: (title: string) => `Install ${title}`,
   nameAvailable: 'Available.',
-  nameNotChecked: 'The name could not be checked, nor whether data is kept under it. Reload the page to retry.',
+  nameNotChecked: 'The name could not be checked for availability or kept data. Reload the page to retry.',
   notChecked: 'Not checked yet',
   boundTo: (members: string[]) => `bound to ${members.join(', ')}`,
 }

@@ -1,4 +1,4 @@
-/** Whether a service's updates are only announced or installed automatically. */
+/** A service's update policy: notify only, or install automatically. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Updates, UpdateWindow } from '../../../api/types'

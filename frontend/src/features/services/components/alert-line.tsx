@@ -7,7 +7,7 @@ import { Until } from '../../../components/time'
 import { alertsQuery, mutesQuery } from '../../../lib/alerts'
 import { muteOf } from '../../../lib/mutes'
 
-/** The state above already covers health alerts; other alerts show their own text. */
+/** Health alerts get a generic label, since the health is shown just above; other alerts show their title. */
 function alertText(alert: Alert): string {
   const what = alert.source === 'health' ? 'Alert open' : alert.title
   if (!alert.acknowledged_at) return what

@@ -44,7 +44,7 @@ function Rules({ found }: { found: AlertRules }): ReactElement {
               </span>
             )}
             <div className={rule.state === 'firing' ? 'break' : 'break dim'}>
-              <p title={`${rule.name}: an alert after ${duration(rule.seconds)}`}>{rule.summary}</p>
+              <p title={`${rule.name}: opens an alert after ${duration(rule.seconds)}`}>{rule.summary}</p>
               {found.state === 'ready' && rule.detail && <p className="small">{rule.detail}</p>}
             </div>
           </li>

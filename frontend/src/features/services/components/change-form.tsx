@@ -24,7 +24,7 @@ import { PlanDialog } from './plan-dialog'
 import { ReleaseNotesPanel } from './release-notes'
 import { SizeChoice } from './size-choice'
 
-/** The service when the form opened; the change is the difference from it. */
+/** The service's desired state when the form opened; the change request is the diff against it. */
 export type ChangeBaseline = RequestedChange & { generation: number }
 const baselineOf = (service: Service, now: ServiceValues): ChangeBaseline => ({
   values: now.values,

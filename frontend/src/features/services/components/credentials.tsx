@@ -51,7 +51,7 @@ export function Credentials({
     <section className="card" aria-labelledby="credentials">
       <header>
         <h2 id="credentials">Credentials</h2>
-        <span className="faint small">{shown ? 'hidden again after 30 s' : 'access is recorded in the activity'}</span>
+        <span className="faint small">{shown ? 'hidden again after 30 s' : 'access is recorded in Activity'}</span>
         <span className="end">
           {shown ? (
             <Button small onClick={() => setShown(null)}>

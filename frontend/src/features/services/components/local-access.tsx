@@ -37,7 +37,7 @@ export function LocalAccess({ service }: { service: Service }): ReactElement {
               text={`anywhere connect ${service.name} --exec ${client}`}
               label={`the command that starts ${client}`}
             />
-            <p className="dim">It starts your local {client}, signed in.</p>
+            <p className="dim">It starts your local {client} with the service’s credentials.</p>
           </>
         )}
         <p className="faint small">

@@ -30,7 +30,7 @@ export function PlanDialog({
   busy: boolean
   problem: unknown
   lead?: ReactNode
-  /** Rebases on a newer generation, after its changes were shown. */
+  /** Rebases the change onto a newer generation, after the user has seen that generation's changes. */
   onTop: (generation: number) => void
   onApply: () => void
   onClose: () => void

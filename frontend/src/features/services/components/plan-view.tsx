@@ -22,11 +22,7 @@ function Row({ row }: { row: PlanRow }): ReactElement {
         </span>
       </summary>
       <div>
-        {row.diff ? (
-          <Diff text={row.diff} label={`Difference of ${row.what}`} />
-        ) : (
-          <p className="dim">The whole object.</p>
-        )}
+        {row.diff ? <Diff text={row.diff} label={`Diff of ${row.what}`} /> : <p className="dim">The whole object.</p>}
       </div>
     </details>
   )

@@ -34,7 +34,7 @@ export function ReleaseNotesPanel({
       {written.map((each) => (
         <div key={each.version}>
           <b>{each.version}</b>
-          {/* biome-ignore lint/security/noDangerouslySetInnerHtml: the server made it harmless, as it does READMEs */}
+          {/* biome-ignore lint/security/noDangerouslySetInnerHtml: sanitized by the server, like READMEs */}
           <div className="prose small" dangerouslySetInnerHTML={{ __html: each.notes_html }} />
         </div>
       ))}

@@ -15,7 +15,7 @@ import { serviceTexts } from '../rules/texts'
 import { LabelTags } from './label-tags'
 import { RowMenu } from './row-menu'
 
-/** An uninstalled service has no health, which is expected. */
+/** An uninstalled service has no health; that is expected, so it is shown as suspended. */
 const verdictOf = (service: ServiceSummary): VerdictName =>
   service.state === 'uninstalled' ? 'suspended' : service.health.verdict
 
@@ -45,7 +45,7 @@ export interface ServiceTableProps {
   services: ServiceSummary[]
   sort: Sort | undefined
   onSort: (sort: Sort | undefined) => void
-  /** Without it no row can be selected. */
+  /** If omitted, rows cannot be selected. */
   selection?: Selection
 }
 

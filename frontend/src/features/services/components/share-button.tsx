@@ -77,7 +77,7 @@ function Certificate({
           value={draft.secret}
           onChange={(event) => onChange({ ...draft, secret: event.target.value })}
           errors={errors}
-          help="Its name. It must have the keys tls.crt and tls.key."
+          help="The Secret’s name. It must have the keys tls.crt and tls.key."
         />
       )}
     </>

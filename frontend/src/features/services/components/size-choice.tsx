@@ -36,7 +36,7 @@ export function SizeChoice({
     onChange({ ...draft, values: found.reduce((values, one) => unsetPath(values, one.path), draft.values) })
   return (
     <fieldset className="pick">
-      <legend>The size of {service.name} was changed here. Which size should it have?</legend>
+      <legend>{service.name} has a custom size. Which size should it have?</legend>
       <label className="opt">
         <input type="radio" name="size" checked={kept} onChange={keep} />
         <span>

@@ -58,8 +58,8 @@ function ChooseUpdates({
           </label>
         </fieldset>
         <p className="small dim">
-          Only versions that their publisher rolls out in stages, while the service is healthy. Updates run on your
-          behalf. When an update fails, the portal rolls back to the previous version if the package allows it.
+          This applies only to staged rollouts, and only while the service is healthy. Updates run on your behalf. When
+          an update fails, the portal rolls back to the previous version if the package allows it.
         </p>
         {automatic && (
           <label className="row">
@@ -120,7 +120,7 @@ function ChooseUpdates({
   )
 }
 
-/** The last version from a rollout, with a rollback option if it failed here. */
+/** The last version from a rollout, with a rollback option if it failed on this service. */
 function Last({
   service,
   org,

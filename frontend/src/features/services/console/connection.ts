@@ -1,4 +1,4 @@
-/** One open console: a WebSocket that carries bytes, and events about the console itself as JSON. */
+/** One open console: a WebSocket that carries terminal data as binary frames and control events as JSON. */
 import { apiUrl } from '../../../api/client'
 import type { ProblemDetails } from '../../../api/types'
 import type { ConsoleTarget } from './rules/target'

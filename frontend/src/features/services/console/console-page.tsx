@@ -1,4 +1,4 @@
-/** A service's consoles: signed-in programs such as psql, and a shell in any container. */
+/** A service's consoles: authenticated clients such as psql, and a shell in any container. */
 import './console.css'
 import { useLocalStorage } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'

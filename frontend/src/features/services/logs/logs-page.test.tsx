@@ -31,7 +31,7 @@ const event = (name: string, data: unknown, id = ''): string =>
 const lines = (id: string, ...written: LogLine[]): string =>
   event('lines', { lines: written, skipped: 0, gaps: [] }, id)
 
-/** Answers each stream with the next texts and keeps the last one open; gives what was asked for. */
+/** Responds to each stream request with the next text and keeps the last stream open; returns the requests. */
 function given(...texts: string[]): { url: URL; after: string | null }[] {
   const asked: { url: URL; after: string | null }[] = []
   answer('get', 'clusters/c1/', { id: 'c1', name: 'prod-eu', log_link: '' })

@@ -1,4 +1,4 @@
-/** The URL parameters of a page of logs, and how they change. */
+/** Hooks that read and update the log page's URL parameters. */
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { LogContainer } from '../../../api/types'
@@ -29,7 +29,7 @@ export function linkTo(time: string): string {
   return url.href
 }
 
-/** Selects the failing container once, unless the URL specifies what to show; returns its pod and name. */
+/** Selects the failing container once, unless the URL specifies what to show; returns it while selected. */
 export function useFailingFirst(
   containers: LogContainer[] | null,
   view: LogView,

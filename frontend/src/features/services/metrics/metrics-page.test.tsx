@@ -40,13 +40,13 @@ const metrics: Metrics = {
   },
 }
 
-// Loading uPlot and the page takes longer on a busy machine than a test waits.
+// Under load, importing uPlot and the page can take longer than a test's timeout.
 beforeAll(async () => {
   await import('./metrics-page')
 }, 60_000)
 
 beforeEach(() => {
-  // jsdom has no canvas: whatever uPlot draws is accepted, and goes nowhere.
+  // jsdom has no canvas: stub uPlot's drawing calls with no-ops.
   const nothing = new Proxy({}, { get: () => () => ({ width: 10 }), set: () => true })
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(nothing as never)
   vi.stubGlobal('Path2D', new Proxy(class {}, { construct: () => nothing }))

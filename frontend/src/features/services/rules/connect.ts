@@ -38,7 +38,7 @@ export function endpointLines(endpoints: Endpoint[], cluster: string): EndpointL
   })
 }
 
-/** The package's snippets, then the port-forward: the one that works from this machine. */
+/** The package's snippets, then the port-forward command, which works from outside the cluster. */
 export function snippets(connection: Pick<Connection, 'snippets' | 'port_forward'>): Snippet[] {
   const own = connection.snippets.filter((snippet) => snippet.text.trim() !== '')
   if (!connection.port_forward || own.some((snippet) => snippet.id === 'port-forward')) return own
@@ -49,7 +49,7 @@ export function snippets(connection: Pick<Connection, 'snippets' | 'port_forward
 export const worksInside = ({ text }: Snippet, endpoints: Endpoint[]): boolean =>
   endpoints.some(({ scope, host }) => scope === 'inside' && text.includes(host))
 
-/** Whether a snippet reads the password from the file that the portal's snippets name. */
+/** Whether a snippet reads the password from the file `./password`. */
 export const readsPasswordFile = ({ text }: Snippet): boolean => text.includes('./password')
 
 /** The label of a credential key: "Password", "Connection string". */

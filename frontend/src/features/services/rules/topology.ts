@@ -1,4 +1,4 @@
-/** Pods by component and zone, and whether a zone or node can fail. */
+/** Groups pods by workload, and describes their spread across nodes and zones. */
 
 import type { Pod, ServiceObjects, VerdictName } from '../../../api/types'
 import { titleFromKey } from '../../../lib/form/fields'

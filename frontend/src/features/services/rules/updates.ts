@@ -30,7 +30,7 @@ export function windowText({ days: chosen, from, to, time_zone }: UpdateWindow):
 export function choiceText(updates: Updates): string {
   if (!updates.automatic) return serviceTexts.notifiedOfUpdates
   const when = updates.window ? `: ${windowText(updates.window)}` : ', at any time'
-  return `Versions that their publisher rolls out are installed automatically${when}.`
+  return `Versions that the publisher rolls out are installed automatically${when}.`
 }
 
 /** The result of the last version that a rollout offered. */

@@ -21,7 +21,7 @@ import { kinds, type TimelineView, timeText, withSpan } from './rules/view'
 /** What data is missing and since when, so that gaps are not mistaken for quiet periods. */
 function Limits({ timeline, logs }: { timeline: Timeline; logs: string }): ReactElement {
   const { cut, kept_days: kept } = timeline
-  const days = (count: number | null | undefined) => (count ? `${count} days` : 'without limit')
+  const days = (count: number | null | undefined) => (count ? `${count} days` : 'unlimited')
   return (
     <div className="faint small limits">
       {cut.length > 0 && <p className="warn-text">{timelineTexts.cut(cut.map((kind) => kinds[kind].toLowerCase()))}</p>}

@@ -8,10 +8,10 @@ import { Empty, Loading, Skeleton } from '../../../../components/states'
 import { emptyTexts, logTexts, shortPod } from '../rules/texts'
 import type { LogStream } from '../use-log-stream'
 
-/** Existing lines arrive within this time after the containers are known. */
+/** Existing lines are expected within this many milliseconds of the container list. */
 const firstLinesWithin = 1000
 
-/** Why there are no lines. */
+/** Shown instead of an empty log: an error, a loading state, or why there are no lines. */
 export function NoLines({
   stream,
   containers,

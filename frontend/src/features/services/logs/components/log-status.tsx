@@ -57,7 +57,7 @@ export function LogStatus({
           <span className="break">
             {failing.pod}/{failing.container}
           </span>{' '}
-          fails, so it is shown first.{' '}
+          is failing, so it is shown first.{' '}
           <button type="button" className="link-btn" onClick={onAll}>
             Show all containers
           </button>

@@ -32,7 +32,7 @@ export function indexAt(rows: readonly LogRow[], time: string): number {
 
 export class LogBuffer {
   readonly rows: LogRow[] = []
-  /** The numbers of the matching rows, in order. */
+  /** The sequence numbers of the matching rows, in order. */
   readonly matches: number[] = []
   /** Whether older lines were dropped to stay within the limits. */
   hasDropped = false
@@ -47,7 +47,7 @@ export class LogBuffer {
     private readonly limits = { lines: maxLines, characters: maxCharacters },
   ) {}
 
-  /** The number of the newest row; -1 before the first. */
+  /** The sequence number of the newest row; -1 before the first. */
   get last(): number {
     return this.next - 1
   }
@@ -94,7 +94,7 @@ export class LogBuffer {
     for (const row of this.rows) if (row.source && this.isMatch(row.text)) this.matches.push(row.seq)
   }
 
-  /** The index of a row by its number; -1 if it was dropped. */
+  /** The index of a row by its sequence number; -1 if it was dropped. */
   indexOf(seq: number): number {
     const index = seq - (this.rows[0]?.seq ?? this.next)
     return index >= 0 && index < this.rows.length ? index : -1

@@ -36,7 +36,7 @@ function shortened(name: string): string {
   return name.length > longestName ? `${name.slice(0, longestName - 7)}…${name.slice(-6)}` : name
 }
 
-/** The pod, with the container where the pods have several. */
+/** A line's source label: the pod name, plus the container name if the pods have several containers. */
 export function sourceName(
   source: Pick<LogContainer, 'pod' | 'container'>,
   service: string,

@@ -38,7 +38,7 @@ function useUPlot(drawn: PlotState, cursor: SharedCursor, acts: PlotActions) {
   useLayoutEffect(() => {
     latest.current = { drawn, acts }
   })
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another shape needs another plot
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the plot is recreated when its shape changes
   useLayoutEffect(() => {
     const element = host.current
     if (!element) return
@@ -80,7 +80,7 @@ function useUPlot(drawn: PlotState, cursor: SharedCursor, acts: PlotActions) {
     }
   }, [shape, cursor])
   const { times, lines, ends, scale, marks, palette } = drawn
-  // biome-ignore lint/correctness/useExhaustiveDependencies: whatever is drawn has changed
+  // biome-ignore lint/correctness/useExhaustiveDependencies: redraw when any plotted input changes
   useEffect(() => {
     plot.current?.setData(columns(latest.current.drawn))
   }, [times, lines, ends[0], ends[1], scale.from, scale.to, marks, palette])

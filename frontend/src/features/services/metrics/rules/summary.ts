@@ -1,4 +1,4 @@
-/** A panel in one sentence, and as a table. */
+/** Text summaries of a panel, time formatting, and mark lookup. */
 import type { MetricMark, MetricPanel } from '../../../../api/types'
 import { moment, twoDigits } from '../../../../lib/format'
 import type { PlotLine } from './lines'
@@ -6,11 +6,11 @@ import { metricTexts } from './texts'
 import { formatValue } from './units'
 
 export interface Summary {
-  /** The newest value; of several series the highest. */
+  /** The newest value; the highest one if there are several series. */
   now: number
-  /** The series it belongs to, when others are lower. */
+  /** The label of that value's series; empty unless another series is lower. */
   label: string
-  /** Its index in the timestamps. */
+  /** The index of that value's timestamp. */
   at: number
   least: number
   most: number
@@ -72,7 +72,7 @@ export function sentence(
   }
 }
 
-/** What all lines show at one time: "14:02: cache-0 0.2 cores, limit 1 core". */
+/** The values of all lines at one timestamp: "14:02: cache-0 0.2 cores, limit 1 core". */
 export function screenReaderText(
   lines: PlotLine[],
   panel: Pick<MetricPanel, 'unit'>,

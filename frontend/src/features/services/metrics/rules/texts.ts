@@ -8,7 +8,7 @@ export const metricTexts = {
   retrying: 'Monitoring is unreachable. Retrying.',
   volumeFull: (name: string, percent: number) => `${name} is ${percent} % full`,
   volumesFull: (names: string[], fullest: string, percent: number) =>
-    `${formatList(names)} are nearly full, ${fullest} by ${percent} %`,
+    `${formatList(names)} are nearly full; ${fullest} is at ${percent} %`,
   range: (least: string, most: string) => `Min ${least}, max ${most}`,
   now: 'Now',
   cpu: 'CPU',

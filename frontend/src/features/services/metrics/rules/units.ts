@@ -42,7 +42,7 @@ export function formatValue(value: number | null | undefined, unit: MetricUnit):
   return value === null || value === undefined ? '–' : formats[unit](value)
 }
 
-/** An axis label, where the title supplies the rest: "0.25", "512 MiB", "50 %". */
+/** A short axis label; the panel title supplies any omitted unit: "0.25", "512 MiB", "50 %". */
 export function axisLabel(value: number, unit: MetricUnit): string {
   if (unit === 'cores') return String(three(value))
   if (unit === 'bytesPerSecond') return bytes(value)

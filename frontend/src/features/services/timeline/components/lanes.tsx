@@ -1,4 +1,4 @@
-/** Lanes on one time axis. Dragging zooms, a click selects a moment; keys do both. */
+/** Lanes on one time axis. Dragging zooms, a click selects a moment; both also work by keyboard. */
 import { type KeyboardEvent, memo, type PointerEvent, type ReactElement, useRef, useState } from 'react'
 import type { LogCounts, TimelineEntry } from '../../../../api/types'
 import { VerdictIcon } from '../../../../components/icon'

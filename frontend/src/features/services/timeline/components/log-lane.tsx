@@ -32,7 +32,7 @@ export function LogLane({
         <i
           className="unknown"
           style={{ width: `${unknown * 100}%` }}
-          title="No lines in this time range could be counted"
+          title="Line counts are unavailable for this period"
         />
       )}
       <svg viewBox={`0 0 ${seconds} ${height}`} preserveAspectRatio="none" aria-hidden="true">

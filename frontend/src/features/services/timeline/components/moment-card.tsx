@@ -1,4 +1,4 @@
-/** The selected moment: the state at that time, and where to look next. */
+/** The selected moment: the state at that time, with links to its logs, metrics and operation. */
 import type { ReactElement } from 'react'
 import type { TimelineEntry } from '../../../../api/types'
 import { ButtonLink } from '../../../../components/button'

@@ -39,7 +39,7 @@ export function activeAt(entries: TimelineEntry[], at: number, ends: AxisBounds)
 export const stopsOf = (entries: TimelineEntry[], ends: AxisBounds): number[] =>
   [...new Set(entries.map((entry) => Math.max(Date.parse(entry.at), ends[0])))].sort((a, b) => a - b)
 
-/** The stop that a key goes to, from a moment or the end of the axis. */
+/** The stop that a navigation key moves to from `at`; undefined if there is none. */
 export function stopAfter(stops: number[], at: number, key: string): number | undefined {
   const before = stops.filter((stop) => stop < at)
   const after = stops.filter((stop) => stop > at)

@@ -10,9 +10,9 @@ export const timelineTexts = {
   cut: (kinds: string[]) =>
     `Not all entries are shown: ${formatList(kinds)}. Only the newest are listed; choose a shorter range.`,
   kept: (operations: string, events: string) =>
-    `Operations are kept ${operations}; health, alerts, cluster events and restarts ${events}, ` +
-    'longer than the hour that clusters keep their events.',
-  notCounted: 'Hatched beside Logs: no lines in this time range could be counted.',
+    `Retention: ${operations} for operations; ${events} for health, alerts, cluster events and restarts. ` +
+    'Clusters keep their events for only an hour.',
+  notCounted: 'Hatching in the Logs lane: line counts are unavailable.',
   wrongOrder: 'The start must be before the end and in the past.',
   zone: (zone: string) => `Times in ${zone}.`,
 }
