@@ -39,7 +39,7 @@ export interface CallOptions {
   idempotencyKey?: string
   /** The last seen generation of the service: the request is rejected if it has changed since. */
   seen?: number | null
-  /** The same for resources without a generation: their ETag. */
+  /** The last seen ETag, for resources without a generation; works like `seen`. */
   tag?: string
 }
 
@@ -197,7 +197,7 @@ export function asProblem(error: unknown): Problem {
   })
 }
 
-/** One line about any thrown value: the problem's detail, or its title when it has none. */
+/** A one-line message for any thrown value: the problem's detail, or its title when it has none. */
 export function errorMessage(error: unknown): string {
   const problem = asProblem(error)
   return problem.detail || problem.title

@@ -29,7 +29,7 @@ function useOpenService(org: string): Command[] {
   const { data: service } = useQuery({ ...serviceQuery(id), enabled: false })
   const runs = Boolean(mayChange && service?.state === 'present' && !isActive(service.operation))
   const { data: procedures } = useQuery({ ...proceduresQuery(id), enabled: runs })
-  // The service's page header has already fetched these two.
+  // The service's page header has already fetched both queries.
   const { data: pages } = useQuery({ ...pagesQuery(id), enabled: false })
   const { data: connection } = useQuery({ ...connectionQuery(id), enabled: false })
   const offered = { procedures: runs ? procedures?.results : [], pages, canShare: Boolean(connection?.domain) }
@@ -103,7 +103,7 @@ export default function CommandPalette({ org, onClose }: { org: string; onClose:
       </label>
       <div id="palette-list" role="listbox" aria-label="Results" className="palette" ref={list}>
         {shown.map((command, i) => (
-          // biome-ignore lint/a11y/useKeyWithClickEvents: the field above has the focus and takes the keys
+          // biome-ignore lint/a11y/useKeyWithClickEvents: the search field keeps focus and handles keyboard input
           <div
             key={command.id}
             id={`palette-${i}`}

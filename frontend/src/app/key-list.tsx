@@ -34,7 +34,7 @@ export default function KeyList({ onClose }: { onClose: () => void }): ReactElem
       <label className="switch">
         <input
           type="checkbox"
-          // biome-ignore lint/a11y/useAriaPropsForRole: a checkbox tells by itself whether it is checked
+          // biome-ignore lint/a11y/useAriaPropsForRole: a native checkbox exposes its checked state
           role="switch"
           checked={on}
           onChange={(event) => {

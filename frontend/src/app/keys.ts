@@ -19,7 +19,7 @@ export function setSingleKeys(on: boolean): void {
     if (on) localStorage.removeItem(offKey)
     else localStorage.setItem(offKey, '1')
   } catch {
-    /* without storage they stay enabled */
+    /* without storage, the shortcuts stay enabled */
   }
 }
 

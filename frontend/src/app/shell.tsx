@@ -272,7 +272,7 @@ export function Shell(): ReactElement {
           <Outlet />
         </main>
       </div>
-      <nav className="bottom" aria-label="Main, below">
+      <nav className="bottom" aria-label="Main, bottom bar">
         {org &&
           places.slice(0, 4).map(({ to, label, icon }) => (
             <Link

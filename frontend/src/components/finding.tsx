@@ -1,4 +1,4 @@
-/** One finding of a check: what, why, and what to do about it. */
+/** One finding of a check: the problem, its cause and the remedy. */
 import type { ReactElement } from 'react'
 import type { Finding, VerdictName } from '../api/types'
 import { CodeBlock } from './code-block'

@@ -1,4 +1,4 @@
-/** The button that installs monitoring on a cluster; first shows what it creates and requests. */
+/** The button that installs monitoring on a cluster; first shows its objects and resource requests. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import { amounts } from '../lib/format'

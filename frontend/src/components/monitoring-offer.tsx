@@ -1,4 +1,4 @@
-/** Offers monitoring in place, as the last step of connecting a cluster. */
+/** Offers to install monitoring inline, as the last step of connecting a cluster. */
 import type { ReactElement } from 'react'
 
 import { MonitoringState } from './monitoring-state'

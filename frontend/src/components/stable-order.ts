@@ -1,7 +1,7 @@
 /** Keeps a list from re-sorting while it is hovered or focused. */
 import { type FocusEvent, useRef, useState } from 'react'
 
-/** `wanted` in the last shown order: new items are appended, removed ones dropped. */
+/** The items of `wanted` in the last displayed order: new items are appended, removed ones dropped. */
 export function keepOrder<T>(shown: string[], wanted: T[], keyOf: (item: T) => string): T[] {
   const byKey = new Map(wanted.map((item) => [keyOf(item), item]))
   const kept = shown.flatMap((key) => {

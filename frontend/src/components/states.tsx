@@ -45,7 +45,7 @@ export function Loading({
     <div role="group" aria-busy="true" aria-label={`Loading ${what}`} className="stack loading" data-shown={shown}>
       {slow && (
         <div className="note" role="status">
-          <p className="grow">Loading {what} takes longer than usual.</p>
+          <p className="grow">Loading {what} is taking longer than usual.</p>
           {onRetry && (
             <Button small onClick={onRetry}>
               Retry
@@ -78,7 +78,7 @@ export function Empty({
 }
 
 /**
- * Switches on a query: skeleton, problem, empty, ready. Cached data is shown even when a refetch fails.
+ * Renders a query by state: loading, error, empty, ready. Cached data is shown even when a refetch fails.
  * `isEmpty` decides when `empty` is shown instead of the children.
  */
 export function QueryView<T>({

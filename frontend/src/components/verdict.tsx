@@ -30,7 +30,7 @@ const fits = {
   no: { verdict: 'failed', word: sharedTexts.doesNotFit },
 } as const
 
-/** The fit of a cluster reuses three of the verdict icons. */
+/** Whether a package fits a cluster; reuses three of the verdict icons. */
 export function Fit({ verdict }: { verdict: keyof typeof fits }): ReactElement {
   return <Verdict verdict={fits[verdict].verdict}>{fits[verdict].word}</Verdict>
 }

@@ -81,7 +81,7 @@ const things: Record<string, Kind> = {
   alert: 'alerts',
   join: 'joins',
 }
-/** A resource's observed state. Its values are excluded, since the user may be editing them. */
+/** The queries for a resource's observed state. Its values are excluded, since the user may be editing them. */
 const seen = new Set([
   undefined,
   'objects',

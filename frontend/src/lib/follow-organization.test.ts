@@ -26,7 +26,7 @@ test('what changes all the time is read every two seconds after a burst, and del
   expect(read.mine).toBe(1)
   expect(read.list).toBe(1 + 3 + 1)
 
-  // The list waits for its turn meanwhile.
+  // Meanwhile the list's refetch is throttled.
   for (const count of [2, 3, 4]) {
     reader.take(changed(['other']))
     reader.take(changed(['mine']))
@@ -38,7 +38,7 @@ test('what changes all the time is read every two seconds after a burst, and del
   for (const end of ends) end()
 })
 
-/** Observes answers that take a while, and returns when each was asked for and what was shown. */
+/** Observes slow queries; records when each request started and which responses were shown. */
 function observeSlowly(keys: string[][], milliseconds = 100) {
   const client = new QueryClient({ defaultOptions: { queries: { staleTime: Number.POSITIVE_INFINITY } } })
   const began = Date.now()

@@ -27,7 +27,7 @@ export interface Reader {
 
 /** The detail query of a service, stack or other resource, which includes its health. */
 const isDetailQuery = ({ queryKey }: Query) => queryKey.length === 2
-/** Its subresources and the lists wait at most this long for it, since concurrent requests slow each other down. */
+/** Subresources and lists wait at most this long for the detail query: concurrent requests slow each other down. */
 const headStart = 300
 /** A request in flight for longer than this is cancelled and replaced. */
 const requestTimeoutMs = 3_000

@@ -161,7 +161,7 @@ export function count(n: number, one: string, many = `${one}s`): string {
   return `${n} ${pluralize(n, one, many)}`
 }
 
-/** The words that agree with a number: "is" for 1, "are" for any other. */
+/** The singular or plural form for a number: "is" for 1, "are" for any other. */
 export function pluralize(n: number, one: string, many: string): string {
   return n === 1 ? one : many
 }

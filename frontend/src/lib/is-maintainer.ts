@@ -1,4 +1,4 @@
-/** Whether the user may correct a provider's packages: an owner of its organization, or of its repository's. */
+/** Whether the user may correct a provider's packages: owners of its or its repository's organization may. */
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import { api } from '../api/client'
 import type { Page, Repository } from '../api/types'

@@ -11,7 +11,7 @@ export const monitoringQuery = (cluster: string) =>
     queryFn: ({ signal }) => api.get<Monitoring>(`clusters/${cluster}/monitoring/`, { signal }),
   })
 
-/** Whether a real cluster has none yet. Stays true during the install, so that the offer shows its progress. */
+/** Whether a real cluster lacks monitoring. Stays true during the install, so that the offer shows its progress. */
 export function useLacksMonitoring(cluster: Pick<Cluster, 'id' | 'state' | 'is_practice'> | undefined): boolean {
   const enabled = cluster?.state === 'registered' && !cluster.is_practice
   const { data } = useQuery({ ...monitoringQuery(cluster?.id ?? ''), enabled })

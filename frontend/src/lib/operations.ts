@@ -106,7 +106,7 @@ export function progressSentence(operation: Pick<Operation, 'state' | 'steps'>):
   return ended[operation.state] ?? ''
 }
 
-/** Who can fix it, as one sentence. */
+/** Who can fix a failure, as one sentence. */
 export function faultSentence(whose: string): string {
   return faultTexts[whose as keyof typeof faultTexts] ?? ''
 }

@@ -1,4 +1,4 @@
-/** Retries the last failed operation of a service or stack; `way` is what this attempt may additionally do. */
+/** Retries the last failed operation of a service or stack; `way` is an extra remedy this attempt may use. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api, asProblem } from '../api/client'
 import type { Operation } from '../api/types'
@@ -6,7 +6,7 @@ import { hookTimeoutBody } from './hook-timeout'
 import { useMe } from './session'
 import { invalidateSubject } from './subjects'
 
-/** The remedies that a retry of a service can be allowed to use. */
+/** The optional remedies for retrying a service. */
 const RETRY_WAYS = ['adopt', 'recreate_jobs', 'skip_hooks'] as const
 export type RetryAction = (typeof RETRY_WAYS)[number]
 

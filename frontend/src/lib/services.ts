@@ -6,7 +6,7 @@ import { isActive } from './operations'
 import { type ServiceFilters, serviceQueryOf } from './service-filters'
 import { sharedTexts } from './texts'
 
-/** Its install was rejected or stopped before anything was applied, so it has no objects in the cluster. */
+/** True if the install was rejected or stopped before anything was applied, so the cluster has no objects of it. */
 export const isNotInstalled = (
   service: Pick<Service, 'state' | 'installed'> & { operation: Pick<Operation, 'state'> | null },
 ): boolean => service.state === 'present' && service.installed === false && !isActive(service.operation)

@@ -80,7 +80,7 @@ const wait = (ms: number, signal: AbortSignal) =>
 /** The bytes to process before yielding, so that the browser can paint a frame. */
 const turnLength = 128 * 1024
 
-/** Yields the text of a stream. Reading buffered data never lets the browser paint, so a flood gets pauses. */
+/** Yields the text of a stream. Pauses during bursts, since reading buffered data never lets the browser paint. */
 async function* readInTurns(body: NonNullable<Response['body']>, signal: AbortSignal): AsyncGenerator<string> {
   const reader = body.getReader()
   const decoder = new TextDecoder()
@@ -115,7 +115,7 @@ export function useEventStream(url: string, options: EventStreamOptions): LineSt
   place.current.id ??= lastEventId
   const [turn, nextTurn] = useReducer((count: number) => count + 1, 0)
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each turn is a new line
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `turn` opens a new connection
   useEffect(() => {
     const abort = new AbortController()
     // Immediately, not on the next render: a page being left is frozen before that and would keep its connection.

@@ -4,7 +4,7 @@ export async function textOf(file: Blob): Promise<string> {
   return new TextDecoder(encodingOf(bytes)).decode(bytes)
 }
 
-/** By the byte order mark; without one, ASCII in UTF-16 has a zero in each pair of bytes. */
+/** Detects the encoding by the byte order mark, else by the zero in each byte pair of ASCII text in UTF-16. */
 function encodingOf(bytes: Uint8Array): string {
   const [first, second] = bytes
   if (first === 0xff && second === 0xfe) return 'utf-16le'

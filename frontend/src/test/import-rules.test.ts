@@ -1,4 +1,4 @@
-/** The import rules in biome.jsonc refuse what they are written against, and nothing else. */
+/** The import rules in biome.jsonc reject the forbidden imports and no others. */
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -36,7 +36,7 @@ export interface SchemaFormProps {
   mode?: 'install' | 'change'
   /** Whether the service is installed, which locks immutable fields. */
   isInstalled?: boolean
-  /** Paths that another control of the page sets, such as the replicas a plan decides. */
+  /** Paths that another control of the page sets, such as the replica count set by a plan. */
   hiddenPaths?: string[]
   /** Maintainer tools rendered below each field. */
   tools?: SchemaFormState['tools']
@@ -46,7 +46,7 @@ export interface SchemaFormProps {
   onUnreadable: ReportParseError
 }
 
-/** The user's overrides with `value` set at the path; a value equal to the base is no override. */
+/** The user's overrides with `value` set at the path; a value equal to the base is not an override. */
 export function changeValue(base: Values, values: Values, path: string, value: Json | undefined): Values {
   if (value === undefined || sameJson(getPath(base, path), value)) return unsetPath(values, path)
   return setPath(unsetPath(values, path), path, value)

@@ -135,7 +135,7 @@ export function ValuesPanel({
             <p className="dim small">
               {parts
                 ? 'No changes to the defaults. To change something, ' +
-                  `choose Edit and write YAML by service: ${parts.join(', ')}.`
+                  `choose Edit and write YAML keyed by service: ${parts.join(', ')}.`
                 : 'No changes to the defaults. Use the form, or choose Edit and write YAML.'}
             </p>
           ))}

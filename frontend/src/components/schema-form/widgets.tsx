@@ -181,7 +181,7 @@ export function SwitchControl(props: ControlProps): ReactElement {
       <input
         id={props.id}
         type="checkbox"
-        // biome-ignore lint/a11y/useAriaPropsForRole: a checkbox tells by itself whether it is checked
+        // biome-ignore lint/a11y/useAriaPropsForRole: a native checkbox exposes its checked state
         role="switch"
         disabled={props.locked}
         checked={props.value === true}

@@ -1,4 +1,4 @@
-/** The people of the organization, and who is invited. */
+/** The people of the organization, and its pending invitations. */
 import { useQueryClient } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -20,7 +20,7 @@ export function PeoplePage(): ReactElement {
   }
   return (
     <>
-      <PageHead title="People" lead={role ? `Who works in ${name}. You are ${role}.` : undefined} />
+      <PageHead title="People" lead={role ? `The people in ${name}. You are ${role}.` : undefined} />
       <PeopleCard org={org} onLeft={() => void leave()} />
       <InvitedCard org={org} />
       <ConsolesCard org={org} />

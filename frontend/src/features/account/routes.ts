@@ -1,4 +1,4 @@
-/** /o/<org>/account: you and your tokens; /o/<org>/people: its people; /organizations: yours, and your invitations. */
+/** /o/<org>/account (profile, tokens), /o/<org>/people, and /organizations (the user's memberships, invitations). */
 import { createRoute, lazyRouteComponent, redirect } from '@tanstack/react-router'
 import { appRoute, orgRoute } from '../../lib/parent-routes'
 

@@ -1,4 +1,4 @@
-/** Activity: who did what, when, to what; searched and filtered on the server. */
+/** The Activity page: the audit trail, searched and filtered on the server. */
 import '../../styles/ops.css'
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'

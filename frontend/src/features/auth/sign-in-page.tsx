@@ -78,7 +78,7 @@ export function SignInPage(): ReactElement {
               name="email"
               type="email"
               autoComplete="username"
-              // biome-ignore lint/a11y/noAutofocus: the page is nothing but this form
+              // biome-ignore lint/a11y/noAutofocus: this form is the only content of the page
               autoFocus
               aria-invalid={Boolean(missing.email)}
               aria-describedby="email-help"

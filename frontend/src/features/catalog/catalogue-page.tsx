@@ -137,7 +137,7 @@ export function CataloguePage(): ReactElement {
       {search.cluster && (
         <p className="note">
           <span className="grow">
-            What you choose is installed on <b>{search.cluster}</b>.
+            The package will be installed on <b>{search.cluster}</b>.
           </span>{' '}
           <Link className="small" to="/o/$org/catalogue" params={{ org }} search={{ ...search, cluster: undefined }}>
             Any cluster

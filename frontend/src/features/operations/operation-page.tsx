@@ -269,7 +269,7 @@ function Ready({
             <SubjectLink operation={operation} org={org} />
             {operation.requested_by ? `, started by ${operation.requested_by}` : ', started by Anywhere'}{' '}
             <Moment at={operation.created_at} />
-            {over ? '.' : '. You can leave this page: it goes on.'}
+            {over ? '.' : '. You can leave this page: it keeps running.'}
             {operation.subject.type === 'service' && operation.subject.id !== null && (
               <>
                 {' '}

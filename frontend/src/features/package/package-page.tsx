@@ -308,7 +308,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
             <h2>README</h2>
             <span className="faint small">all values, and how to use the chart with Helm</span>
           </summary>
-          {/* biome-ignore lint/security/noDangerouslySetInnerHtml: the portal has cleaned it */}
+          {/* biome-ignore lint/security/noDangerouslySetInnerHtml: the server sanitizes this HTML */}
           <div className="pad prose" dangerouslySetInnerHTML={{ __html: below(item.readme_html) }} />
         </details>
       )}

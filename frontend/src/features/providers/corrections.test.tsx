@@ -50,7 +50,7 @@ test('a field is taken off the form and comes back with its words', () => {
   expect(withFieldShown(off, shown, 'tag', true).fields?.at(-1)).toEqual({ path: 'tag', label: 'Edition' })
 })
 
-// What the page loads by itself takes longer than a test waits when nothing has loaded it before.
+// Preload the lazily imported form: a cold import takes longer than a test waits.
 beforeAll(() => import('../../components/schema-form/schema-form'), 60_000)
 
 const place = 'providers/acme/packages/shop/versions/2.0.0/'

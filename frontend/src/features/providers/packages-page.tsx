@@ -45,7 +45,7 @@ function Versions({ entry }: { entry: ProviderPackage }): ReactElement {
   )
 }
 
-/** How the number compares with the 30 days before. */
+/** Compares the number of failed operations with the previous 30 days. */
 function trend({ count: now, before }: ProviderPackage['failed_operations'][number]): string {
   return before === undefined ? '' : ` (${now === before ? 'same as' : before} in the 30 days before)`
 }

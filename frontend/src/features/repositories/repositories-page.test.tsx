@@ -102,7 +102,7 @@ test('one that fails says why, and one that lost too much waits for a person', a
   const calls = answer('post', 'repositories/r2/refresh/', operation, 202)
   const { user } = renderAt('/o/tern/repositories')
   expect(await screen.findByText('The repository refuses the sign-in')).toBeInTheDocument()
-  await user.click(screen.getByRole('button', { name: 'Accept what broken has now' }))
+  await user.click(screen.getByRole('button', { name: 'Accept the new index of broken' }))
   await waitFor(() => expect(calls[0]?.body).toEqual({ accept_removals: true }))
 })
 

@@ -251,7 +251,7 @@ export function StatusPage(): ReactElement {
               <p className="note v-unknown" role="status">
                 <VerdictIcon verdict="unknown" />
                 <span>
-                  The portal did not respond. This is its state from <TimeAgo at={data.at} />.
+                  The portal did not respond. Showing its status from <TimeAgo at={data.at} />.
                 </span>
               </p>
             ) : (

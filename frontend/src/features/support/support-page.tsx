@@ -120,7 +120,7 @@ export function SupportPage(): ReactElement {
       <PageHead
         title="Support requests"
         crumbs={[{ label: 'Packages', link: { to: '/p/$provider/packages', params: { provider } } }]}
-        lead="Services that their organizations have given you temporary access to."
+        lead="Services that organizations have temporarily shared with you."
       />
       <QueryView
         query={query}

@@ -1,4 +1,4 @@
-/** For providers: what organizations used of their packages in a month, and the prices of the plans. */
+/** For providers: a month's usage of their packages by organization, and the prices of the plans. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router'

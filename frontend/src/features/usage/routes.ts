@@ -1,4 +1,4 @@
-/** /o/<org>/usage: what the organization used; /p/<provider>/usage: what others used of its packages, and prices. */
+/** /o/<org>/usage: the organization's usage; /p/<provider>/usage: usage and prices of the provider's packages. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { orgRoute, providerRoute } from '../../lib/parent-routes'
 

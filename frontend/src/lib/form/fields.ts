@@ -1,4 +1,4 @@
-/** From a curated schema to the fields of a form: only what has `x-form` is shown. */
+/** Converts a curated schema to form fields; only properties with `x-form` are shown. */
 import type { Json, Values } from '../../api/types'
 import { amountInUnit, inputUnit } from './quantity'
 import { getPath, isTree, sameJson } from './values'
@@ -43,7 +43,7 @@ const groupOrder = ['Basics', 'Size', 'Storage', 'Security', 'Network', 'Monitor
 const isSchema = (value: unknown): value is Schema =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Follows a local $ref; siblings of it are kept. */
+/** Follows a local $ref; its sibling keywords are kept. */
 export function resolveRef(schema: Schema, root: Schema): Schema {
   const ref = schema.$ref
   if (typeof ref !== 'string' || !ref.startsWith('#/')) return schema

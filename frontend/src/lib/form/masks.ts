@@ -22,7 +22,7 @@ export function withoutMasks(values: Values): Values {
 const dots = '••••••'
 const isEmpty = (value: Json) => value === null || value === ''
 
-/** The values with dots at these paths; `*` matches every entry. */
+/** The values with these paths redacted as dots; `*` matches every entry. */
 export function redactPaths(values: Values, paths: string[]): Values {
   return replacedAt(values, paths, (value) => (isEmpty(value) ? value : dots))
 }

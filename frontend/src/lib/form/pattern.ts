@@ -23,7 +23,7 @@ function wordsOf(text: string): string[] {
   return others.includes('') ? [] : [...words, ...others]
 }
 
-/** "This takes lowercase letters and digits, begins with a lowercase letter …."; empty when it is of another kind. */
+/** Describes the allowed characters, first character and maximum length; empty for unsupported patterns. */
 export function patternSentence(pattern: string): string {
   const found = plain.exec(pattern)
   if (!found) return ''

@@ -23,7 +23,7 @@ export function quantity(value: unknown): number | null {
   return Number(match[1]) * (factors[match[2] ?? ''] ?? 1)
 }
 
-/** The number to show for a quantity in `unit`: "512Mi" in GiB is 0.5. Null when it is not one. */
+/** The number to show for a quantity in `unit`: "512Mi" in GiB is 0.5. Null for an invalid quantity. */
 export function amountInUnit(value: unknown, unit: string | undefined): number | null {
   const amount = quantity(value)
   if (amount === null) return null

@@ -26,7 +26,7 @@ export const formTexts = {
   secretNotText: (path: string) => `${path} is a secret and must be a string. Put it in quotes.`,
   twice: (key: string) => `${key} appears twice. Remove one of them.`,
   emptyPassword:
-    'This password is empty. Unless the chart generates one, the service may not start, or be open without one.',
+    'This password is empty. Unless the chart generates one, the service may fail to start or run unprotected.',
   credentialsCopied: (service: string, namespace: string) =>
     `The credentials of ${service} are copied from ${namespace} for this service and kept up to date.`,
   pattern: (takes: string[], first: string[], longest?: number) => {

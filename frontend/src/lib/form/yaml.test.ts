@@ -1,4 +1,4 @@
-/** The editor reads values as Helm does: the same cases hold for the command, the API and the catalogue. */
+/** The editor reads values as Helm does: the same cases apply to the CLI, the API and the catalogue. */
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { describe, expect, test } from 'vitest'

@@ -12,7 +12,7 @@ export function actionText(action: string): string {
   return actionTexts[action] ?? capitalize((action.split('.').at(-1) ?? action).replaceAll('_', ' '))
 }
 
-/** Who did it: the email, or the portal itself. */
+/** The actor's email address, or the name of the portal for its own actions. */
 export function actorName(entry: Pick<AuditEntry, 'actor'>): string {
   return entry.actor?.email ?? 'Anywhere'
 }
@@ -34,7 +34,7 @@ export interface ActivityDay {
 const what = (entry: AuditEntry) =>
   JSON.stringify([actorName(entry), entry.action, entry.subject, detailText(entry.detail)])
 
-/** Entries, newest first, as lines by local day. */
+/** Groups entries, newest first, into lines by local day. */
 export function byDay(entries: AuditEntry[]): ActivityDay[] {
   const days: ActivityDay[] = []
   let above: AuditEntry | undefined

@@ -1,4 +1,4 @@
-/** Alerts, and the channels they are sent over. */
+/** The tabs of the alerts and channels pages. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { Tabs } from '../../../components/page'

@@ -55,7 +55,7 @@ function QuietHoursFields(props: { org: string; form: ChannelForm; errors?: stri
       <label className="switch">
         <input
           type="checkbox"
-          // biome-ignore lint/a11y/useAriaPropsForRole: a checkbox tells by itself whether it is checked
+          // biome-ignore lint/a11y/useAriaPropsForRole: a native checkbox exposes its checked state
           role="switch"
           checked={quiet !== null}
           onChange={(event) =>

@@ -56,7 +56,7 @@ export function Filters({ org, search, list }: Props): ReactElement {
   )
 }
 
-/** The same on a narrow screen. */
+/** The filters as chips, for narrow screens. */
 export function FilterChips({ org, search, list }: Props): ReactElement {
   return (
     <>

@@ -11,7 +11,7 @@ export function useRemoveCluster(cluster: string) {
     ...removalOf(['cluster', cluster]),
     mutationFn: (forget: boolean) =>
       api.delete<Operation>(`clusters/${cluster}/`, forget ? { forget: true } : undefined),
-    // The cluster is being removed: do not refetch what the page still shows of it.
+    // The cluster is being removed: do not refetch its queries, which the page still uses.
     onSuccess: async (operation) => {
       await queryClient.cancelQueries({ queryKey: ['cluster', cluster] })
       invalidateSubject(queryClient, { subject: { ...operation.subject, type: 'none' } })

@@ -1,4 +1,4 @@
-/** Capacity: what services request, out of what the nodes offer. */
+/** Capacity: the services' resource requests against the nodes' allocatable resources. */
 import type { ReactElement } from 'react'
 import type { Cluster } from '../../../api/types'
 import { TimeAgo } from '../../../components/time'
@@ -11,7 +11,7 @@ export function CapacityCard({ cluster }: { cluster: Cluster }): ReactElement {
     <section className="card" aria-labelledby="room">
       <header>
         <h2 id="room">Capacity</h2>
-        <span className="faint small">requested by services, of allocatable</span>
+        <span className="faint small">service requests out of allocatable</span>
         {inventory && (
           <span className="end faint small">
             {stale ? 'last seen ' : 'seen '}

@@ -18,7 +18,7 @@ const unseen = { verdict: 'unknown', word: 'Unknown' } as const
 
 export function MonitoringCard({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
   const { data } = useQuery(monitoringQuery(cluster.id))
-  // The state is from the last check, which an unreachable cluster cannot confirm.
+  // The state is from the last check and cannot be confirmed while the cluster is unreachable.
   const isUnseen = data?.state === 'ready' && cluster.reachability.reachable === false
   const shown = data && (isUnseen ? unseen : states[data.state])
   return (

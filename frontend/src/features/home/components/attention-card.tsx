@@ -1,5 +1,5 @@
 /**
- * Items that need attention: what, where, since when, the impact, and the button that fixes it. At most five at once.
+ * Items that need attention: problem, location, start time, impact and a button to fix it. Shows at most five.
  */
 import { useRouter } from '@tanstack/react-router'
 import { type MouseEvent, type ReactElement, useState } from 'react'

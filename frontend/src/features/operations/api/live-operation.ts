@@ -26,7 +26,7 @@ export interface LiveOperation {
   line: LineState
 }
 
-/** `line` is "ended" for an operation that had finished when the page opened. */
+/** `line`, the connection state, is "ended" if the operation finished before the page opened. */
 export function useLiveOperation(id: string): LiveOperation {
   const queryClient = useQueryClient()
   const query = useQuery(operationQuery(id))

@@ -1,4 +1,4 @@
-/** The steps of an operation, with the workloads inside the one that waits for them. */
+/** The steps of an operation, with the workloads nested under the step that waits for them. */
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'

@@ -1,4 +1,4 @@
-/** Workloads of an operation as bars and one sentence. */
+/** An operation's workloads as progress bars and a one-sentence summary. */
 import type { OperationWorkload, VerdictName } from '../../../api/types'
 import { operationTexts } from './texts'
 

@@ -1,4 +1,4 @@
-/** The adoption of the versions of a provider's packages. */
+/** Version adoption statistics for a provider's packages. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Adoption } from '../../../api/types'

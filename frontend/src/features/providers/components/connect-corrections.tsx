@@ -288,7 +288,7 @@ export function ConnectCorrections({
   )
 }
 
-/** An address without its origin. */
+/** The address in its request form, without the field that records its origin. */
 function pick({ service, port, protocol }: NonNullable<Shown['address']>): Address {
   return { service, port, protocol: protocols.find((each) => each === protocol) }
 }

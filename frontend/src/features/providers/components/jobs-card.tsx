@@ -24,7 +24,7 @@ function AddJob({ provider, onClose }: { provider: string; onClose: () => void }
     const text = (isGithub ? githubWorkflow : gitlabJob)(window.location.origin, provider, add.data.environment)
     return (
       <Dialog
-        title="The job may publish"
+        title="The job can now publish"
         opened
         onClose={onClose}
         size="44rem"
@@ -96,7 +96,7 @@ function AddJob({ provider, onClose }: { provider: string; onClose: () => void }
         <Field
           label="Environment"
           name="environment"
-          help="Only jobs of this environment; any when empty."
+          help="Only jobs in this environment. Empty allows any."
           errors={problem?.fields.environment}
         />
         {problem && Object.keys(problem.fields).length === 0 ? <ProblemPanel problem={problem} alert /> : null}

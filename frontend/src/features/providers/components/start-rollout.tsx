@@ -70,7 +70,7 @@ export function StartRolloutDialog({ provider, onClose }: { provider: string; on
                     <option key={each.version}>{each.version}</option>
                   ))}
                 </select>
-                <span className="help">A version on hold is listed by its rollout.</span>
+                <span className="help">Rolling out a version on hold also lists it.</span>
               </div>
               <Field
                 label="Stages, in percent"
@@ -99,7 +99,7 @@ export function StartRolloutDialog({ provider, onClose }: { provider: string; on
                 max={1000}
                 defaultValue={3}
                 required
-                help="The rollout stops at this count. The failures left also limit concurrent automatic upgrades."
+                help="The rollout stops at this count. The number remaining also limits concurrent automatic upgrades."
                 errors={problem?.fields.max_failures}
               />
               {problem && !shown.some((field) => problem.fields[field]) ? (

@@ -35,8 +35,8 @@ function effect(step: VersionState, installs: number): string {
   if (installs === 0) return `${first} No service has this version.`
   const then = {
     listed: '',
-    deprecated: ' Their pages say what to use.',
-    withdrawn: ' They can be changed, scaled and rolled back, and their pages say why.',
+    deprecated: ' Their pages say what to use instead.',
+    withdrawn: ' They can be changed, scaled and rolled back. Their pages say why it was withdrawn.',
   }[step]
   return `${first} ${providerTexts.keepRunning(installs)}${then}`
 }

@@ -10,7 +10,7 @@ export interface VersionBar {
   healthy: number
 }
 
-/** Bars relative to the most used version, in the order the versions came (newest first). */
+/** Bars relative to the most used version, in the order received (newest first). */
 export function versionBars(entry: Pick<ProviderPackage, 'versions'>): VersionBar[] {
   const most = Math.max(1, ...entry.versions.map((version) => version.installs))
   return entry.versions.map((version) => ({
@@ -33,7 +33,7 @@ export function healthCounts(entry: Pick<ProviderPackage, 'versions'>): { verdic
     .filter((item) => item.count > 0)
 }
 
-/** "93 %, 198 of 212"; null without installs. Never 100 % unless all are. */
+/** "93 %, 198 of 212"; null without installs. Never 100 % unless all installs are healthy. */
 export function healthyShare(entry: ProviderPackage): { percent: number; text: string } | null {
   if (entry.installs === 0) return null
   const healthy = entry.versions.reduce((sum, version) => sum + (version.health.healthy ?? 0), 0)

@@ -1,4 +1,4 @@
-/** Pure functions that edit a form's fields as chart corrections, on the list that is sent to the API. */
+/** Pure functions that apply form field edits to the list of corrections sent to the API. */
 import type { Corrections, FieldCorrection } from '../../../api/types'
 import { type FormField, fieldsOf, groupsOf, type Schema } from '../../../lib/form/fields'
 import type { FieldErrors } from '../../../lib/form/validate'

@@ -2,7 +2,7 @@
 import { count } from '../../../lib/format'
 
 export const providerTexts = {
-  keepRunning: (installs: number) => `${count(installs, 'service')} with it keep running.`,
+  keepRunning: (installs: number) => `${count(installs, 'service')} with this version will keep running.`,
   channelMoved: (channel: string, version: string) => `${channel} points to ${version}.`,
   awaitsApproval: 'waiting for a portal administrator to list it for everybody',
   nothingToApprove: 'No packages to approve',

@@ -1,4 +1,4 @@
-/** A CI workflow to copy that publishes without a stored secret. */
+/** Copyable CI workflows that publish without a stored secret. */
 
 export function githubWorkflow(portal: string, provider: string, environment: string): string {
   return `jobs:

@@ -97,7 +97,7 @@ function PrivateFields({
       <Field
         label="Mirror"
         placeholder="https://mirror.example.org/charts"
-        help="Used instead of the address."
+        help="Used instead of the repository URL."
         errors={errors.mirror}
         value={form.mirror}
         onChange={(event) => change({ mirror: event.target.value })}

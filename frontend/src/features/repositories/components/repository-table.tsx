@@ -23,7 +23,7 @@ function State({ row }: { row: Repository }): ReactElement {
         <div className="small dim break">{row.error.detail}</div>
         {row.refreshed_at && (
           <div className="small dim">
-            Its packages are as they were <Since at={row.refreshed_at} />.
+            Its packages have not been refreshed <Since at={row.refreshed_at} />.
           </div>
         )}
       </div>
@@ -109,7 +109,7 @@ function Row({
               <Button
                 small
                 busy={refresh.isPending}
-                aria-label={`Accept what ${row.name} has now`}
+                aria-label={`Accept the new index of ${row.name}`}
                 onClick={() => refresh.mutate({ id: row.id, accept: true })}
               >
                 Accept

@@ -1,4 +1,4 @@
-/** Change a stack: another plan for all its services, or more or fewer pods for some. */
+/** Change a stack: another plan for all its services, or other replica counts for some. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Stack } from '../../../api/types'
@@ -84,7 +84,7 @@ export function ChangeDialog({
       </QueryView>
       {plan !== stack.plan && (
         <fieldset className="pick">
-          <legend>Sizes that were set here</legend>
+          <legend>Manually set sizes</legend>
           <label className="opt">
             <input type="radio" name="sizes" checked={sizes === 'keep'} onChange={() => setSizes('keep')} />
             <span>

@@ -52,7 +52,7 @@ export function SupportRequestDialog({
           </select>
         </div>
         <label className="row">
-          <input type="checkbox" name="logs" /> Also the last log lines, with secrets masked
+          <input type="checkbox" name="logs" /> Include recent log lines, with secrets masked
         </label>
         {problem && Object.keys(problem.fields).length === 0 && <ProblemPanel problem={problem} alert />}
         <div className="row end">
