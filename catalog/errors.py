@@ -308,7 +308,9 @@ def not_a_run_token() -> RunNotTrusted:
 
 def run_not_trusted(provider: str, issuer: str, run: str) -> RunNotTrusted:
     """Return the error for a run that matches none of the provider's trusted jobs, with the run's claims."""
-    detail = f"{provider} trusts no job like this: issuer {issuer[:200]}, {run[:500]}. An owner adds it under Packages."
+    detail = (
+        f"{provider} trusts no job like this: issuer {issuer[:200]}, {run[:500]}. An owner can add it under Packages."
+    )
     return RunNotTrusted(detail)
 
 

@@ -36,7 +36,7 @@ def _ask(issuer: str) -> dict[str, Any]:
     try:
         address = _get_json(issuer.rstrip("/") + DISCOVERY).get("jwks_uri")
         if not isinstance(address, str) or outgoing.parse(address).origin != outgoing.parse(issuer).origin:
-            raise errors.issuer_not_reachable(issuer, "Its keys are missing or on another server.")
+            raise errors.issuer_not_reachable(issuer, "Its jwks_uri is missing or points to another server.")
         keys = _get_json(address).get("keys")
     except AddressRefused as refused:
         raise errors.issuer_not_reachable(issuer, outgoing.reason(refused)) from None

@@ -37,4 +37,4 @@ class PriceHolds(ConflictFault):
 
 def price_holds() -> PriceHolds:
     """Return the error for removing a price that is already in effect."""
-    return PriceHolds("Set a new price from now on; what was used before keeps this one.")
+    return PriceHolds("Set a new price from now on; earlier usage keeps this price.")

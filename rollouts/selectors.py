@@ -125,7 +125,9 @@ def updates(service: Service) -> dict[str, Any]:
         "automatic": choice is not None,
         "window": choice.window if choice else None,
         "allowed_by": allowed_by.email if allowed_by else None,
-        "problem": "" if is_allowed else "The person who allowed it may no longer change this service. Allow it again.",
+        "problem": ""
+        if is_allowed
+        else "The person who allowed automatic updates may no longer change this service. Allow them again.",
         "last": _last_offer(service),
     }
 

@@ -33,7 +33,7 @@ def support_requests(known: Known, now: datetime) -> Iterator[Observation]:
             source="portal",
             code="support.waiting",
             title=f"{row.organization.name} asks for support with {row.service.package.title}",
-            detail=f"The service is shown until {row.expires_at:%Y-%m-%d %H:%M} UTC.",
+            detail=f"You can view the service until {row.expires_at:%Y-%m-%d %H:%M} UTC.",
             next=f"Open the support requests of {row.provider.slug} and answer.",
             package=row.service.package.name,
             page=f"/p/{row.provider.slug}/support",

@@ -14,7 +14,7 @@ class RequestOpen(ConflictFault):
 
 def request_open(service: str) -> RequestOpen:
     """Return the error for a second request for a service."""
-    return RequestOpen(f"{service} is shown to its provider already. Write a message there, or end it first.")
+    return RequestOpen(f"{service} already has an open support request. Write a message there, or end it first.")
 
 
 class RequestEnded(ConflictFault):
@@ -26,7 +26,7 @@ class RequestEnded(ConflictFault):
 
 def request_ended() -> RequestEnded:
     """Return the error for a request that has ended or expired."""
-    return RequestEnded("The service is not shown any more. Its organization can ask for support again.")
+    return RequestEnded("The provider can no longer view the service. Its organization can ask for support again.")
 
 
 class LogsNotShown(UserFault):
@@ -39,7 +39,7 @@ class LogsNotShown(UserFault):
 
 def logs_not_shown() -> LogsNotShown:
     """Return the error for logs that the organization has not shared."""
-    return LogsNotShown("The organization shows status and events only. Ask it for the lines that you need.")
+    return LogsNotShown("The organization shares only status and events. Ask it for the lines that you need.")
 
 
 class NoProvider(ConflictFault):

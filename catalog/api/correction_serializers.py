@@ -81,10 +81,10 @@ class CorrectionsIn(In):
         many=True,
         required=False,
         max_length=MAX_FIELDS,
-        help_text="In their order; what else the chart asks for comes after them.",
+        help_text="Form fields in display order; the chart's other fields follow them.",
     )
     defaults = serializers.DictField(
-        required=False, help_text="Values that new services have unless the plan or the person says otherwise."
+        required=False, help_text="Default values for new services; the plan and the user override them."
     )
     address = AddressIn(required=False)
     login = LoginIn(required=False)
@@ -135,7 +135,7 @@ class LoginEntryOut(Out):
     secret = serializers.CharField()
     config_map = serializers.CharField()
     key = serializers.CharField()
-    entry = serializers.CharField(help_text="Its name in the configuration file that the key has; else empty.")
+    entry = serializers.CharField(help_text="Its name within the key's configuration file, if any; else empty.")
 
 
 class ShownLoginOut(Out):
@@ -159,7 +159,7 @@ class CorrectionsOut(Out):
 
     version = serializers.CharField()
     state = serializers.ChoiceField(choices=VersionState.choices)
-    corrections = serializers.DictField(help_text="As they are sent; empty when there are none.")
+    corrections = serializers.DictField(help_text="In the request format; empty when there are none.")
     since = serializers.CharField(help_text="The version that they were made for.")
     unfit = UnfitOut(many=True)
     title = serializers.CharField()

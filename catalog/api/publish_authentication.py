@@ -28,7 +28,7 @@ class PublishTokenAuthentication(BaseAuthentication):
         rows = PublishToken.objects.select_related("job__provider", "job__created_by")
         found = rows.filter(digest=digest(given), expires_at__gt=timezone.now(), job__provider__slug=slug).first()
         if found is None or not is_owner(found.job):
-            raise AuthenticationFailed("The token has expired, or it is not one for this provider.")
+            raise AuthenticationFailed("The token has expired, or is not valid for this provider.")
         return found.job.created_by, found
 
     def authenticate_header(self, request: Request) -> str:

@@ -25,9 +25,14 @@ class _PublishChoiceIn(In):
         default=False,
         help_text="Check it without listing it: only the provider's organization sees it.",
     )
-    channel = ChannelNameField(required=False, allow_blank=True, help_text="A channel that points to it from now on.")
+    channel = ChannelNameField(
+        required=False, allow_blank=True, help_text="A release channel to point at this version."
+    )
     release_notes = serializers.CharField(
-        required=False, allow_blank=True, max_length=MAX_CHARACTERS, help_text="Markdown; those of the chart otherwise."
+        required=False,
+        allow_blank=True,
+        max_length=MAX_CHARACTERS,
+        help_text="Markdown. Default: the chart's release notes.",
     )
 
     def validate(self, body: dict[str, Any]) -> dict[str, Any]:
@@ -41,7 +46,7 @@ class PublishIn(_PublishChoiceIn):
     """A chart's archive (.tgz): base64 in JSON, or as the file `archive` of a form."""
 
     archive = Base64Field(help_text="The .tgz, base64")
-    corrections = CorrectionsIn(required=False, help_text="Kept beside the chart, for this version and later ones.")
+    corrections = CorrectionsIn(required=False, help_text="Stored with the chart; apply to this and later versions.")
 
 
 class PublishFileIn(_PublishChoiceIn):

@@ -55,8 +55,8 @@ class ReleaseNotes(ApiView):
     @extend_schema(
         operation_id="packages_release_notes",
         parameters=[
-            OpenApiParameter("after", str, description="The installed version; all before `until` without it."),
-            OpenApiParameter("until", str, description="The version to upgrade to; the newest without it."),
+            OpenApiParameter("after", str, description="The installed version. Default: no lower bound."),
+            OpenApiParameter("until", str, description="The version to upgrade to. Default: the newest."),
         ],
         responses=shapes.ReleaseNotesListOut,
     )

@@ -23,14 +23,14 @@ class _SettingsIn(In):
         child=serializers.RegexField(r"^[a-z0-9][a-z0-9._/-]*$", max_length=200),
         required=False,
         max_length=500,
-        help_text="The charts of a registry that does not list them.",
+        help_text="Chart names, for a registry that does not list its charts.",
     )
     user = serializers.CharField(required=False, allow_blank=True, max_length=200)
     password = serializers.CharField(
         required=False, allow_blank=True, max_length=8000, help_text="A password or token; never shown again."
     )
     ca = serializers.CharField(
-        required=False, allow_blank=True, max_length=100_000, help_text="Certificates in PEM that are trusted, too."
+        required=False, allow_blank=True, max_length=100_000, help_text="Additional trusted CA certificates, in PEM."
     )
     plain_http = serializers.BooleanField(required=False, help_text="For a registry without TLS.")
     auth_host = serializers.CharField(
@@ -43,7 +43,7 @@ class _SettingsIn(In):
         required=False,
         allow_blank=True,
         max_length=100_000,
-        help_text="A PGP public key, or that of cosign. With it, only charts signed by it are installed.",
+        help_text="A PGP or cosign public key. If set, only charts signed with this key are installed.",
     )
     everybody = serializers.BooleanField(
         source="is_public",
@@ -96,7 +96,7 @@ class RepositoryReportOut(Out):
     added = serializers.IntegerField(default=0, help_text="Versions that were new.")
     changed = serializers.IntegerField(default=0, help_text="Versions whose archive has changed.")
     gone = serializers.IntegerField(default=0, help_text="Versions that the repository does not have any more.")
-    libraries = serializers.IntegerField(default=0, help_text="Charts for other charts, which are not shown.")
+    libraries = serializers.IntegerField(default=0, help_text="Library charts, which are not shown.")
     refused = serializers.IntegerField(default=0)
     refusals = RefusedVersionOut(many=True, default=())
     kept = serializers.CharField(default="", allow_blank=True, help_text="Why the previous list was kept.")

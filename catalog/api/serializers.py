@@ -492,7 +492,7 @@ class ChartFindingOut(Out):
     """An error or warning about a chart, with its location if known."""
 
     level = serializers.ChoiceField(choices=["error", "warning"])
-    file = serializers.CharField(help_text="Below the chart's folder; empty when it is about the whole chart.")
+    file = serializers.CharField(help_text="Relative to the chart's folder; empty when it concerns the whole chart.")
     line = serializers.IntegerField(allow_null=True)
     message = serializers.CharField()
 

@@ -31,9 +31,9 @@ from catalog.search import SearchResult, search, words_of
 SANDBOX = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
 SEARCH = [
     OpenApiParameter("q", str, description="Words to search for; typos are tolerated."),
-    OpenApiParameter("name", str, description="The packages of exactly this name, of all their publishers."),
+    OpenApiParameter("name", str, description="Only packages with exactly this name, from any publisher."),
     OpenApiParameter("category", str, enum=[*CATEGORIES]),
-    OpenApiParameter("badge", str, many=True, enum=[*facets.BADGES], description="Repeat it for more of them."),
+    OpenApiParameter("badge", str, many=True, enum=[*facets.BADGES], description="Can be repeated."),
     OpenApiParameter("sort", str, enum=[*selectors.SORTS, "relevance"]),
     OpenApiParameter(
         "grouped", bool, description="One card for all packages of a name, with the number of publishers."

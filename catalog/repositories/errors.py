@@ -105,7 +105,7 @@ def not_a_chart(name: str, why: str) -> RepositoryFault:
 
 def another_chart(name: str, found: str) -> RepositoryFault:
     """Return the error for an archive that contains a different chart from the one listed."""
-    return not_a_chart(name, f"its archive has {found}.")
+    return not_a_chart(name, f"its archive contains {found}.")
 
 
 class RepositoryNameTaken(ConflictFault):

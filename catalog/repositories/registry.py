@@ -120,7 +120,7 @@ class OciRegistry:
     def metadata(self, name: str, artifact: Artifact) -> dict[str, Any]:
         """Return a chart's Chart.yaml data from its config blob; raise RepositoryFault for other artifact types."""
         if artifact.manifest["config"].get("mediaType") != CONFIG:
-            raise errors.not_a_chart(name, "its config is that of another kind of artifact.")
+            raise errors.not_a_chart(name, "its config does not have the media type of a Helm chart.")
         return _json(self.blob(name, artifact.manifest["config"]), name)
 
     def _pages(self, path: str, scope: str) -> Iterator[dict[str, Any]]:
@@ -199,5 +199,5 @@ def _json(text: bytes, what: str) -> dict[str, Any]:
     except (ValueError, RecursionError):
         data = None
     if not isinstance(data, dict):
-        raise errors.not_a_chart(what, "its description cannot be read.")
+        raise errors.not_a_chart(what, "its metadata cannot be read.")
     return data

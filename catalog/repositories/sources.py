@@ -101,7 +101,7 @@ def _entries(repository: Repository, file: IO[bytes]) -> Iterator[ImportItem]:
         text = file.read(MAX_WHOLE + 1)
         if len(text) > MAX_WHOLE:
             raise errors.not_an_index(
-                source_of(repository), f"{unusual} Above 10 MB, only Helm's own is read."
+                source_of(repository), f"{unusual} An index over 10 MB must use Helm's own layout."
             ) from None
         try:
             yield from index.read_whole(text)

@@ -163,7 +163,7 @@ def _fitting_defaults(defaults: Mapping[str, Any], chart: Published) -> tuple[di
         elif path in secrets:
             why = "A secret cannot have a default: everybody would know it."
         elif plan is not None:
-            why = f"The plan {plan['name']} sets this, and a plan wins over a default."
+            why = f"The plan {plan['name']} sets this, and a plan overrides a default."
         if why:
             unfit[f"defaults.{path}"] = why
         else:

@@ -167,11 +167,11 @@ def _command_problems(definition: Mapping[str, Any]) -> Iterator[str]:
             ):
                 what, pods, component = f"“{command['title']}” in {part}", command["pods"], command.get("component")
                 if component and component not in components:
-                    yield f"{what} names the component {component}, which neither nodes nor scaling have."
+                    yield f"{what} names the component {component}, which is not defined in nodes or scaling."
                 if pods in ("leaving", "staying", "joining") and not sized:
-                    yield f"{what} runs in {pods} pods, which only a change of size has."
+                    yield f"{what} runs in {pods} pods, which exist only during scaling."
                 if pods in ("leaving", "joining") and component not in (None, entry.get("component")):
-                    yield f"{what} runs in {pods} pods of {component}, but those of {entry['component']} come and go."
+                    yield f"{what} runs in {pods} pods of {component}, but the entry scales {entry['component']}."
 
 
 def _console_problems(definition: Mapping[str, Any]) -> Iterator[str]:
@@ -184,7 +184,10 @@ def _console_problems(definition: Mapping[str, Any]) -> Iterator[str]:
             yield f"consoles has {console['name']} twice."
         seen.add(console["name"])
         if console.get("component") and console["component"] not in components:
-            yield f"The console {console['name']} names the component {console['component']}, which nothing else has."
+            yield (
+                f"The console {console['name']} names the component {console['component']}, "
+                "which is not defined in nodes or scaling."
+            )
 
 
 def _range_problems(definition: Mapping[str, Any]) -> Iterator[str]:

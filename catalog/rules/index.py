@@ -115,7 +115,7 @@ def entries(read: Callable[[int], bytes]) -> Iterator[IndexEntry]:
         elif found := _NAME.fullmatch(piece):
             name = next(part for part in found.groups() if part).decode(errors="replace")
         else:
-            raise UnexpectedLayout("A line is not where Helm would write it.")
+            raise UnexpectedLayout("A line does not follow Helm's layout.")
     if not seen:
         raise UnexpectedLayout("It has no list of entries.")
 

@@ -22,7 +22,7 @@ REFUSALS = {
     "url": "The index does not say where its chart is.",
     "repeated": "The index has this version twice; the first one counts.",
     "unknown": "The registry has no chart of this name, or does not show it. Check the name, and user and password.",
-    LIBRARY: "It is a library for other charts and cannot be installed on its own.",
+    LIBRARY: "It is a library chart and cannot be installed on its own.",
 }
 _DIGEST = re.compile(r"(?:sha256:)?([0-9a-f]{64})")
 _TIME = re.compile(r"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.\d+)?(Z|[+-]\d\d:\d\d)")

@@ -51,4 +51,4 @@ def _sign_in_problems(name: str, sign_in: Mapping[str, str], definition: Mapping
         yield f"The page {name} signs in with credentials, but there is no binding."
     for entry in ENTRY.findall(sign_in.get("value", "")):
         if entry not in (definition.get("credentials") or []):
-            yield f"The page {name} signs in with {entry}, which credentials does not have."
+            yield f"The page {name} signs in with {entry}, which is not listed in credentials."

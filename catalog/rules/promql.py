@@ -116,7 +116,7 @@ def _check_selector(selector: VectorSelector, namespace: str, release: str) -> N
     ):
         raise ExpressionRefused(f'{name} needs namespace="$namespace".')
     if release and not any(_names_release(one, release) for one in matchers.matchers):
-        raise ExpressionRefused(f'{name} needs pod=~"$release-…", for other organizations use this namespace too.')
+        raise ExpressionRefused(f'{name} needs pod=~"$release-…", because other organizations use this namespace too.')
 
 
 def _names_release(matcher: Matcher, release: str) -> bool:

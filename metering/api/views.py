@@ -22,7 +22,7 @@ from metering import errors, selectors
 from metering.actions import prices
 from metering.models import Price
 
-MONTH = OpenApiParameter("month", str, description="Such as 2026-12, in UTC; the current one without it.")
+MONTH = OpenApiParameter("month", str, description="Such as 2026-12, in UTC. Default: the current month.")
 AMOUNTS = ("per_hour", "per_cpu_hour", "per_memory_hour", "per_storage_month")
 
 
@@ -66,10 +66,10 @@ class MonthUsageOut(Out):
     """The usage of a month."""
 
     month = serializers.CharField()
-    months = serializers.ListField(child=serializers.CharField(), help_text="Those that have usage, newest first.")
+    months = serializers.ListField(child=serializers.CharField(), help_text="Months with usage, newest first.")
     lines = ServiceUsageOut(many=True)
     total = UsedAmountsOut()
-    cut = serializers.BooleanField(help_text="There are more lines than these; the export has all.")
+    cut = serializers.BooleanField(help_text="The lines are truncated; the export has all of them.")
 
 
 class ProviderMonthUsageOut(MonthUsageOut):
@@ -82,12 +82,14 @@ class PriceOut(Out):
     """The price of a plan from a given time on."""
 
     id = serializers.UUIDField()
-    plan = serializers.CharField(help_text="Empty: every plan that has no price of its own.")
+    plan = serializers.CharField(help_text="If empty, applies to every plan without its own price.")
     currency = serializers.CharField()
     per_hour = serializers.DecimalField(max_digits=14, decimal_places=6)
-    per_cpu_hour = serializers.DecimalField(max_digits=14, decimal_places=6, help_text="A requested core for an hour.")
-    per_memory_hour = serializers.DecimalField(max_digits=14, decimal_places=6, help_text="A GiB for an hour.")
-    per_storage_month = serializers.DecimalField(max_digits=14, decimal_places=6, help_text="A GiB for 730 hours.")
+    per_cpu_hour = serializers.DecimalField(max_digits=14, decimal_places=6, help_text="Per requested core-hour.")
+    per_memory_hour = serializers.DecimalField(max_digits=14, decimal_places=6, help_text="Per GiB-hour.")
+    per_storage_month = serializers.DecimalField(
+        max_digits=14, decimal_places=6, help_text="Per GiB-month (730 hours)."
+    )
     since = serializers.DateTimeField()
 
 

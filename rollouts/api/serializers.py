@@ -26,15 +26,15 @@ class StartRolloutIn(In):
     stages = serializers.ListField(
         child=serializers.IntegerField(min_value=1, max_value=100),
         default=lambda: list(STAGES), min_length=1, max_length=MAX_STAGES,
-        help_text="Percent of the services that have an older version; growing, and 100 at the end.",
+        help_text="Percentages of the services on an older version; increasing, and ending with 100.",
     )  # fmt: skip
     watch_minutes = serializers.IntegerField(
         default=WATCH_MINUTES, min_value=1, max_value=MAX_WATCH_MINUTES,
-        help_text="How long each service is watched after its upgrade, and each stage at least.",
+        help_text="How long each service is watched after its upgrade; also the minimum duration of a stage.",
     )  # fmt: skip
     max_failures = serializers.IntegerField(
         default=MAX_FAILURES, min_value=1, max_value=MOST_FAILURES,
-        help_text="This many failures stop it. No more upgrades are under way at once than may still fail.",
+        help_text="The rollout stops at this many failures. Concurrent upgrades are limited to the failures remaining.",
     )  # fmt: skip
 
     def validate_stages(self, value: list[int]) -> list[int]:
@@ -140,7 +140,7 @@ class LastOfferOut(Out):
     automatic = serializers.BooleanField()
     cause = serializers.CharField(allow_blank=True)
     operation = serializers.UUIDField(allow_null=True)
-    rollback = serializers.UUIDField(allow_null=True, help_text="The operation by which the portal rolled it back.")
+    rollback = serializers.UUIDField(allow_null=True, help_text="The operation of the automatic rollback.")
     revision = serializers.IntegerField(allow_null=True, help_text="The revision to roll back to, when it failed.")
 
 
@@ -151,6 +151,6 @@ class UpdatesOut(Out):
     window = UpdateWindowOut(allow_null=True)
     allowed_by = serializers.CharField(allow_null=True)
     problem = serializers.CharField(
-        allow_blank=True, help_text="Why nothing is installed automatically although that is allowed."
+        allow_blank=True, help_text="Why automatic updates are not installed although they are allowed."
     )
     last = LastOfferOut(allow_null=True)

@@ -70,11 +70,13 @@ def _steer(verb: str, action: Callable[[Rollout, User], Rollout], description: s
     return Steer
 
 
-Pause = _steer("pause", steering.pause, "Offer the version to nobody until it continues. An owner does it.")
+Pause = _steer("pause", steering.pause, "Pause a rollout: the version is not offered until it continues. Owners only.")
 Continue = _steer("continue", steering.continue_rollout, "Continue a paused rollout, with the same services.")
-Stop = _steer("stop", steering.stop, "End it: nobody is offered the version any more; waiting upgrades are cancelled.")
+Stop = _steer(
+    "stop", steering.stop, "Stop a rollout: the version is no longer offered; waiting upgrades are cancelled."
+)
 OfferToEverybody = _steer(
-    "offer_to_everybody", steering.offer_to_everybody, "Go to the last stage now; failures still stop it."
+    "offer_to_everybody", steering.offer_to_everybody, "Skip to the last stage; failures still stop the rollout."
 )
 
 
