@@ -11,10 +11,10 @@ from anywhere.accounts.models import AuditEntry, Organization
 
 MAX_WORDS = 8
 FILTERS = {
-    "actor": "E-mail of who did it.",
+    "actor": "E-mail address of the actor.",
     "action": "What was done, such as `service.install`.",
-    "subject": "Kind of thing it was done to, such as `service`.",
-    "q": "Words that must all be found in who did it, what was done, the name it was done to, or the detail.",
+    "subject": "Kind of the target, such as `service`.",
+    "q": "Words that must all occur in the actor, action, target name or detail.",
 }
 
 

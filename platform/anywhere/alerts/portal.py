@@ -17,7 +17,7 @@ EVALUATED_WITHIN = timedelta(minutes=2)
 PROCESSES = {
     "worker": ("No worker is running", "Installs and changes wait, and messages are sent by the watcher alone."),
     "watcher": ("The watcher is not running", "Service health is not monitored, so failures are not reported."),
-    "beat": ("The scheduler (beat) is not running", "Lost operations are not found, and tokens are not renewed."),
+    "beat": ("The scheduler (beat) is not running", "Lost operations are not detected, and tokens are not renewed."),
 }
 RESTART = "Check the log of this process and restart it."
 
@@ -85,7 +85,7 @@ def channels(known: Known, now: datetime) -> Iterator[Observation]:
             f"channel:{row.pk}",
             since=row.failing_since,
             code="portal.channel_fails",
-            title=f"Messages over {row.name} do not arrive",
+            title=f"Messages to {row.name} are not delivered",
             detail=row.last_error,
             next="Correct the channel and send a test.",
         )

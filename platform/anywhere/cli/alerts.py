@@ -102,7 +102,7 @@ def mute(
     everything: Annotated[bool, typer.Option("--everything", help="All alerts of the organization.")] = False,
     duration: Annotated[str, typer.Option("--for", help="How long: 30m, 8h or 2d; 90d at most.")] = "1h",
     until: Annotated[str, typer.Option(help="An end time instead, such as 2030-01-31T08:00 in local time.")] = "",
-    reason: Annotated[str, typer.Option(help="Why; others see it.")] = "",
+    reason: Annotated[str, typer.Option(help="The reason; others see it.")] = "",
 ) -> None:
     """Mute alerts: they are still listed, but no messages are sent until the mute ends."""
     if not (service or cluster or package or severity or everything):
@@ -185,7 +185,7 @@ def channels() -> None:
 @app.command("quiet")
 def quiet(
     channel: Annotated[str, typer.Argument(help="The channel, by its name or id.")],
-    hours: Annotated[str, typer.Argument(help="From when to when, such as 22:00-07:00; or off.")],
+    hours: Annotated[str, typer.Argument(help="The time range, such as 22:00-07:00; or off.")],
     time_zone: Annotated[str, typer.Option(help="A fixed time zone, such as Europe/Berlin.")] = "",
     person: Annotated[str, typer.Option(help="The member whose time zone they follow; you by default.")] = "",
 ) -> None:

@@ -75,7 +75,7 @@ def account(
 
 
 def logout() -> None:
-    """Forget the token."""
+    """Revoke the token and remove it from this machine."""
     current = config.load()
     if current.token:
         client = Client(current)

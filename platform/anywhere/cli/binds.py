@@ -52,7 +52,7 @@ def with_bindings(
 
 def bindable(
     cluster: Annotated[str, typer.Option(help="The cluster.", autocompletion=completion.clusters)],
-    namespace: Annotated[str, typer.Option(help="The namespace of the service that is to use one.")] = "",
+    namespace: Annotated[str, typer.Option(help="The namespace of the service that will use the binding.")] = "",
 ) -> None:
     """List the services of a cluster that others can be bound to, whatever their namespace."""
     client = connected()

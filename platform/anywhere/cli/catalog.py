@@ -40,14 +40,14 @@ def search(
     ]
     meant = answer.get("did_you_mean")
     if meant and rows:
-        output.err.print(Text(f"Shown for {meant}, the nearest to {text}."))
+        output.err.print(Text(f"Results for {meant}, the closest match to {text}."))
     output.table(("PACKAGE", "VERSION", "CATEGORY", "PUBLISHERS", "WHAT IT IS"), rows, f"No package matches {text}.")
     if answer["next"]:
         output.err.print("These are the first 200. Search for more words to see others.")
 
 
 @app.command("publishers")
-def publishers(name: Annotated[str, typer.Argument(help="The name of packages, such as postgresql.")]) -> None:
+def publishers(name: Annotated[str, typer.Argument(help="A package name, such as postgresql.")]) -> None:
     """List the packages with a given name: your organizations' and curated ones first, deprecated ones last."""
     found = connected().pages(PACKAGES, name=name)
     if output.options.json:
@@ -123,7 +123,9 @@ def _listed(package: dict) -> None:
 @app.command("share")
 def share(
     package: PackageName,
-    organization: Annotated[str, typer.Option("--with", help="Only with this organization, at once.")] = "",
+    organization: Annotated[
+        str, typer.Option("--with", help="Share only with this organization, effective immediately.")
+    ] = "",
     stop: Annotated[bool, typer.Option("--stop", help="With --with: stop sharing.")] = False,
 ) -> None:
     """Ask for a package of your organization to be listed for everybody, or share it with one organization."""
@@ -157,7 +159,7 @@ def approve(package: PackageName) -> None:
 
 @app.command("decline")
 def decline(
-    package: PackageName, message: Annotated[str, typer.Option(help="Why; its publisher reads it.")] = ""
+    package: PackageName, message: Annotated[str, typer.Option(help="The reason; its publisher sees it.")] = ""
 ) -> None:
     """Decline or revoke the public listing of a package; for administrators of the portal."""
     _listed(connected().post(f"{package_address(package)}decline/", {"message": message}))

@@ -123,7 +123,7 @@ def _print(cluster: dict[str, Any]) -> None:
          _of(n, "cpu", 1, "cores"), _of(n, "memory", GIB, "GiB"))
         for n in inventory.get("nodes") or []
     ]  # fmt: skip
-    output.table(("NODE", "ZONE", "STATE", "CPU ASKED FOR", "MEMORY ASKED FOR"), rows, "Its nodes are not known yet.")
+    output.table(("NODE", "ZONE", "STATE", "CPU REQUESTS", "MEMORY REQUESTS"), rows, "Its nodes are not known yet.")
     classes = ", ".join(
         c["name"] + (" (default)" if c["is_default"] else "") for c in inventory.get("storage_classes") or []
     )

@@ -61,7 +61,9 @@ def server_unreachable(server: str, cause: Exception, exit_code: int) -> CliErro
 
 def logs_incomplete(server: str) -> CliError:
     """Return the error for a log stream that keeps breaking."""
-    return CliError("The logs are not complete", f"The connection to {server} ended before they did. Retry.")
+    return CliError(
+        "The logs are not complete", f"The connection to {server} closed before the end of the logs. Retry."
+    )
 
 
 def server_moved(address: str) -> CliError:
@@ -136,7 +138,9 @@ def client_without_exec(program: str) -> CliError:
 
 def client_missing(service: str) -> CliError:
     """Return the error for --exec without a program, for a service whose package names none."""
-    return CliError("The client is missing", f"The package of {service} names none: put one after --exec.", USAGE)
+    return CliError(
+        "The client is missing", f"The package of {service} defines no client: specify one after --exec.", USAGE
+    )
 
 
 def client_in_quotes(words: str) -> CliError:
@@ -192,7 +196,7 @@ def procedure_not_found(service: str, procedure: str, known: Iterable[str]) -> C
 
 def no_pages(service: str) -> CliError:
     """Return the error for a service without a web page."""
-    detail = f"None of its ports speaks HTTP, as far as its package says. Try: anywhere services connect {service}"
+    detail = f"Its package declares no HTTP port. Try: anywhere services connect {service}"
     return CliError(f"{service} has no web page", detail, NOT_FOUND)
 
 

@@ -18,7 +18,7 @@ from anywhere.cli.values import Files, Jsons, SetFiles, Sets, Strings, ValueOpti
 Wait = Annotated[bool, typer.Option("--wait", help="Wait until it is ready, and show the progress.")]
 WaitForEnd = Annotated[bool, typer.Option("--wait", help="Wait until it is done, and show the progress.")]
 Timeout = Annotated[float, typer.Option(help="Seconds to wait at most.")]
-HookTimeout = Annotated[int, typer.Option(help="Seconds that each hook may run; 0 is what its package says.")]
+HookTimeout = Annotated[int, typer.Option(help="Seconds that each hook may run; 0 uses the package's timeout.")]
 
 
 def install(

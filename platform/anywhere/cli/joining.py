@@ -19,7 +19,12 @@ POLL_SECONDS = 1.0
 
 
 def join(
-    name: Annotated[str, typer.Argument(help="What to call it; one whose credential has expired gets a new one.")],
+    name: Annotated[
+        str,
+        typer.Argument(
+            help="The cluster's name; an existing cluster whose credential has expired gets a new credential."
+        ),
+    ],
     namespace: Annotated[str, typer.Option(help="Restrict the access to one namespace.")] = "",
     replace: Annotated[
         bool, typer.Option("--replace", help="Replace the credential of the existing cluster, even if it is valid.")

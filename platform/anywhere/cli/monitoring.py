@@ -20,7 +20,9 @@ def monitoring(
     name: ClusterName,
     install: Annotated[bool, typer.Option("--install", help="Install Prometheus in the namespace monitoring.")] = False,
     use: Annotated[str | None, typer.Option(help="Use an existing Prometheus: NAMESPACE/SERVICE:PORT.")] = None,
-    forget: Annotated[bool, typer.Option("--forget", help="Stop using that one. Nothing is uninstalled.")] = False,
+    forget: Annotated[
+        bool, typer.Option("--forget", help="Stop using the Prometheus set with --use. Nothing is uninstalled.")
+    ] = False,
     wait: Annotated[bool, typer.Option(help="Wait until it is installed.")] = True,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 600,
 ) -> int:

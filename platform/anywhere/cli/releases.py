@@ -46,7 +46,7 @@ def deprecate(
     package: PackageName,
     version: Version,
     use: Successor = None,
-    reason: Annotated[str | None, typer.Option(help="Why; people read it before they install it.")] = None,
+    reason: Annotated[str | None, typer.Option(help="The reason; people see it before they install.")] = None,
 ) -> None:
     """Mark a version as deprecated; it can still be installed."""
     _describe(package, version, state="deprecated", successor=use, reason=reason)
@@ -55,7 +55,7 @@ def deprecate(
 def withdraw(
     package: PackageName,
     version: Version,
-    reason: Annotated[str, typer.Option(help="Why; whoever has it installed reads it.")],
+    reason: Annotated[str, typer.Option(help="The reason; those who have it installed see it.")],
     use: Successor = None,
 ) -> None:
     """Stop new installs of a version. Services that run it keep it, and show what to do."""

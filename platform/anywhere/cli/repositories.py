@@ -18,11 +18,11 @@ PasswordStdin = Annotated[
     bool, typer.Option("--password-stdin", help="Read its password or token from standard input.")
 ]
 CaFile = Annotated[str, typer.Option(help="A file with its own certificate authority, in PEM.")]
-KeyFile = Annotated[
-    str, typer.Option(help="A PGP public key or that of cosign: only charts signed by it are installed.")
-]
+KeyFile = Annotated[str, typer.Option(help="A PGP or cosign public key: only charts signed by it are installed.")]
 Mirror = Annotated[str, typer.Option(help="An address that is used instead of the repository's.")]
-Charts = Annotated[list[str] | None, typer.Option(help="A chart of a registry that does not list its own.")]
+Charts = Annotated[
+    list[str] | None, typer.Option(help="A chart to import, for a registry that does not list its charts.")
+]
 AuthHost = Annotated[str, typer.Option(help="Another host that may receive the credentials, to issue tokens.")]
 
 
@@ -47,7 +47,10 @@ def list_repositories() -> None:
 def add(
     name: Annotated[str, typer.Argument(help="What to call it; its packages are named NAME/PACKAGE.")],
     url: Annotated[
-        str, typer.Argument(help="https://example.org/charts or oci://example.org/charts; a suggestion needs none.")
+        str,
+        typer.Argument(
+            help="https://example.org/charts or oci://example.org/charts; optional for a suggested repository."
+        ),
     ] = "",
     user: User = "",
     password_stdin: PasswordStdin = False,

@@ -167,7 +167,7 @@ def rollback(
 def scale(
     name: ServiceName,
     replicas: int,
-    component: Annotated[str, typer.Option(help="Which part, when it has several.")] = "",
+    component: Annotated[str, typer.Option(help="The component, when the service has several.")] = "",
     cluster: Cluster = "",
     namespace: Namespace = "",
     wait: Wait = False,
@@ -297,7 +297,7 @@ def nodes(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") -
         for n in found
     ]  # fmt: skip
     columns = ("POD", "KIND", "STATE", "ROLE", "BEHIND", "ON", "ZONE", "")
-    output.table(columns, rows, "Its package does not say what its pods are.")
+    output.table(columns, rows, "Its package does not describe its pods.")
 
 
 def _behind(lag: dict[str, Any] | None) -> str:

@@ -17,7 +17,7 @@ AMOUNTS = {
     "hours": "hours", "cpu_hours": "CPU hours", "memory_gib_hours": "GiB hours of memory",
     "storage_gib_hours": "GiB hours of storage",
 }  # fmt: skip
-LINES_CUT = "These are the largest lines. The total counts all, and --csv prints them."
+LINES_CUT = "Only the largest lines are shown. The total includes all lines, and --csv prints them all."
 
 
 def usage(
@@ -88,9 +88,9 @@ def set_price(
     currency: Annotated[str, typer.Option(help="A three-letter code, such as EUR.")],
     plan: Annotated[str, typer.Option(help="The plan; by default, all plans without their own price.")] = "",
     per_hour: Annotated[str, typer.Option(help="For an hour of the plan.")] = "0",
-    per_cpu_hour: Annotated[str, typer.Option(help="For each requested core and hour.")] = "0",
-    per_memory_hour: Annotated[str, typer.Option(help="For each requested GiB of memory and hour.")] = "0",
-    per_storage_month: Annotated[str, typer.Option(help="For each GiB of volumes and 730 hours.")] = "0",
+    per_cpu_hour: Annotated[str, typer.Option(help="Per requested core per hour.")] = "0",
+    per_memory_hour: Annotated[str, typer.Option(help="Per requested GiB of memory per hour.")] = "0",
+    per_storage_month: Annotated[str, typer.Option(help="Per GiB of volumes per month (730 hours).")] = "0",
     since: Annotated[str, typer.Option(help="Start time, such as 2027-01-01T00:00Z; now by default.")] = "",
 ) -> None:
     """Set what a plan costs from now on or later. What was used already keeps its price."""

@@ -19,9 +19,9 @@ Sets = Annotated[
     list[str] | None,
     typer.Option("--set", help="Values: key=value, a.b=1,list={x,y}. Put secrets into a file instead."),
 ]
-Strings = Annotated[list[str] | None, typer.Option("--set-string", help="The same; every value is text.")]
-Jsons = Annotated[list[str] | None, typer.Option("--set-json", help="The same; every value is JSON.")]
-SetFiles = Annotated[list[str] | None, typer.Option("--set-file", help="The same; every value is the text of a file.")]
+Strings = Annotated[list[str] | None, typer.Option("--set-string", help="Like --set; every value is a string.")]
+Jsons = Annotated[list[str] | None, typer.Option("--set-json", help="Like --set; every value is JSON.")]
+SetFiles = Annotated[list[str] | None, typer.Option("--set-file", help="Like --set; every value is read from a file.")]
 FormOf = Callable[[], Mapping[str, Any]]
 
 

@@ -120,12 +120,12 @@ cluster to run the command."
   fi
   say "Created the account $account in the namespace $space"
 
-  secret=$(token) || fail "$name gives no token for the account $account. Ask an administrator of the cluster."
+  secret=$(token) || fail "$name issued no token for the account $account. Ask an administrator of the cluster."
   printf '{"apiVersion":"v1","kind":"Config","current-context":"a","clusters":[{"name":"a","cluster":%s}],
 "users":[{"name":"a","user":{"token":"%s"}}],"contexts":[{"name":"a","context":{"cluster":"a","user":"a"}}]}' \
     "$cluster" "$secret" >"$work/config"
   if ! review SelfSubjectRulesReview '{"namespace":"default"}' --kubeconfig "$work/config" >/dev/null 2>&1; then
-    say "$server takes no tokens of service accounts, as gateways in front of clusters do not: an agent is needed"
+    say "$server does not accept service account tokens, which is typical of a gateway in front of a cluster: an agent is needed"
     agent=true
     prepare null
   fi

@@ -20,7 +20,7 @@ def check(report: Mapping[str, Any], away: str = "") -> None:
     """Raise ClusterOutOfReach when an agent cannot be used; `away` says why the server is not directly reachable."""
     if not (report["identity"] and report["root"] and report["service"]):
         raise errors.agent_not_possible(
-            away, "your account may not see what an agent needs. Ask an administrator to run the command"
+            away, "your account may not read the objects that an agent needs. Ask an administrator to run the command"
         )
     try:
         AddressPolicy().check_host(urlsplit(settings.GATE_URL).hostname or "")

@@ -39,7 +39,7 @@ _DESCRIPTION = re.compile(r"[\w .,:;=/()@+-]{1,200}\Z")
 def check_owner(owner: str) -> str:
     """Return the owner if it is a valid label value; raise InvalidName otherwise."""
     if not _OWNER.match(owner):
-        raise InvalidName("The owner of a release is named with up to 63 letters, digits and dashes.")
+        raise InvalidName("A release's owner name must have at most 63 letters, digits and dashes.")
     return owner
 
 

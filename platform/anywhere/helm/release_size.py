@@ -36,7 +36,7 @@ def too_large(chart: Path, values: Mapping[str, Any], objects: Sequence[Mapping[
         return ""
     return (
         f"Helm keeps the chart's files, the values and the objects of a release in one Secret of at most 1 MiB. "
-        f"Packed they have {size / LIMIT:.1f} MiB."
+        f"Compressed, they take {size / LIMIT:.1f} MiB."
     )
 
 

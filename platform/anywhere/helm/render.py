@@ -31,9 +31,9 @@ _API = re.compile(r"[A-Za-z0-9.-]+(/[A-Za-z0-9.-]+){0,2}\Z")
 def check_names(name: str, namespace: str) -> None:
     """Raise InvalidName unless the release name and the namespace are valid."""
     if not _RELEASE.match(name):
-        raise InvalidName("A release is named with 1 to 53 lowercase letters, digits and dashes.")
+        raise InvalidName("A release name must have 1 to 53 lowercase letters, digits and dashes.")
     if not _NAMESPACE.match(namespace):
-        raise InvalidName("A namespace is named with 1 to 63 lowercase letters, digits and dashes.")
+        raise InvalidName("A namespace name must have 1 to 63 lowercase letters, digits and dashes.")
 
 
 def check_chart(path: Path) -> Path:

@@ -122,7 +122,7 @@ def run(
         except TimedOut as exc:
             raise CommandTimedOut(f"The command did not end within {seconds:g} seconds.", output=output.text()) from exc
         except websocket.WebSocketProtocolException as exc:
-            raise BadResponse("The server's answer is not WebSocket as expected.") from exc
+            raise BadResponse("The server's response is not valid WebSocket.") from exc
         except (websocket.WebSocketException, OSError) as exc:
             raise _disconnected(getattr(exc, "strerror", None) or "the server closed it") from exc
         finally:

@@ -36,7 +36,7 @@ class PodPort:
             if message.type is aiohttp.WSMsgType.ERROR:
                 raise Unreachable(BROKEN)
             if message.type is not aiohttp.WSMsgType.BINARY or not message.data:
-                raise BadResponse("The server's answer is not a forwarded port as expected.")
+                raise BadResponse("The server's response is not a valid port-forward stream.")
             channel, data = message.data[0], message.data[1:]
             if channel not in self._greeted:
                 self._greeted.add(channel)

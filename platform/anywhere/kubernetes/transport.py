@@ -180,7 +180,7 @@ class Transport:
             except websocket.WebSocketException as exc:
                 if opened.status and opened.status >= 300:
                     raise error_of(Answer(opened.status, {}, b""), "GET") from exc
-                raise BadResponse("The server's answer is not WebSocket as expected.") from exc
+                raise BadResponse("The server's response is not valid WebSocket.") from exc
             except OSError as exc:
                 raise self._error(exc, False) from exc
             return opened
@@ -190,7 +190,7 @@ class Transport:
             return tls_error(cause)
         is_cut_off = isinstance(cause, http.client.RemoteDisconnected | http.client.IncompleteRead)
         if isinstance(cause, http.client.HTTPException) and not is_cut_off:
-            return BadResponse("The server's answer is not HTTP as expected.")
+            return BadResponse("The server's response is not valid HTTP.")
         reason = "the server closed it" if is_cut_off else getattr(cause, "strerror", None) or "network error"
         return Unreachable(f"The connection to {self.endpoint.host} broke: {reason}.", outcome_unknown=outcome_unknown)
 

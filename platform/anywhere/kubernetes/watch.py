@@ -315,7 +315,7 @@ def _error(exc: BaseException, seconds: float) -> GatewayError:
     if isinstance(exc, aiohttp.ServerDisconnectedError | aiohttp.ClientPayloadError | ConnectionError):
         return Unreachable("The cluster's server ended the connection.")
     if isinstance(exc, aiohttp.ClientResponseError):
-        return BadResponse("The server's answer is not HTTP as expected.")
+        return BadResponse("The server's response is not valid HTTP.")
     return Unreachable("The connection to the cluster's server failed.")
 
 

@@ -11,12 +11,12 @@ from typing import Any
 from anywhere.launcher import errors
 from anywhere.lib.installation import ROOT
 
-REPLACEABLE = {"state.json": "Without one, delete the file: it only remembers ports and what was prepared."}
+REPLACEABLE = {"state.json": "If you have no copy, delete the file: it only records ports and what was prepared."}
 
 
 @dataclass(frozen=True)
 class Home:
-    """ANYWHERE_HOME; folders are made private to their owner."""
+    """The paths in ANYWHERE_HOME; `of` makes the folders `logs` and `run` private to their owner."""
 
     path: Path
 
@@ -47,7 +47,7 @@ class Home:
 
     @property
     def postgres(self) -> Path:
-        """Return the folder of the embedded PostgreSQL, when the account it runs as can reach it."""
+        """Return the folder of the embedded PostgreSQL."""
         return self.path / "postgres"
 
     @property

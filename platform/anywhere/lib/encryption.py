@@ -52,7 +52,9 @@ def unseal(blob: bytes, bound_to: str) -> Any:
                 return json.loads(cipher.decrypt(nonce, body, bound_to.encode()))
             except InvalidTag:
                 raise CannotDecrypt("A stored secret does not belong to its row.") from None
-    raise CannotDecrypt(f"The key {wanted.decode(errors='replace')!r} that sealed a stored secret is not given.")
+    raise CannotDecrypt(
+        f"The key {wanted.decode(errors='replace')!r} that encrypted a stored secret is not configured."
+    )
 
 
 def version_of(blob: bytes | memoryview | None, *texts: str) -> str:

@@ -118,7 +118,7 @@ def load_all(text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] | No
     except yaml.YAMLError as error:
         raise _explained(error, text) from None
     except (UnicodeError, RecursionError):
-        raise BadYaml("It has characters or levels that YAML does not allow.") from None
+        raise BadYaml("It has characters or nesting that YAML does not allow.") from None
 
 
 def load_values(text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] | None = None) -> dict[str, Any]:
@@ -340,7 +340,7 @@ def _tagged(event: Any) -> Any:
         return text
     value = scalar(text)
     if not isinstance(value, types[tag]) or (isinstance(value, bool) and tag != "bool"):
-        raise BadYaml(f"This is not what its tag !!{tag} says.")
+        raise BadYaml(f"The value does not match its tag !!{tag}.")
     return value
 
 

@@ -68,7 +68,7 @@ _last: tuple[float, dict[str, HealthCheck]] | None = None
 
 
 def current_checks(now: float) -> dict[str, HealthCheck]:
-    """Return the results of all checks, at most a second old."""
+    """Return the results of all checks, cached for CACHE_SECONDS."""
     global _last
     if _last is None or now - _last[0] > CACHE_SECONDS or now < _last[0]:
         _last = (now, run_checks())

@@ -15,7 +15,7 @@ NONE = "none"
 REQUESTS = Counter("anywhere_http_requests", "Requests that were answered.", ("route", "method", "status"))
 DURATION = Histogram(
     "anywhere_http_request_duration_seconds",
-    "Time until a request was answered; of an event stream, until it began.",
+    "Time until a request was answered; for an event stream, until it began.",
     ("route", "method"),
     (0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30),
 )

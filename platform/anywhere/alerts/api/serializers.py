@@ -55,8 +55,10 @@ class AlertOut(Out):
     next = serializers.CharField()
     cluster = serializers.SerializerMethodField()
     service = serializers.SerializerMethodField()
-    page = serializers.CharField(help_text="Path of the page about it, if not that of its service or cluster.")
-    link = serializers.CharField(help_text="Address outside of the portal where an Alertmanager's alert comes from.")
+    page = serializers.CharField(
+        help_text="Path of the alert's page, unless that is the page of its service or cluster."
+    )
+    link = serializers.CharField(help_text="For an alert from Alertmanager, the external URL of its source.")
     affected = AlertSubjectOut(many=True)
     affected_count = serializers.IntegerField()
     started_at = serializers.DateTimeField()
@@ -174,7 +176,9 @@ class QuietHoursIn(HoursIn):
 
     def get_fields(self) -> Any:
         """Return the fields."""
-        person = serializers.EmailField(required=False, help_text="A member; the hours follow their account.")
+        person = serializers.EmailField(
+            required=False, help_text="A member; the quiet hours use the time zone of their account."
+        )
         return {**super().get_fields(), "time_zone": TimeZoneField(required=False), "person": person}
 
 

@@ -88,15 +88,15 @@ _NAMESPACED = (
     _rule_for(
         ("Job", "CronJob"),
         WRITE,
-        "Packages run one-off and scheduled work.",
+        "Packages run one-off and scheduled jobs.",
         "Packages with jobs fail.",
     ),
     _rule_for(
         ("Pod",),
         WRITE_MANY,
         "Health is read from pods; a stuck one is deleted so that it is recreated; tests of packages run as "
-        "pods. Programs that create pods, as Spark does, remove them all at once, and get no more permissions than "
-        "the portal has.",
+        "pods. Programs that create pods, such as Spark, need deletecollection, and the portal can grant only "
+        "permissions that it has.",
         NO_HEALTH,
     ),
     AccessRule(
@@ -106,33 +106,33 @@ _NAMESPACED = (
         ("",),
         ("pods/exec",),
         ("get", "create"),
-        "Packages name commands that move data off a node before it leaves, back up, or tell a node's role; they run "
-        "in containers of that service only, as do the consoles that people open. Older clusters ask for get, newer "
-        "ones for create.",
-        "Consoles, scaling in that moves data first, backups and other procedures of packages do not work.",
+        "Packages define commands that move data off a pod before it is removed, make backups, or report a pod's "
+        "role. These commands and consoles run only in that service's containers. Older clusters require get, newer "
+        "ones create.",
+        "Consoles, guided scale-in, backups and other package procedures do not work.",
     ),
     AccessRule(
         ("",),
         ("pods/portforward",),
         ("get", "create"),
-        "The web pages of services open in the browser, and databases on a port of your own machine, without a "
-        "kubeconfig. Kubernetes asks for both verbs.",
+        "Port forwarding opens services' web pages in the browser, and databases on a local port, without a "
+        "kubeconfig. Kubernetes requires both verbs.",
         "Pages of services do not open, and their ports are not forwarded.",
     ),
     AccessRule(
         ("",),
         ("services/proxy",),
         ("get", "create"),
-        "Plots and alerts come from Prometheus in the cluster, which is asked through the API server. Only these names "
-        "can be; create is a question too long for an address.",
+        "Plots and alerts come from Prometheus in the cluster, queried through the API server. Only these Services "
+        "can be queried; create is for queries too long for a URL.",
         resource_names=PROMETHEUS,
     ),
     AccessRule(
         ("metrics.k8s.io",),
         ("pods",),
         ("get", "list"),
-        "They tell how much CPU and memory a service uses now.",
-        "What services use now is not shown.",
+        "Pod metrics show a service's current CPU and memory usage.",
+        "Current CPU and memory usage is not shown.",
     ),
     _rule_for(
         ("Secret",),
@@ -143,19 +143,19 @@ _NAMESPACED = (
     _rule_for(
         ("ConfigMap", "Service", "ServiceAccount"),
         WRITE,
-        "Services bring their configuration, their addresses in the cluster and accounts of their own.",
+        "Packages create their own ConfigMaps, Services and service accounts.",
         NO_INSTALL,
     ),
     _rule_for(
         ("PersistentVolumeClaim",),
         WRITE,
-        "Data lives in claims; they grow when asked to, and are deleted only when you type the service's name.",
+        "Data is stored in claims; they are expanded on request, and deleted only when you type the service's name.",
         "Services that keep data cannot be installed.",
     ),
     _rule_for(
         ("Ingress", "NetworkPolicy"),
         WRITE,
-        "Services are published by ingresses and closed off by network policies.",
+        "Services are exposed by ingresses and isolated by network policies.",
         "Packages with an ingress or a network policy fail.",
     ),
     _rule_for(
@@ -167,8 +167,8 @@ _NAMESPACED = (
     _rule_for(
         ("HorizontalPodAutoscaler",),
         WRITE,
-        "Packages may scale themselves.",
-        "Packages that scale themselves fail.",
+        "Packages may use autoscaling.",
+        "Packages with an autoscaler fail.",
     ),
     _rule_for(
         ("Role", "RoleBinding"),
@@ -179,7 +179,8 @@ _NAMESPACED = (
     _rule_for(
         ("Lease",),
         WRITE,
-        "Packages with several replicas elect a leader by a lease, and may only pass on what we have.",
+        "Packages with several replicas use a Lease for leader election; the portal can grant only permissions that "
+        "it has.",
         "Packages that elect a leader may fail.",
     ),
     _rule_for(
@@ -194,14 +195,14 @@ _NAMESPACED = (
         "Before an install, quotas and limits tell whether it fits.",
         "Quotas are noticed only when an install runs into them.",
     ),
-    _rule_for(("EndpointSlice",), READ, "They tell which pods answer behind a service's address."),
-    _rule_for(("ControllerRevision",), READ, "They tell how far an update of a StatefulSet is."),
+    _rule_for(("EndpointSlice",), READ, "They show which pods back a Service."),
+    _rule_for(("ControllerRevision",), READ, "They show the progress of a StatefulSet's update."),
     AccessRule(
         ("monitoring.coreos.com", "cert-manager.io", *groups("HTTPRoute"), "snapshot.storage.k8s.io"),
         ("servicemonitors", "podmonitors", "prometheusrules", "certificates", "issuers")
         + (*plurals("HTTPRoute"), "tcproutes", "grpcroutes", "volumesnapshots"),
         WRITE,
-        "Packages may bring monitoring rules, certificates and routes where the cluster knows these kinds.",
+        "Packages may create monitoring rules, certificates and routes if the cluster serves these kinds.",
         "Packages with monitoring rules, certificates or routes fail when these parts are switched on.",
     ),
 )
@@ -209,7 +210,7 @@ _CLUSTER_WIDE = (
     _rule_for(
         ("Namespace",),
         (*READ, "create"),
-        "Services get namespaces of their own; the labels tell what is allowed inside.",
+        "Services get namespaces of their own; namespace labels show what is allowed in them.",
         ONE_NAMESPACE,
     ),
     _rule_for(
@@ -222,38 +223,38 @@ _CLUSTER_WIDE = (
         ("StorageClass", "CSIDriver", "VolumeAttachment"),
         READ,
         "You choose the storage class from a list, and growing a volume is offered only where it works.",
-        "Storage classes are not seen: type their names, or leave the cluster's default.",
+        "Storage classes cannot be listed: type their names, or leave the cluster's default.",
     ),
     _rule_for(
         ("IngressClass",),
         READ,
         "You choose the ingress class from a list.",
-        "Ingress classes are not seen: type their names, or leave the cluster's default.",
+        "Ingress classes cannot be listed: type their names, or leave the cluster's default.",
     ),
     AccessRule(
         ("cert-manager.io",),
         ("clusterissuers",),
         READ,
-        "You choose who issues the certificate of a domain from a list.",
-        "Issuers of the whole cluster are not seen: type their names.",
+        "You choose the issuer of a domain's certificate from a list.",
+        "ClusterIssuers cannot be listed: type their names.",
     ),
     AccessRule(
         ("gateway.networking.k8s.io",),
         ("gateways",),
         READ,
         "You share a service through a Gateway of the cluster, at the address that it has.",
-        "Gateways are not seen: type their names.",
+        "Gateways cannot be listed: type their names.",
     ),
     _rule_for(
         ("CustomResourceDefinition",),
         WRITE,
-        "Some packages bring kinds of objects of their own.",
-        "Packages that bring kinds of objects of their own cannot be installed.",
+        "Some packages install their own CRDs.",
+        "Packages with CRDs cannot be installed.",
     ),
     _rule_for(
         ("APIService", "PriorityClass"),
         READ,
-        "They tell which parts of the cluster's API answer, and which priorities exist.",
+        "They show which of the cluster's APIs are available, and which priority classes exist.",
     ),
 )
 
@@ -273,7 +274,7 @@ def with_watch_permissions(rules: tuple[AccessRule, ...], kinds: Iterable[Kind])
 
 NAMESPACED = with_watch_permissions(_NAMESPACED, (kind for kind in KINDS if kind.namespaced))
 CLUSTER_WIDE = with_watch_permissions(_CLUSTER_WIDE, (kind for kind in KINDS if not kind.namespaced))
-_COLLECTING = "Prometheus finds what to collect from; it has an account of its own, once you install monitoring."
+_COLLECTING = "Prometheus discovers its scrape targets; it has its own service account once you install monitoring."
 METRICS = (
     _rule_for(("Node", "Pod"), ("list", "watch"), _COLLECTING),
     AccessRule(("",), ("nodes/metrics",), ("get",), "Prometheus reads CPU, memory and volumes from the kubelets."),

@@ -144,7 +144,7 @@ def _refuse_paths(cluster: Mapping[str, Any], user: Mapping[str, Any]) -> None:
             )
         raise refuse(
             "path_not_allowed",
-            f"{path_key} names a file on your machine. Use kubectl config view --raw --flatten to put it inside.",
+            f"{path_key} names a file on your machine. Use kubectl config view --raw --flatten to embed it.",
             path_key,
         )
 
@@ -219,10 +219,10 @@ def _findings(
             Finding(
                 "note",
                 "kubeconfig.too_powerful",
-                "This credential may do everything",
+                "This credential has full access",
                 "Its certificate belongs to system:masters. It is used once, to create the account below, "
                 "then deleted.",
-                "To use less, connect with a service account that has the permissions shown below.",
+                "To grant less access, connect with a service account that has the permissions shown below.",
             )
         )
     if insecure:
@@ -241,7 +241,7 @@ def _findings(
                 "note",
                 "kubeconfig.public_ca",
                 "The cluster's certificate is checked against the public authorities",
-                "The kubeconfig brings no CA of its own.",
+                "The kubeconfig contains no CA.",
             )
         )
     if cluster.get("tls-server-name"):

@@ -8,7 +8,7 @@ from typing import Any
 from anywhere.clusters.rules.access import LABELS, REGISTRATION
 
 OTHER_REGISTRATION = "another connection has taken it over"
-CREATED_AGAIN = "this connection did not create the object that has its name now"
+CREATED_AGAIN = "the object that now has this name was not created by this connection"
 
 
 def has_our_labels(obj: Mapping[str, Any]) -> bool:

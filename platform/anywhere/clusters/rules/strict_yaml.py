@@ -110,4 +110,6 @@ def _scalar(event: yaml.ScalarEvent) -> str | None:
 
 def _unsafe(what: str, event: yaml.Event) -> UnsafeYaml:
     line = event.start_mark.line + 1 if event.start_mark else 0
-    return UnsafeYaml(f"The YAML holds {what} at line {line}. A kubeconfig needs none, and some are attacks.")
+    return UnsafeYaml(
+        f"The YAML holds {what} at line {line}. A kubeconfig does not need this, and it can be used in attacks."
+    )

@@ -12,7 +12,7 @@ from anywhere.kubernetes.objects import Raw, condition, is_condition_true, mappi
 def definition(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of a CustomResourceDefinition."""
     if is_condition_true(obj, "Terminating"):
-        return Health(PROGRESSING, "kind.terminating", "The kind is being removed.")
+        return Health(PROGRESSING, "kind.terminating", "The CRD is being removed.")
     names = condition(obj, "NamesAccepted")
     if names.get("status") == "False":
         return Health(FAILED, "kind.names_refused", sentence(text_at(names, "message")))
@@ -20,7 +20,7 @@ def definition(obj: Raw, now: datetime | None = None) -> Health:
         return Health(DEGRADED, "kind.bad_schema", sentence(text_at(condition(obj, "NonStructuralSchema"), "message")))
     if is_condition_true(obj, "Established"):
         return Health(HEALTHY)
-    return Health(PROGRESSING, "kind.installing", "The kind is being added to the cluster.")
+    return Health(PROGRESSING, "kind.installing", "The CRD is being added to the cluster.")
 
 
 def api_service(obj: Raw, now: datetime | None = None) -> Health:

@@ -46,7 +46,7 @@ def _coming(seen: ReplicaCounts, why: str, code: str = "workload.progressing") -
 
 def _awaited(seen: ReplicaCounts) -> str:
     if seen.ready >= seen.desired:
-        return "waiting until it stays so" if seen.desired == 1 else "waiting until they stay so"
+        return "waiting for it to stay ready" if seen.desired == 1 else "waiting for them to stay ready"
     if seen.ready:
         return "waiting for the others"
     return "waiting for it" if seen.desired == 1 else "waiting for them"

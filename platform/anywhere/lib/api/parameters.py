@@ -17,7 +17,7 @@ PAGE = [
     OpenApiParameter(
         "limit",
         {"type": "integer", "minimum": 1},
-        description="Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used.",
+        description="Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used.",
     ),
 ]
 TRUE_OR_FALSE = ("true", "false")

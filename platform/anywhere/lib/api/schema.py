@@ -21,7 +21,8 @@ IF_MATCH = OpenApiParameter(
     "If-Match",
     str,
     OpenApiParameter.HEADER,
-    description="The ETag of this address, or for an action of the one above it. With another one now, it is 412.",
+    description="The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the "
+    "response is 412.",
 )
 
 

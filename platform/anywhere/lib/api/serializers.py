@@ -89,7 +89,7 @@ def page_of(out: type[serializers.Serializer[Any]], **extra: serializers.Field[A
         "results": out(many=True),
         "next": serializers.CharField(allow_null=True),
         "previous": serializers.CharField(allow_null=True),
-        "limit": serializers.IntegerField(help_text="The most rows that a page of this list has."),
+        "limit": serializers.IntegerField(help_text="The maximum number of rows per page."),
         "__doc__": f"A page of {out.__name__}.",
         "__module__": out.__module__,
     }

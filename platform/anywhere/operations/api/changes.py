@@ -194,18 +194,20 @@ class ChangesOut(Out):
     clusters = serializers.ListField(child=serializers.UUIDField())
     alerts = serializers.ListField(child=serializers.UUIDField())
     events = serializers.ListField(child=serializers.UUIDField(), help_text="Services with new Kubernetes events.")
-    rollouts = serializers.ListField(child=serializers.UUIDField(), help_text="Of the organization's providers.")
+    rollouts = serializers.ListField(
+        child=serializers.UUIDField(), help_text="Rollouts of the organization's providers."
+    )
     support = serializers.ListField(
         child=serializers.UUIDField(), help_text="Support requests of the organization, or to one of its providers."
     )
     audit = serializers.ListField(child=serializers.UUIDField(), help_text="New entries of the audit trail.")
-    repositories = serializers.ListField(child=serializers.UUIDField(), help_text="Those that were refreshed.")
+    repositories = serializers.ListField(child=serializers.UUIDField(), help_text="Repositories that were refreshed.")
     joins = serializers.ListField(child=serializers.UUIDField())
     installs = serializers.ListField(
         child=serializers.UUIDField(), help_text="Packages of the organization's providers whose installs changed."
     )
     steps = serializers.ListField(
-        child=serializers.UUIDField(), help_text="Operations within another one whose steps have advanced."
+        child=serializers.UUIDField(), help_text="Child operations whose steps have advanced."
     )
 
 

@@ -86,7 +86,7 @@ class FieldChangeOut(Out):
     """One field that a request changes; `to_default` means an override was removed and the plan or chart applies."""
 
     what = serializers.ChoiceField(choices=["version", "plan", "value"])
-    path = serializers.CharField(allow_blank=True, help_text="Of a value: auth.username.")
+    path = serializers.CharField(allow_blank=True, help_text="The path of a changed value, such as auth.username.")
     before = serializers.JSONField(allow_null=True)
     after = serializers.JSONField(allow_null=True)
     to_default = serializers.BooleanField()

@@ -104,7 +104,9 @@ class OperationEvents(ApiView):
         parameters=[
             OpenApiParameter("after", int, description="The `seq` of the last event received."),
             OpenApiParameter(
-                "limit", int, description="The most events of a page, 500 when left out; a stream has all."
+                "limit",
+                int,
+                description="The maximum number of events per page, 500 by default; a stream has no limit.",
             ),
         ],
         responses={(200, "application/json"): OperationStoryOut, (200, "text/event-stream"): OperationMessageOut},

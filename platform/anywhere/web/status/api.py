@@ -39,7 +39,7 @@ class PortalProcessOut(Out):
 
     name = serializers.CharField()
     kind = serializers.CharField(help_text="web, events, gate, worker, watcher or beat")
-    version = serializers.CharField(help_text="Empty when an older version runs.")
+    version = serializers.CharField(help_text="Empty when the process runs an older version.")
     seen_at = serializers.DateTimeField()
     is_alive = serializers.BooleanField(help_text="Seen within the last minute.")
 
@@ -58,7 +58,7 @@ class QueueOut(Out):
     waiting = serializers.IntegerField()
     running = serializers.IntegerField()
     oldest_since = serializers.DateTimeField(
-        allow_null=True, help_text="Since when the first operation waits that only needs a worker."
+        allow_null=True, help_text="When the oldest operation that only needs a worker began to wait."
     )
     kinds = QueuedKindOut(many=True)
 
@@ -72,7 +72,7 @@ class WatchedOut(Out):
     reachable = serializers.BooleanField(allow_null=True)
     reason = serializers.CharField(help_text="Why it does not answer.")
     checked_at = serializers.DateTimeField(allow_null=True)
-    is_late = serializers.BooleanField(help_text="The watcher should have looked at it since.")
+    is_late = serializers.BooleanField(help_text="The watcher's next check is overdue.")
 
 
 class TableOut(Out):
@@ -105,7 +105,7 @@ class NoticesOut(Out):
     """The messages about alerts."""
 
     waiting = serializers.IntegerField()
-    failing = FailingChannelOut(many=True, help_text="Those of your organizations.")
+    failing = FailingChannelOut(many=True, help_text="The failing channels of your organizations.")
     failing_count = serializers.IntegerField()
 
 
@@ -125,7 +125,7 @@ class PortalStatusOut(Out):
     findings = PortalFindingOut(many=True)
     processes = PortalProcessOut(many=True)
     queue = QueueOut()
-    clusters = WatchedOut(many=True, help_text=f"At most {MOST_CLUSTERS}, those seen longest ago first.")
+    clusters = WatchedOut(many=True, help_text=f"At most {MOST_CLUSTERS}, least recently checked first.")
     clusters_count = serializers.IntegerField()
     database = PortalDatabaseOut()
     notices = NoticesOut()

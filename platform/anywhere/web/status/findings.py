@@ -58,7 +58,7 @@ def of_clusters(clusters: Sequence[Watched]) -> Iterator[StatusFinding]:
 def of_database(database: Database) -> Iterator[StatusFinding]:
     """Yield a finding when database connections are running out."""
     if database.connections > database.max_connections * FEW_CONNECTIONS:
-        detail = f"{database.connections} of {database.max_connections} are in use. Without one, requests fail."
+        detail = f"{database.connections} of {database.max_connections} are in use. Requests fail when none is free."
         way = "Raise max_connections of PostgreSQL, or put PgBouncer in front."
         yield StatusFinding("database", Severity.WARNING, "Database connections are running out", detail, way)
 

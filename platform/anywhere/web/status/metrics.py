@@ -105,7 +105,7 @@ def _operations(now: datetime) -> Iterator[Metric]:
     yield _gauge("anywhere_operations", "Operations that wait or run now.", values, ("kind", "state"))
     age = (now - found.oldest_since).total_seconds() if found.oldest_since else 0
     yield _gauge("anywhere_operations_oldest_waiting_seconds",
-                 "How long the first operation has waited that nothing but a missing worker holds up.",
+                 "Wait time of the oldest operation that only needs a worker.",
                  {(): max(age, 0)})  # fmt: skip
 
 
@@ -122,7 +122,7 @@ def _clusters(now: datetime) -> Iterator[Metric]:
     numbers = {(name,): sum(one.reachable is state for one in found) for state, name in states.items()}
     yield _gauge("anywhere_clusters", "Clusters of all organizations.", numbers, ("state",))
     lag = max((one.lag for one in found if one.lag is not None), default=0)
-    yield _gauge("anywhere_watch_lag_seconds", "Time since the watcher looked at the cluster it saw longest ago.",
+    yield _gauge("anywhere_watch_lag_seconds", "Time since the watcher checked the least recently checked cluster.",
                  {(): lag})  # fmt: skip
 
 
@@ -130,7 +130,7 @@ def _database() -> Iterator[Metric]:
     found = database()
     yield _gauge("anywhere_database_size_bytes", "Size of the database.", {(): found.size})
     yield _gauge("anywhere_database_connections", "Connections to the database.", {(): found.connections})
-    yield _gauge("anywhere_database_max_connections", "Connections that its server accepts.",
+    yield _gauge("anywhere_database_max_connections", "Maximum connections that the database server accepts.",
                  {(): found.max_connections})  # fmt: skip
 
 
