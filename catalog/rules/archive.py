@@ -52,7 +52,7 @@ class _Budget:
 def scan(data: bytes) -> ChartFiles:
     """Return the chart's files; raise ArchiveRefused if the archive contains anything that a plain chart would not."""
     if len(data) > MAX_PACKED:
-        raise ArchiveRefused("archive.too_large", "The archive is larger than 16 MB.")
+        raise ArchiveRefused("archive.too_large", "The archive is larger than 16 MiB.")
     return _scan(data, _Budget(), 1)
 
 

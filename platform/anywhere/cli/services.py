@@ -106,7 +106,7 @@ def change(
     sets: Sets = None,
     plan_size: Annotated[
         bool | None,
-        typer.Option("--plan-size/--keep-size", help="With --plan: use its number of pods, or keep the one set here."),
+        typer.Option("--plan-size/--keep-size", help="With --plan: use its number of pods, or keep the scaled one."),
     ] = None,
     strings: Strings = None,
     jsons: Jsons = None,

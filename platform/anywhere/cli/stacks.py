@@ -78,7 +78,7 @@ def change(
     jsons: Jsons = None,
     set_files: SetFiles = None,
     plan_size: Annotated[
-        bool, typer.Option("--plan-size/--keep-size", help="With --plan: use its sizes, or keep those set here.")
+        bool, typer.Option("--plan-size/--keep-size", help="With --plan: use its sizes, or keep the scaled ones.")
     ] = False,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would change.")] = False,
     wait: Wait = False,

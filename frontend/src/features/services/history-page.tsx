@@ -1,4 +1,4 @@
-/** The revisions of a service; a rollback to any of them shows its plan first. */
+/** The revisions of a service; a rollback shows its plan first. */
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
@@ -102,7 +102,7 @@ export function HistoryPage(): ReactElement {
           isEmpty={(revisions) => revisions.length === 0}
           empty={
             <Empty title="No revision yet">
-              Each install, change, scale and rollback creates a revision. You can roll back to any of them.
+              Each install, change, scale and rollback creates a revision.
             </Empty>
           }
         >

@@ -78,7 +78,11 @@ function Endpoints({ service, org }: { service: Service; org: string }): ReactEl
       </header>
       <div className="pad stack" style={{ '--gap': 'var(--aw-2)' }}>
         {!data && <Skeleton />}
-        {data?.endpoints.length === 0 && <p className="dim">None yet. They appear when the service is up.</p>}
+        {data?.endpoints.length === 0 && (
+          <p className="dim">
+            {service.health.verdict === 'healthy' ? 'None found.' : 'None yet. They appear when the service is up.'}
+          </p>
+        )}
         {data &&
           endpointLines(data.endpoints, service.cluster.name).map((line) => (
             <div key={line.key}>
