@@ -9,7 +9,7 @@ test('empty query values are left out', () => {
   )
 })
 
-test('what has not changed is not sent again', async () => {
+test('an unchanged response is revalidated by its ETag and read from the cache', async () => {
   const tags: (string | null)[] = []
   let version = 1
   server.use(
@@ -39,7 +39,7 @@ test('a POST carries the CSRF token and an idempotency key', async () => {
   expect(calls[0]?.headers.get('X-CSRFToken')).toBe('abc123')
 })
 
-test('the same request at work is waited for, with the same key', async () => {
+test('a request that is still in progress is retried with the same idempotency key', async () => {
   const keys: (string | null)[] = []
   server.use(
     http.post('*/api/v1/things/', ({ request }) => {
@@ -67,7 +67,7 @@ test('problem details become a Problem with its fields', async () => {
   })
 })
 
-test('an answer that is not a problem, and no answer, are described in words', async () => {
+test('a non-problem error response and a network error become readable Problems', async () => {
   server.use(
     http.get(
       '*/api/v1/html/',
@@ -82,13 +82,13 @@ test('an answer that is not a problem, and no answer, are described in words', a
   await expect(api.get('gone/')).rejects.toMatchObject({ code: 'portal.unreachable' })
 })
 
-test('204 is nothing, and whatever is thrown becomes a Problem', async () => {
+test('204 resolves to undefined, and a thrown error becomes a Problem', async () => {
   answer('delete', 'things/1/', null, 204)
   expect(await api.delete('things/1/')).toBeUndefined()
   expect(asProblem(new Error('boom'))).toBeInstanceOf(Problem)
 })
 
-test('the next page is asked through the same client', () => {
+test('the next page is requested through the same client', () => {
   expect(nextPath('http://portal/api/v1/services/?cursor=x')).toBe('services/?cursor=x')
   expect(nextPath(null)).toBeNull()
 })

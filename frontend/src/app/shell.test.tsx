@@ -40,11 +40,11 @@ test.each([
   expect(keyAction(key, modified, typing, afterPrefix)).toBe(action)
 })
 
-test('the palette names the key of this computer', () => {
+test('the palette shows the shortcut of the platform', () => {
   expect([paletteKey('MacIntel'), paletteKey('Linux x86_64'), paletteKey('Win32')]).toEqual(['⌘K', 'Ctrl K', 'Ctrl K'])
 })
 
-test('every place is a link, and the one shown is marked', async () => {
+test('the navigation links to every section and marks the current one', async () => {
   portal()
   renderAt('/o/tern/catalogue')
   const main = await screen.findByRole('navigation', { name: 'Main' })
@@ -95,7 +95,7 @@ test('an exact command comes first: "dark" and Enter change the scheme', async (
   expect(path()).toBe('/o/tern/catalogue')
 })
 
-test('the palette knows every action of the open service, and people', async () => {
+test('the palette finds every action of the open service, and people', async () => {
   portal()
   const service = {
     id: 's1',
@@ -227,12 +227,12 @@ test('signing out ends the session and asks to sign in again', async () => {
   expect(calls).toHaveLength(1)
 })
 
-test('an address without a page says so', async () => {
+test('an unknown URL shows the not-found page', async () => {
   renderAt('/nowhere/at/all')
   expect(await screen.findByRole('heading', { name: sharedTexts.pageNotFound })).toBeInTheDocument()
 })
 
-test('single keys can be turned off', async () => {
+test('single-key shortcuts can be turned off', async () => {
   portal()
   const { user, path } = renderAt('/o/tern/catalogue')
   await screen.findByRole('heading', { name: 'Catalogue' })
@@ -244,7 +244,7 @@ test('single keys can be turned off', async () => {
   expect(path()).toBe('/o/tern/catalogue')
 })
 
-test('when the session has ended one signs in and comes back', async () => {
+test('an expired session redirects to sign-in with a return URL', async () => {
   portal()
   const { path, search } = renderAt('/o/tern/catalogue?q=kafka')
   await screen.findByRole('heading', { name: 'Kafka' })

@@ -7,7 +7,7 @@ import { ConfirmDialog, Dialog } from './dialog'
 const show = (dialog: ReactNode) => render(<MantineProvider>{dialog}</MantineProvider>)
 const nothing = () => undefined
 
-test('a dialog begins at its first field that can be used', async () => {
+test('a dialog focuses its first enabled field', async () => {
   show(
     <Dialog title="Rename" opened onClose={nothing} footer={<button type="button">Cancel</button>}>
       <input aria-label="Id" disabled />
@@ -17,7 +17,7 @@ test('a dialog begins at its first field that can be used', async () => {
   await waitFor(() => expect(screen.getByRole('textbox', { name: 'Name' })).toHaveFocus())
 })
 
-test('of a choice the chosen one has the focus', async () => {
+test('in a radio group the checked option gets the focus', async () => {
   show(
     <Dialog title="Data" opened onClose={nothing}>
       <input type="radio" name="data" aria-label="Delete" />
@@ -27,7 +27,7 @@ test('of a choice the chosen one has the focus', async () => {
   await waitFor(() => expect(screen.getByRole('radio', { name: 'Keep' })).toHaveFocus())
 })
 
-test('without a field the button that changes nothing has the focus, never the one that acts', async () => {
+test('without a field the dismiss button gets the focus, never the action button', async () => {
   show(
     <ConfirmDialog title="Remove?" opened onClose={nothing} onConfirm={nothing} verb="Remove" danger>
       It is removed.

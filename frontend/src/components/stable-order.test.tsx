@@ -38,7 +38,7 @@ function List({ wanted }: { wanted: string[] }) {
 }
 const texts = () => screen.getAllByRole('listitem').map((item) => item.textContent)
 
-test('under the pointer the order waits until it is asked for', async () => {
+test('while the list is hovered, reordering waits for a click', async () => {
   const { rerender } = render(<List wanted={['a', 'b']} />)
   fireEvent.pointerEnter(screen.getByRole('list').parentElement as HTMLElement)
   rerender(<List wanted={['b', 'a']} />)
@@ -47,7 +47,7 @@ test('under the pointer the order waits until it is asked for', async () => {
   expect(texts()).toEqual(['b', 'a'])
 })
 
-test('with nobody at the list it follows at once', () => {
+test('an idle list is reordered immediately', () => {
   const { rerender } = render(<List wanted={['a', 'b']} />)
   rerender(<List wanted={['b', 'a']} />)
   expect(texts()).toEqual(['b', 'a'])

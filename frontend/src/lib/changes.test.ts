@@ -39,7 +39,7 @@ test.each<[string, unknown[], Partial<Changes>, boolean]>([
   expect(isStaleQuery(key, 'tern', changes(part))).toBe(expected)
 })
 
-test('an event is read, and one that cannot be read may have changed everything', () => {
+test('an event is parsed, and an unparsable one invalidates everything', () => {
   expect(readChanges('{"everything":false,"services":["s1"],"operations":[],"stacks":[],"clusters":[]}')).toEqual(
     changes({ services: ['s1'] }),
   )

@@ -9,7 +9,7 @@ const changed = (services: string[]): Changes => ({ ...allChanged, everything: f
 beforeEach(() => vi.useFakeTimers())
 afterEach(() => vi.useRealTimers())
 
-test('what changes all the time is read every two seconds after a burst, and delays nothing else', async () => {
+test('frequent changes are throttled to one refetch per two seconds after a burst, per query', async () => {
   const client = new QueryClient({ defaultOptions: { queries: { staleTime: Number.POSITIVE_INFINITY } } })
   const read = { list: 0, mine: 0 }
   const ask = (queryKey: string[], name: keyof typeof read) =>
@@ -58,7 +58,7 @@ function observeSlowly(keys: string[][], milliseconds = 100) {
   return { client, reader: createReader(client, 'home'), asked, shown }
 }
 
-test('an answer that is under way is shown, and read again for the change that came meanwhile', async () => {
+test('an in-flight response is shown, then refetched for a change that arrived meanwhile', async () => {
   const { reader, shown } = observeSlowly([['service', 'mine']])
   reader.take(changed(['mine']))
   await vi.advanceTimersByTimeAsync(60)
@@ -67,7 +67,7 @@ test('an answer that is under way is shown, and read again for the change that c
   expect(shown).toEqual([30, 150])
 })
 
-test('a service is read before its parts and the lists', async () => {
+test('a service is refetched before its subresources and the lists', async () => {
   const { reader, asked } = observeSlowly([
     ['org', 'home', 'overview'],
     ['service', 'mine', 'objects'],
@@ -87,7 +87,7 @@ test('a request that hangs is replaced after three seconds', async () => {
   expect(asked).toEqual(['mine 30', 'mine 3060'])
 })
 
-test('what is being removed is not read again until its dialog is gone', async () => {
+test('a resource being removed is not refetched until its dialog closes', async () => {
   const { client, reader, asked } = observeSlowly([
     ['service', 'leaving'],
     ['service', 'staying'],

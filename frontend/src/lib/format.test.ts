@@ -38,16 +38,16 @@ test('ages up to 7 days, then dates', () => {
   expect(ago('2026-11-19T14:30:00', now)).toBe('2 days ago')
   expect(ago('2026-10-01T14:30:00', now)).toBe('1 Oct')
 })
-test('today is a time, this year a day, else with the year', () => {
+test('today shows the time, this year the day, and other dates include the year', () => {
   expect(moment('2026-11-21T14:02:09', now)).toBe('14:02')
   expect(moment('2026-11-12T09:00:00', now)).toBe('12 Nov')
   expect(moment('2025-11-12T09:00:00', now)).toBe('12 Nov 2025')
 })
-test('events are told apart by seconds, also those of another day', () => {
+test('event times include seconds, also on other days', () => {
   expect(instant('2026-11-21T14:02:09', now)).toBe('14:02:09')
   expect(instant('2026-11-12T09:00:01', now)).toBe('12 Nov 09:00:01')
 })
-test('times of the portal in UTC are shown in the zone of the person', () => {
+test('UTC times from the portal are shown in the local time zone', () => {
   const at = (text: string) => new Date(text)
   const clock = (date: Date) =>
     `${String(date.getHours()).padStart(2, '0')}:${String(date.getMinutes()).padStart(2, '0')}`
@@ -88,7 +88,7 @@ test.each([
   ],
   [null, { cpu: '–', memory: '–', disk: '–' }],
 ])('a plan that asks for %o', (requests, expected) => expect(amounts(requests)).toEqual(expected))
-test('what a chart does not ask for is left out', () => {
+test('resources that a chart does not request are omitted', () => {
   expect(requestsText({ cpu: 0.5, memory: 2 ** 30, storage: 0 })).toBe('0.5 cores, 1 GiB memory')
   expect(requestsText({ cpu: 0, memory: 0, storage: 2 ** 33 })).toBe('8 GiB disk')
 })

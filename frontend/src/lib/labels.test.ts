@@ -1,6 +1,6 @@
 import { labelsOf, labelText, readLabel } from './labels'
 
-test('a label is read as it is written', () => {
+test('a label is parsed from its text form', () => {
   expect(readLabel(' team = payments ')).toEqual(['team', 'payments'])
   expect(readLabel('plain')).toEqual(['plain', ''])
   expect(readLabel('  ')).toBeNull()

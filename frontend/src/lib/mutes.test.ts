@@ -21,11 +21,11 @@ test.each<[Partial<Mute>, string]>([
   [{ service: 's1' }, 'cache'],
   [{ cluster: 'c1' }, 'Everything on prod'],
   [{ package: 'kafka', cluster: 'c1', severity: ['warning', 'info'] }, 'Every kafka on prod, warning and info only'],
-])('a mute of %j is about "%s"', (part, words) => {
+])('a mute of %j is described as "%s"', (part, words) => {
   expect(muteScopeText({ ...mute, ...part }, (id) => ({ s1: 'cache', c1: 'prod' })[id])).toBe(words)
 })
 
-test('the mute of a service is the longest that keeps all its alerts quiet', () => {
+test('the mute of a service is the longest one that covers all its alerts', () => {
   const service = { id: 's1', cluster: { id: 'c1' }, package: { name: 'kafka' } } as Parameters<typeof muteOf>[0]
   const longer = { ...mute, id: 'm2', cluster: 'c1', until: '2026-11-22T22:00:00Z' }
   const others = [

@@ -76,17 +76,17 @@ test.each([
   ['verifying', [], sharedTexts.verifying],
   ['cancelling', [], 'Cancelling'],
   ['failed', [step('check', 'failed')], 'Failed'],
-] as const)('what is done when it is %s', (state, steps, expected) => {
+] as const)('the progress sentence in state %s', (state, steps, expected) => {
   expect(progressSentence({ state, steps: [...steps] })).toBe(expected)
 })
 
-test('the step to look at is the one under way, then the failed, then the last done', () => {
+test('the current step is the running one, then the failed one, then the last completed one', () => {
   expect(currentStep([step('a', 'done'), step('b', 'failed'), step('c', 'pending')])?.position).toBe(2)
   expect(currentStep([step('a', 'done'), step('b', 'done'), step('c', 'pending')])?.position).toBe(2)
   expect(currentStep([step('a', 'pending')])).toBeNull()
 })
 
-test('active and final are opposites, and nothing is not active', () => {
+test('a verifying operation is active and not final; a missing one is not active', () => {
   expect([isActive(about('install', 'verifying')), isFinal('verifying'), isActive(null), isActive(undefined)]).toEqual([
     true,
     false,
@@ -95,7 +95,7 @@ test('active and final are opposites, and nothing is not active', () => {
   ])
 })
 
-test('whose fault it is says what to do', () => {
+test('a known fault has advice, an unknown one has none', () => {
   expect(faultSentence('cluster')).toBe(faultTexts.cluster)
   expect(faultSentence('nobody')).toBe('')
 })

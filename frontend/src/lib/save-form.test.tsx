@@ -31,7 +31,7 @@ test('it is sent again when the answer to its own change was lost', async () => 
   expect(calls).toHaveLength(1)
 })
 
-test('a change between comparing and saving is named too', async () => {
+test('a conflict between comparing and saving also names the changed field', async () => {
   const calls = answer('patch', 'channels/k1/', problem('request.changed_meanwhile', editTexts.title, ''), 412)
   answer('get', 'channels/k1/', () => (calls.length > 0 ? { ...opened, name: 'Mail' } : opened))
   await expect(saveForm('patch', 'channels/k1/', form)).rejects.toMatchObject({ detail: editTexts.changed(['name']) })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { isFiltered, nextSort, readServiceFilters, serviceQueryOf } from './service-filters'
 
-test('an address holds several values of a filter; what is not known is left out', () => {
+test('the URL holds several values of a filter; unknown ones are dropped', () => {
   expect(
     readServiceFilters({
       verdict: 'failed,degraded',
@@ -15,7 +15,7 @@ test('an address holds several values of a filter; what is not known is left out
   expect(readServiceFilters({ sort: '-name', state: 'uninstalled' })).toEqual({ sort: '-name', state: 'uninstalled' })
 })
 
-test('the portal is asked for each value', () => {
+test('each filter value is sent to the API', () => {
   expect(serviceQueryOf({ verdict: 'failed,degraded', cluster: 'prod eu', q: 'a b' })).toEqual({
     verdict: ['failed', 'degraded'],
     cluster: ['prod eu'],
@@ -23,11 +23,11 @@ test('the portal is asked for each value', () => {
   })
 })
 
-test('an order leaves out nothing', () => {
+test('sorting does not count as a filter', () => {
   expect([isFiltered({ sort: 'name' }), isFiltered({ q: 'a' }), isFiltered({})]).toEqual([false, true, false])
 })
 
-test('a click on a column sorts by it, a second one the other way round', () => {
+test('a click on a column sorts by it, and a second click reverses the order', () => {
   expect([
     nextSort(undefined, 'name'),
     nextSort('name', 'name'),

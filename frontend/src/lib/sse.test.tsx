@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest'
 import { server } from '../test/server'
 import { createEventParser, type ServerEvent, useEventStream } from './sse'
 
-test('events are split at blank lines, whatever the chunks', () => {
+test('events are split at blank lines, regardless of chunk boundaries', () => {
   const parse = createEventParser()
   expect(parse('id: 1\nevent: step\nda')).toEqual([])
   expect(parse('ta: {"a":1}\n')).toEqual([])
@@ -20,7 +20,7 @@ function Listener({ seen }: { seen: ServerEvent[] }) {
 }
 const stream = (text: string) => new Response(text, { headers: { 'Content-Type': 'text/event-stream' } })
 
-test('a lost line resumes after the last event, and ends when the operation is done', async () => {
+test('a dropped stream resumes after the last event, and ends when the operation is done', async () => {
   const asked: (string | null)[] = []
   server.use(
     http.get('*/api/v1/operations/o1/events/', ({ request }) => {
@@ -37,7 +37,7 @@ test('a lost line resumes after the last event, and ends when the operation is d
   expect(asked).toEqual([null, '4'])
 })
 
-test('a flood comes whole, and other tasks of the page run in between', async () => {
+test('a burst of events arrives complete without blocking other tasks', async () => {
   const data = 'ü'.repeat(50_000)
   const events = Array.from({ length: 8 }, (_, id) => `id: ${id}\ndata: ${data}\n\n`)
   server.use(http.get('*/api/v1/operations/o1/events/', () => stream(`${events.join('')}event: done\ndata:\n\n`)))
@@ -54,7 +54,7 @@ test('a flood comes whole, and other tasks of the page run in between', async ()
   expect(seenByTask).toBeLessThan(events.length)
 })
 
-test('a page that is left hangs up before anything is drawn again, and goes on when it is back', async () => {
+test('a hidden page closes the stream before the next render, and reconnects when visible', async () => {
   const lines: AbortSignal[] = []
   server.use(
     http.get('*/api/v1/operations/o1/events/', ({ request }) => {

@@ -47,6 +47,6 @@ function filesWithFindings(samples: string[][]): string[] {
   }
 }
 
-test('imports against the order of the folders, into another feature or in a circle are refused', () => {
+test('imports that break the layer order, cross features or form a cycle are refused', () => {
   expect(filesWithFindings([...refused, ...allowed])).toEqual(refused.map(([file]) => file))
 })

@@ -16,18 +16,18 @@ test.each([
   ['theme dark', 2],
   ['look', 3],
   ['dark kafka', null],
-])('"%s" is as close to the dark theme as %s', (text, expected) => {
+])('"%s" matches the dark theme command with rank %s', (text, expected) => {
   expect(matchRank(command('Dark theme', ['dark'], 'How it looks'), text)).toBe(expected)
 })
 
-test('an exact command goes before everything that was found', () => {
+test('an exact command ranks before all search results', () => {
   const found = [command('Install Darkroom'), command('darkness')]
   expect(
     matchingCommands([command('Home'), command('Dark theme', ['dark'])], found, 'dark').map((each) => each.label),
   ).toEqual(['Dark theme', 'darkness', 'Install Darkroom'])
 })
 
-test('what the portal found by other words comes last, and nothing comes twice', () => {
+test('server results that match by other words come last, without duplicates', () => {
   const kafka = command('Kafka', [], 'Streams')
   expect(matchingCommands([kafka], [kafka, command('Valkey')], 'streams').map((each) => each.label)).toEqual([
     'Kafka',
@@ -35,6 +35,6 @@ test('what the portal found by other words comes last, and nothing comes twice',
   ])
 })
 
-test('without a text everything is offered in its order', () => {
+test('an empty query lists all commands in order', () => {
   expect(matchingCommands([command('b'), command('a')], [], ' ').map((each) => each.label)).toEqual(['b', 'a'])
 })

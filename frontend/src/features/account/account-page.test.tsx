@@ -35,7 +35,7 @@ test('a new token is shown once', async () => {
   await waitFor(() => expect(screen.queryByText('aw_secret')).not.toBeInTheDocument())
 })
 
-test('a token is ended after a sentence says what happens', async () => {
+test('a token is revoked after a confirmation that explains the effect', async () => {
   portal([token])
   const calls = answer('delete', 'account/tokens/t1/', null, 204)
   const { user } = renderAt('/o/tern/account')

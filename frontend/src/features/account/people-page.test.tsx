@@ -65,7 +65,7 @@ test('an invited person is shown as invited, with a link to send', async () => {
   expect(await violations()).toEqual([])
 })
 
-test('who is invited accepts, and the organization is theirs', async () => {
+test('an invited person accepts and joins the organization', async () => {
   const alone = { ...session, user: { ...session.user, organizations: [], invitations: 1 } }
   answer('get', 'auth/session/', alone)
   answer('get', 'invitations/', listOf([invitation]))

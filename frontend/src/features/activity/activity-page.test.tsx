@@ -21,7 +21,7 @@ test('says who did what to which service, once', async () => {
   expect(link.closest('li')).toHaveTextContent(/Scale orders brokers from 3 to 5 on prod-eu\s*mira@tern\.example$/)
   expect(await violations()).toEqual([])
 })
-test('is searched and filtered by the portal, with all of it in the address', async () => {
+test('searches and filters on the server, with the state in the URL', async () => {
   answer(
     'get',
     'organizations/tern/members/',
@@ -46,7 +46,7 @@ test('is searched and filtered by the portal, with all of it in the address', as
     ]),
   )
 })
-test('is empty at first, and says so when only the filters leave nothing', async () => {
+test('has different empty states for no entries and no matches', async () => {
   answer('get', 'organizations/tern/audit/', listOf([]))
   const { user, unmount } = renderAt('/o/tern/activity?q=kafak')
   expect(await screen.findByText(activityTexts.noMatch('kafak'))).toBeInTheDocument()
@@ -54,7 +54,7 @@ test('is empty at first, and says so when only the filters leave nothing', async
   expect(await screen.findByText(activityTexts.empty)).toBeInTheDocument()
   unmount()
 })
-test('says when it may not be read', async () => {
+test('shows an error when access is denied', async () => {
   answer('get', 'organizations/tern/audit/', problem('access.forbidden', 'Owners can read this', 'Ask an owner.'), 403)
   renderAt('/o/tern/activity')
   expect(await screen.findByText('Owners can read this')).toBeInTheDocument()

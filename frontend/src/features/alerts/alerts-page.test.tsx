@@ -73,7 +73,7 @@ function portal(open: Alert[], resolved: Alert[] = [], channels: unknown[] = [ch
   )
 }
 
-test('open alerts say cause, way out, place and who was told, worst first; what is over comes last', async () => {
+test('open alerts show cause, fix, service and notices, worst first; resolved ones come last', async () => {
   portal([away, failed], [over])
   renderAt('/o/tern/alerts')
   const critical = await screen.findByRole('region', { name: 'Critical' })
@@ -110,7 +110,7 @@ test('an alert of an Alertmanager says so, and leads to its rule', async () => {
   expect(screen.getByRole('link', { name: 'Open its rule' })).toHaveAttribute('href', 'http://prometheus:9090/graph')
 })
 
-test('an alert is acknowledged, and that is taken back', async () => {
+test('an alert can be acknowledged and unacknowledged', async () => {
   portal([failed])
   const calls = answer('post', 'alerts/a1/acknowledge/', failed)
   const { user } = renderAt('/o/tern/alerts')
@@ -122,7 +122,7 @@ test('an alert is acknowledged, and that is taken back', async () => {
   await waitFor(() => expect(calls.map((call) => call.body)).toEqual([{ acknowledged: true }, { acknowledged: false }]))
 })
 
-test('a mute is about the service of the alert, else about its cluster, and can be undone', async () => {
+test('a mute targets the service of the alert, otherwise its cluster, and can be undone', async () => {
   portal([failed, away])
   const made = answer('post', 'organizations/tern/mutes/', { id: 'm1', until: '2026-11-21T22:00:00Z' }, 201)
   const ended = answer('delete', 'mutes/m1/', null, 204)
@@ -147,7 +147,7 @@ test('a mute is about the service of the alert, else about its cluster, and can 
   expect(made).toHaveLength(1)
 })
 
-test('the filters are in the address, and the portal is asked by them', async () => {
+test('the filters are kept in the URL and sent to the API', async () => {
   const calls = portal([failed])
   const { user, search } = renderAt('/o/tern/alerts?service=s1')
   await user.click(await screen.findByRole('button', { name: 'Severity' }))
@@ -158,7 +158,7 @@ test('the filters are in the address, and the portal is asked by them', async ()
   )
 })
 
-test('without a failure it says whom one would reach', async () => {
+test('without alerts the page shows the channels, or offers to add one', async () => {
   portal([], [], [])
   const { user, unmount, path } = renderAt('/o/tern/alerts')
   expect(await screen.findByText(sharedTexts.allRunning)).toBeInTheDocument()

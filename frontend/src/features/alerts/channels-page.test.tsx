@@ -87,7 +87,7 @@ test('a failing channel says why, and a test shows its result', async () => {
   expect(await violations()).toEqual([])
 })
 
-test('a change keeps the secret that nobody typed; quiet hours follow the time zone of who sets them', async () => {
+test('an edit keeps the stored secret; quiet hours use the time zone of the editor', async () => {
   portal([chat])
   answer('get', 'channels/k1/', chat)
   const calls = answer('patch', 'channels/k1/', chat)
@@ -114,7 +114,7 @@ test('a change keeps the secret that nobody typed; quiet hours follow the time z
   await waitFor(() => expect(calls[1]?.body).toEqual({ enabled: false }))
 })
 
-test('what the portal refuses is shown at its field', async () => {
+test('a server validation error is shown at its field', async () => {
   portal([chat])
   const detail = { 'settings.url': ['This address is not allowed.'] }
   answer('get', 'channels/k1/', chat)
@@ -129,7 +129,7 @@ test('what the portal refuses is shown at its field', async () => {
   await waitFor(() => expect(within(dialog).getByLabelText('Webhook URL')).toHaveFocus())
 })
 
-test('a channel is deleted after a question', async () => {
+test('a channel is deleted after confirmation', async () => {
   portal([chat])
   const calls = answer('delete', 'channels/k1/', null, 204)
   const { user } = renderAt('/o/tern/alerts/channels')

@@ -12,7 +12,7 @@ const fill = async (user: ReturnType<typeof renderAt>['user']) => {
   await user.click(screen.getByRole('button', { name: 'Sign in' }))
 }
 
-test('it asks who is nobody to sign in, and brings them back to the page they wanted', async () => {
+test('it asks an anonymous visitor to sign in, then returns to the requested page', async () => {
   answer('get', 'auth/session/', nobody)
   answer('get', 'organizations/tern/services/summaries/', listOf([]))
   answer('get', 'organizations/tern/clusters/', listOf([{ id: 'c1' }]))

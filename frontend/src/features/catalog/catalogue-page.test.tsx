@@ -39,7 +39,7 @@ const portal = () =>
     return { ...listOf(found), facets, did_you_mean: found.length ? null : 'kafka' }
   })
 
-test('a search is asked as one types and kept in the address', async () => {
+test('the search runs while typing and is kept in the URL', async () => {
   const calls = portal()
   const { user, search } = renderAt('/o/tern/catalogue')
   expect(await screen.findByRole('heading', { name: 'PostgreSQL' })).toBeInTheDocument()
@@ -50,7 +50,7 @@ test('a search is asked as one types and kept in the address', async () => {
   expect(calls.at(-1)?.url.searchParams.get('q')).toBe('kafka')
 })
 
-test('what is chosen for a cluster is installed there', async () => {
+test('the cluster in the URL is carried over to the install link', async () => {
   const calls = portal()
   answer('get', 'catalog/packages/kafka/', {
     ...cards[1],
@@ -77,7 +77,7 @@ test('what is chosen for a cluster is installed there', async () => {
   expect(calls.every((call) => !call.url.searchParams.has('cluster'))).toBe(true)
 })
 
-test('a typing error is answered with what was meant', async () => {
+test('a misspelled search suggests a correction', async () => {
   portal()
   const { user } = renderAt('/o/tern/catalogue?q=kafak')
   await user.click(await screen.findByRole('link', { name: 'Search for kafka' }))
@@ -104,7 +104,7 @@ test('an error says what happened', async () => {
   expect(await screen.findByText('The catalogue cannot be read')).toBeInTheDocument()
 })
 
-test('a stack says how many services it is', async () => {
+test('a stack shows its number of services', async () => {
   const member = (name: string) => ({ name, title: name, package: name, icon_url: '' })
   const stack = {
     ...card('data-stack', 'Data stack', 'streaming'),
@@ -140,7 +140,7 @@ test('packages of one name are one card, which leads to their publishers', async
   expect(await violations()).toEqual([])
 })
 
-test('badges narrow the list, and more is shown on demand', async () => {
+test('badges filter the list, and more is loaded on demand', async () => {
   const calls = answer('get', 'catalog/packages/', ({ url }: Call) => ({
     ...listOf(url.searchParams.get('cursor') ? cards.slice(1) : cards.slice(0, 1)),
     next: url.searchParams.get('cursor') ? null : 'http://localhost/api/v1/catalog/packages/?cursor=2&grouped=true',

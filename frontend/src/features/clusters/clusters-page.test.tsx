@@ -66,7 +66,7 @@ const read: KubeconfigInspection = {
   },
 }
 
-test('the list says which answer, since when, and how much is asked for', async () => {
+test('the list shows reachability and requested resources', async () => {
   answer('get', 'organizations/tern/clusters/', listOf([cluster, silent]))
   renderAt('/o/tern/clusters')
   expect(await screen.findByRole('link', { name: 'prod-eu' })).toHaveAttribute('href', '/o/tern/clusters/c1')
@@ -76,7 +76,7 @@ test('the list says which answer, since when, and how much is asked for', async 
   expect(await violations()).toEqual([])
 })
 
-test('no cluster: one sentence and one button', async () => {
+test('the empty state has one sentence and one button', async () => {
   answer('get', 'organizations/tern/clusters/', listOf([]))
   renderAt('/o/tern/clusters')
   const empty = (await screen.findByText(clusterTexts.empty)).closest('section')
@@ -86,7 +86,7 @@ test('no cluster: one sentence and one button', async () => {
   )
 })
 
-test('a portal without practice clusters offers none, and shows one that is left without its settings', async () => {
+test('with practice clusters disabled none is offered, and an existing one has no settings', async () => {
   answer('get', 'auth/session/', { ...session, features: { ...session.features, practice: false } })
   answer('get', 'organizations/tern/clusters/', listOf([]))
   const { unmount } = renderAt('/o/tern/clusters/new')
@@ -138,7 +138,7 @@ describe('connecting', () => {
     expect(calls[0]?.body).toEqual({ name: 'staging', kubeconfig: 'apiVersion: v1', context: 'ci' })
   })
 
-  test('one namespace alone is asked about again, and sent', async () => {
+  test('limiting access to one namespace repeats the check and sends the namespace', async () => {
     answer('get', 'organizations/tern/clusters/', listOf([]))
     const inspections = answer('post', 'organizations/tern/clusters/inspect/', read)
     const calls = answer(
@@ -166,7 +166,7 @@ describe('connecting', () => {
     expect(calls[0]?.body).toEqual({ name: 'asia', kubeconfig: 'x', namespace: 'team' })
   })
 
-  test('a refused kubeconfig says why and keeps the button off', async () => {
+  test('a refused kubeconfig shows the reason and keeps the button disabled', async () => {
     answer('get', 'organizations/tern/clusters/', listOf([]))
     answer('post', 'organizations/tern/clusters/inspect/', {
       ...read,
@@ -191,7 +191,7 @@ describe('connecting', () => {
     expect(within(dialog).getByRole('button', { name: 'Connect' })).toBeDisabled()
   })
 
-  test('a refusal of the server lands on its field', async () => {
+  test('a server validation error is shown at its field', async () => {
     answer('get', 'organizations/tern/clusters/', listOf([]))
     answer('post', 'organizations/tern/clusters/inspect/', read)
     answer(
@@ -238,7 +238,7 @@ describe('connecting', () => {
     return view
   }
 
-  test('by a command: it is shown with what it creates, and turns into the page of the cluster that came', async () => {
+  test('by a command: shows the command and what it creates, then opens the joined cluster', async () => {
     answer('get', 'organizations/tern/clusters/join/j1/', join)
     answer('get', 'clusters/c1/', problem('x', 'On the way', ''), 404)
     const { path } = await askForCommand()
@@ -250,7 +250,7 @@ describe('connecting', () => {
     await waitFor(() => expect(path()).toBe('/o/tern/clusters/c1'), { timeout: 5000 })
   })
 
-  test('by a command: a refusal is told and the command stays; an expired one is replaced', async () => {
+  test('by a command: a refusal is shown and the command stays; an expired one is replaced', async () => {
     const refusal = {
       code: 'cluster.already_registered',
       title: 'This cluster is connected already',
@@ -270,7 +270,7 @@ describe('connecting', () => {
     expect(await screen.findByRole('button', { name: 'Get the command' })).toBeInTheDocument()
   })
 
-  test('practising needs no kubeconfig', async () => {
+  test('a practice cluster needs no kubeconfig', async () => {
     answer('get', 'organizations/tern/clusters/', listOf([]))
     const calls = answer(
       'post',
@@ -294,7 +294,7 @@ describe('one cluster', () => {
     answer('get', 'organizations/tern/services/summaries/', listOf([]))
     return renderAt(address)
   }
-  test('shows room, nodes and what it can do', async () => {
+  test('shows capacity, nodes and capabilities', async () => {
     open(cluster)
     expect(await screen.findByRole('heading', { level: 1, name: 'prod-eu' })).toBeInTheDocument()
     expect(screen.getByRole('img', { name: 'CPU: 7 of 8 cores' })).toBeInTheDocument()
@@ -302,7 +302,7 @@ describe('one cluster', () => {
     expect(screen.getByText(clusterTexts.noStorage)).toBeInTheDocument()
     expect(await violations()).toEqual([])
   })
-  test('one that was just connected offers monitoring first, and only there', async () => {
+  test('a newly connected cluster offers monitoring once, as the next step', async () => {
     open({ ...cluster, created_at: new Date().toISOString() })
     const offer = within(await screen.findByRole('region', { name: 'Next: monitoring' }))
     expect(screen.getAllByRole('button', { name: 'Install monitoring' })).toEqual([
@@ -310,13 +310,13 @@ describe('one cluster', () => {
     ])
     expect(await violations()).toEqual([])
   })
-  test('later the offer stands at the side', async () => {
+  test('an older cluster offers monitoring in the sidebar', async () => {
     open({ ...cluster, created_at: '2020-01-01T00:00:00Z' })
     const side = within(await screen.findByRole('complementary', { name: 'About this cluster' }))
     expect(await side.findByRole('button', { name: 'Install monitoring' })).toBeInTheDocument()
     expect(screen.queryByRole('region', { name: 'Next: monitoring' })).not.toBeInTheDocument()
   })
-  test('a silent one keeps its last numbers and says why', async () => {
+  test('an unreachable cluster keeps its last numbers and shows the reason', async () => {
     open(silent)
     expect(await screen.findByText(clusterTexts.unreachable('plant-ham'))).toBeInTheDocument()
     expect(screen.getByText(/Connection refused\./)).toBeInTheDocument()
@@ -325,14 +325,14 @@ describe('one cluster', () => {
   test.each([
     ['healthy', cluster],
     ['unknown', silent],
-  ])('monitoring that worked is %s as the cluster answers or not', async (verdict, given) => {
+  ])('ready monitoring is shown as %s, depending on cluster reachability', async (verdict, given) => {
     const ready = { state: 'ready', detail: '', service: null, endpoint: null, found: [], operation: null }
     answer('get', `clusters/${given.id}/monitoring/`, ready)
     open(given)
     const card = await screen.findByRole('region', { name: 'Monitoring' })
     await waitFor(() => expect(card.querySelector('.v')).toHaveClass(`v-${verdict}`))
   })
-  test('an account with the permissions of an earlier version leads to another credential', async () => {
+  test('an account with outdated permissions links to replacing the credential', async () => {
     const { user, search } = open({ ...cluster, access: { ...cluster.access, outdated: true } })
     await user.click(await screen.findByRole('link', { name: 'Replace credential' }))
     await waitFor(() => expect(search()).toEqual({ do: 'credential' }))
@@ -411,7 +411,7 @@ describe('one cluster', () => {
   })
 })
 
-test('what somebody installed with Helm is listed when asked for, and can be adopted', async () => {
+test('existing Helm releases are listed on request and can be adopted', async () => {
   answer('get', 'clusters/c1/', cluster)
   const release = {
     name: 'shop',

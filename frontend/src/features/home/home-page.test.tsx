@@ -30,7 +30,7 @@ const kafka = { name: 'kafka', title: 'Kafka', icon_url: '', counts: { healthy: 
 const totals = (clusters: object[], packages: object[]) =>
   answer('get', 'organizations/tern/services/totals/', { clusters, packages, namespaces: [], labels: [] })
 
-test('what needs attention is the title, each line has its fix; then the counts by cluster and package', async () => {
+test('the title shows what needs attention, each line its fix, then counts by cluster and package', async () => {
   answer('get', 'organizations/tern/overview/', { needs_attention: [attention], counts, recent: [] })
   totals([cluster('prod-us', {}, { reachable: false }), cluster('prod-eu', { healthy: 1, failed: 1 })], [kafka])
   renderAt('/o/tern')
@@ -61,7 +61,7 @@ test('it stays short with many clusters', async () => {
   expect(card).toHaveTextContent('34 more')
 })
 
-test('with nothing there yet it asks one question and practice starts by one click', async () => {
+test('the empty state asks for a first cluster and creates a practice cluster in one click', async () => {
   answer('get', 'catalog/packages/', { ...listOf([]), facets: { categories: [], badges: [] }, did_you_mean: null })
   const calls = answer(
     'post',
@@ -103,7 +103,7 @@ test('a portal without practice clusters offers none', async () => {
   expect(document.body).not.toHaveTextContent(/practi[cs]/i)
 })
 
-test('after a first connection that failed it says what failed and what to do, beside the ways to begin', async () => {
+test('a failed first connection shows the cause and the fix beside the setup options', async () => {
   answer('get', 'catalog/packages/', { ...listOf([]), facets: { categories: [], badges: [] }, did_you_mean: null })
   totals([cluster('lab', {}, { state: 'failed', reachable: null })], [])
   answer('get', 'organizations/tern/overview/', {

@@ -197,7 +197,7 @@ test('name, plan and cluster are chosen for the user, and one click installs', a
   expect(installs[0]?.headers.get('Idempotency-Key')).toMatch(/[0-9a-f-]{32,}/)
 })
 
-test('a name that is suggested while one is about to type is replaced by what is typed', async () => {
+test('typing replaces a name that was suggested after the field got the focus', async () => {
   portal()
   let suggest = () => {}
   const waits = new Promise<void>((resolve) => {
@@ -221,7 +221,7 @@ test('a name that is suggested while one is about to type is replaced by what is
   expect(screen.getByLabelText('Service name')).toHaveValue('orders-2')
 })
 
-test('a double click is one install', async () => {
+test('a double click installs only once', async () => {
   const { installs } = portal()
   const { user, path } = renderAt(address)
   await waitFor(async () => expect(await installButton()).toBeEnabled())
@@ -230,7 +230,7 @@ test('a double click is one install', async () => {
   expect(installs).toHaveLength(1)
 })
 
-test('clusters are asked about the namespace only once the user has typed one', async () => {
+test('the namespace is checked on clusters only after the user has typed one', async () => {
   const { preflights } = portal()
   const { user } = renderAt(address)
   await waitFor(async () => expect(await installButton()).toBeEnabled())
@@ -316,7 +316,7 @@ const refusedBy = (detail: string) =>
     ],
   })
 
-test('a refused value is shown at its field and in the bar, and keeps the cluster and its pickers', async () => {
+test('a refused value is shown at its field and in the bar, and the cluster stays selected', async () => {
   portal()
   const detail = 'persistence.size needs persistence.storageClass, where the disk comes from.'
   answer('get', 'operations/p1/', refusedBy(detail))
@@ -348,7 +348,7 @@ test('a cluster on which permissions are missing offers the manifest that grants
   expect(await navigator.clipboard.readText()).toBe('kind: ClusterRole\n')
 })
 
-test('a refusal that names no field stands before the start', async () => {
+test('a refusal that names no field is shown before the install', async () => {
   portal()
   answer('get', 'operations/p1/', refusedBy('There is no program.'))
   renderAt(address)
@@ -356,7 +356,7 @@ test('a refusal that names no field stands before the start', async () => {
   expect(await screen.findByLabelText('Disk')).not.toHaveAttribute('aria-invalid')
 })
 
-test('an only cluster that does not fit says so before the start', async () => {
+test('if the only cluster does not fit, that is shown before the install', async () => {
   portal()
   answer(
     'get',
@@ -371,7 +371,7 @@ test('an only cluster that does not fit says so before the start', async () => {
   expect(screen.getAllByText(installTexts.fitsNowhere)).not.toHaveLength(0)
 })
 
-test('pickers and findings stay with the cluster that did fit until now', async () => {
+test('pickers and findings stay with the cluster that last fit', async () => {
   portal()
   const { user } = renderAt(address)
   expect(await screen.findByRole('combobox', { name: 'Storage class' })).toBeInTheDocument()
@@ -394,7 +394,7 @@ test('pickers and findings stay with the cluster that did fit until now', async 
   expect(screen.getByRole('combobox', { name: 'Storage class' }).tagName).toBe('SELECT')
 })
 
-test("what is wrong inside a list is shown at its field, without the previous value's error", async () => {
+test("an error inside a list is shown at its field, without the previous value's error", async () => {
   portal()
   const models = {
     type: 'array',
@@ -420,7 +420,7 @@ test("what is wrong inside a list is shown at its field, without the previous va
   expect(screen.queryByText(/models is empty/)).not.toBeInTheDocument()
 })
 
-test('a fold opened by a wrong value stays open when it is mended', async () => {
+test('a section expanded by an invalid value stays open after the fix', async () => {
   portal()
   const { user } = renderAt(address)
   await user.click(await screen.findByRole('button', { name: 'Edit' }))
@@ -433,7 +433,7 @@ test('a fold opened by a wrong value stays open when it is mended', async () => 
   expect(fold).toHaveAttribute('open')
 })
 
-test('a check that takes long says so and can be retried', async () => {
+test('a slow preflight is reported and can be retried', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   const { preflights } = portal()
   answer('get', 'operations/p1/', operation('p1', 'running'))
@@ -448,7 +448,7 @@ test('a check that takes long says so and can be retried', async () => {
   await waitFor(() => expect(preflights.length).toBeGreaterThan(1))
 })
 
-test('a service is installed again under its name with its values, without the marks of secrets', async () => {
+test('a reinstall uses the former name and values, without secret masks', async () => {
   const { installs } = portal()
   answer('get', 'services/s7/values/', {
     values: { persistence: { size: '20Gi' }, auth: { password: { $secret: true } } },
@@ -509,7 +509,7 @@ test.each(['name=db', 'name=db&namespace=shop&cluster=removed&from=s7'])(
   },
 )
 
-test('clusters that suggest different names do not choose each other in turn', async () => {
+test('clusters that suggest different names do not cause a selection loop', async () => {
   const { installs, preflights } = dataIsKeptOnLab()
   answer('post', 'organizations/tern/services/names/', ({ body }: Call) => {
     const suggested = (body as { cluster?: string }).cluster === 'c3' ? 'postgresql' : 'postgresql-2'
@@ -527,7 +527,7 @@ test('clusters that suggest different names do not choose each other in turn', a
   expect(preflights.map(({ body }) => (body as { namespace?: string }).namespace)).not.toContain('postgresql-2')
 })
 
-test('another cluster than that with the kept data can be picked', async () => {
+test('a cluster other than the one with the kept data can be picked', async () => {
   const { installs } = dataIsKeptOnLab()
   const { user } = renderAt(`${address}?name=db`)
   await user.click(await screen.findByRole('radio', { name: /prod-eu/ }))
@@ -536,7 +536,7 @@ test('another cluster than that with the kept data can be picked', async () => {
   await waitFor(() => expect(installs[0]?.body).toMatchObject({ cluster: 'c1', namespace: 'db', plan: 'small' }))
 })
 
-test('a service whose values cannot be had is installed again under its name', async () => {
+test('a reinstall keeps the name when the former values cannot be loaded', async () => {
   portal()
   answer('get', 'services/s7/values/', problem('not_found', 'Not found', ''), 404)
   renderAt(`${address}?name=orders-db&namespace=shop&from=s7`)
@@ -548,29 +548,26 @@ test.each([
   ['has none', '', undefined, true],
   ['has a default', 'changeme', undefined, false],
   ['has it generated', '', 'password', false],
-])(
-  'an empty password of a chart of others is warned of unless there will be one: %s',
-  async (_, given, generate, warns) => {
-    portal()
-    const password = { type: 'string', title: 'Password', 'x-form': { group: 'Basics', widget: 'password', generate } }
-    answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
-      ...form,
-      schema: { type: 'object', 'x-all-values': true, properties: { password } },
-      values: { password: given },
-      secrets: ['password'],
-    })
-    const { user } = renderAt(address)
-    const field = await screen.findByLabelText('Password')
-    await waitFor(async () => expect(await installButton()).toBeEnabled())
-    if (warns) {
-      expect(field).toHaveAccessibleDescription(expect.stringContaining(formTexts.emptyPassword))
-      await user.type(field, 'geheim')
-    }
-    expect(field).not.toHaveAccessibleDescription(expect.stringContaining(formTexts.emptyPassword))
-  },
-)
+])('an empty password of a third-party chart warns unless it gets a value: %s', async (_, given, generate, warns) => {
+  portal()
+  const password = { type: 'string', title: 'Password', 'x-form': { group: 'Basics', widget: 'password', generate } }
+  answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
+    ...form,
+    schema: { type: 'object', 'x-all-values': true, properties: { password } },
+    values: { password: given },
+    secrets: ['password'],
+  })
+  const { user } = renderAt(address)
+  const field = await screen.findByLabelText('Password')
+  await waitFor(async () => expect(await installButton()).toBeEnabled())
+  if (warns) {
+    expect(field).toHaveAccessibleDescription(expect.stringContaining(formTexts.emptyPassword))
+    await user.type(field, 'geheim')
+  }
+  expect(field).not.toHaveAccessibleDescription(expect.stringContaining(formTexts.emptyPassword))
+})
 
-test('a password that a chart of others requires is stood in for in the check, and sent with the install', async () => {
+test('a required third-party password is a placeholder in preflight and is sent with the install', async () => {
   const { installs, preflights } = portal()
   const password = { type: 'string', title: 'Password', 'x-form': { group: 'Basics', widget: 'password' } }
   answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
@@ -588,7 +585,7 @@ test('a password that a chart of others requires is stood in for in the check, a
   await waitFor(() => expect(installs[0]?.body).toMatchObject({ values: { password: 'geheim' } }))
 })
 
-test('only what differs is sent; the secret goes with it and is not in the check or the text', async () => {
+test('only changed values are sent; the secret is included, but not in preflight or the YAML', async () => {
   const { installs, preflights } = portal()
   const { user } = renderAt(address)
   const disk = await screen.findByLabelText('Disk')
@@ -626,7 +623,7 @@ test('form and YAML are one state: text changes the form, and an error blocks th
   expect(screen.getByText(installTexts.invalidValues)).toBeInTheDocument()
 })
 
-test('a list of things has rows with the fields of an entry, which are added and removed', async () => {
+test('a list of objects has a row of fields per entry, and rows can be added and removed', async () => {
   const { installs } = portal()
   const buckets = {
     type: 'array',
@@ -685,7 +682,7 @@ test('a list of things has rows with the fields of an entry, which are added and
   })
 })
 
-test('an empty list of things may begin with an example', async () => {
+test('an empty list of objects can start from an example', async () => {
   portal()
   const models = {
     type: 'array',
@@ -709,7 +706,7 @@ test('an empty list of things may begin with an example', async () => {
   expect(screen.queryByRole('button', { name: 'Use an example' })).not.toBeInTheDocument()
 })
 
-test('a text that cannot be read keeps the install from being sent, and shows its line', async () => {
+test('invalid YAML blocks the install and shows the line of the error', async () => {
   portal()
   const extra = { type: 'object', title: 'Settings', 'x-form': { order: 3, group: 'Basics', widget: 'code' } }
   answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
@@ -735,7 +732,7 @@ test('a text that cannot be read keeps the install from being sent, and shows it
   expect(screen.getByLabelText('Values as YAML')).toHaveValue('replicas: 1\nauth: [')
 })
 
-test('a default is a hint where the package declares no type', async () => {
+test('without a declared type, a value may have another type than its default', async () => {
   const { installs } = portal()
   const limit = { default: 1, title: 'Limit', 'x-form': { order: 3, group: 'Basics' } }
   answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
@@ -773,7 +770,7 @@ test('a taken name is reported as one types', async () => {
   expect(await installButton()).toBeDisabled()
 })
 
-test('a check of the name that fails is not shown as going on', async () => {
+test('a failed name check is not shown as in progress', async () => {
   portal()
   answer('post', 'organizations/tern/services/names/', problem('request.invalid', 'Invalid', ''), 400)
   renderAt(`${address}?name=orders`)
@@ -789,7 +786,7 @@ test("the plan's values are the base of the form", async () => {
   expect(within(screen.getByRole('complementary')).getByText(formTexts.defaults)).toBeInTheDocument()
 })
 
-test("the server's refusal lands on its field", async () => {
+test('a server validation error is shown at its field', async () => {
   portal()
   answer(
     'post',
@@ -886,7 +883,7 @@ test('a stack is installed by its name, a plan and a cluster; a member may be le
   })
 })
 
-test('values of a stack are written by member, and its secrets stay out of the text', async () => {
+test('values of a stack are set per member, and its secrets stay out of the YAML', async () => {
   const { stacks } = stackPortal()
   const { user } = renderAt('/o/tern/catalogue/data-stack/install')
   await user.click(await screen.findByRole('button', { name: 'Edit' }))
@@ -902,7 +899,7 @@ test('values of a stack are written by member, and its secrets stay out of the t
   )
 })
 
-test('a service to be bound to is picked among those of the cluster that publish what is taken', async () => {
+test('the binding picker lists the services of the cluster that provide the required binding', async () => {
   const { installs } = portal()
   const bindings = {
     type: 'object',

@@ -117,7 +117,7 @@ function stream(events: OperationEvent[]): void {
   )
 }
 
-test('the time in a reason is shown in the zone of the person', async () => {
+test('the time in a reason is shown in the local time zone', async () => {
   answer('get', 'operations/o1/', operation)
   const reason = 'The cluster cannot be reached, since 13:39 UTC on 21 November.'
   answer('get', 'services/s1/', { ...service, health: { ...service.health, verdict: 'unknown', reason } })
@@ -126,7 +126,7 @@ test('the time in a reason is shown in the zone of the person', async () => {
   expect(await screen.findByText(/cannot be reached, since/)).not.toHaveTextContent('UTC')
 })
 
-test('shows the steps, and what comes over the line', async () => {
+test('shows the steps and the streamed events', async () => {
   answer('get', 'operations/o1/', operation)
   answer('get', 'services/s1/', service)
   stream([
@@ -168,7 +168,7 @@ test('an adoption ends with the service that it has made', async () => {
   expect(await screen.findByText('3 pods ready.')).toBeInTheDocument()
 })
 
-test('what was installed with a web page is opened from here', async () => {
+test('a finished install links to the web page of the service', async () => {
   answer('get', 'operations/o1/', { ...operation, state: 'succeeded', finished_at: '2026-11-21T14:01:00Z' })
   answer('get', 'services/s1/', service)
   answer('get', 'services/s1/pages/', {
@@ -182,7 +182,7 @@ test('what was installed with a web page is opened from here', async () => {
   expect(await violations()).toEqual([])
 })
 
-test('reads the end fresh when the line says it is done', async () => {
+test('refetches the operation when the stream reports that it is done', async () => {
   let reads = 0
   answer('get', 'operations/o1/', () =>
     reads++ === 0 ? operation : { ...operation, state: 'succeeded', finished_at: '2026-11-21T14:01:00Z' },
@@ -196,7 +196,7 @@ test('reads the end fresh when the line says it is done', async () => {
   expect(screen.getByRole('link', { name: 'Connect' })).toHaveAttribute('href', '/o/tern/services/s1/connect')
 })
 
-test('stops after saying what that means', async () => {
+test('cancels after a confirmation that explains the effect', async () => {
   answer('get', 'operations/o1/', operation)
   answer('get', 'services/s1/', service)
   stream([])
@@ -210,7 +210,7 @@ test('stops after saying what that means', async () => {
   expect(calls[0]?.headers.get('Idempotency-Key')).toBeTruthy()
 })
 
-test("a failure shows the cause, what was kept, the cluster's words and the ways out", async () => {
+test("a failure shows the cause, what was kept, the cluster's message and the recovery actions", async () => {
   answer('get', 'operations/o1/', failed)
   answer('get', 'operations/o1/events/', listOf([event(1, { message: 'earlier line' })]))
   answer('get', 'services/s1/', service)
@@ -252,7 +252,7 @@ test('permissions that are missing come as a manifest to copy, before the retry'
   expect(await violations()).toEqual([])
 })
 
-test('the log of one that is over is asked for without parameters, which the API would refuse', async () => {
+test('the log of a finished operation is requested without parameters, which the API would refuse', async () => {
   answer('get', 'operations/o1/', failed)
   answer('get', 'services/s1/', service)
   const asked = answer('get', 'operations/o1/events/', listOf([]))
@@ -261,7 +261,7 @@ test('the log of one that is over is asked for without parameters, which the API
   expect(asked[0]?.url.search).toBe('')
 })
 
-test('a way that only a person can choose is gone by a retry that is allowed to', async () => {
+test('a recovery action that needs consent is sent with the retry', async () => {
   const next = [{ action: 'adopt', title: 'Adopt it', detail: 'ConfigMap settings becomes a part of this service.' }]
   answer('get', 'operations/o1/', {
     ...failed,
@@ -277,7 +277,7 @@ test('a way that only a person can choose is gone by a retry that is allowed to'
   expect(retries[0]?.body).toEqual({ ways: ['adopt'] })
 })
 
-test('a change that is applied and does not work says so, and goes back by one click', async () => {
+test('an applied change that is unhealthy is reported and rolls back in one click', async () => {
   const next = [
     { action: 'rollback', title: 'Roll back to revision 3', detail: 'The last working revision.', revision: 3 },
     ...(failed.error?.next ?? []),
@@ -307,7 +307,7 @@ test('a change that is applied and does not work says so, and goes back by one c
   expect([calls[0]?.body, calls[0]?.headers.get('If-Match')]).toEqual([{ revision: 3 }, '"4"'])
 })
 
-test('one that was replaced leads to the newer request', async () => {
+test('a superseded operation links to the newer request', async () => {
   const error = {
     ...failed.error,
     title: 'Superseded by a newer request',
@@ -326,7 +326,7 @@ test('one that was replaced leads to the newer request', async () => {
   expect(screen.queryByRole('button', { name: 'Retry' })).not.toBeInTheDocument()
 })
 
-test('one that was cancelled says what was left and can be retried', async () => {
+test('a cancelled operation shows what was left and can be retried', async () => {
   answer('get', 'operations/o1/', {
     ...failed,
     state: 'cancelled',
@@ -343,7 +343,7 @@ test('one that was cancelled says what was left and can be retried', async () =>
   expect(retries).toHaveLength(1)
 })
 
-test('one that is not there says so', async () => {
+test('an unknown operation is reported as not found', async () => {
   answer(
     'get',
     'operations/o1/',
@@ -365,7 +365,7 @@ describe('the list of operations', () => {
     expect(screen.getByText('The image postgres:99 was not found')).toBeInTheDocument()
     expect(await violations()).toEqual([])
   })
-  test('keeps the filter in the address and asks for it', async () => {
+  test('keeps the filter in the URL and sends it to the API', async () => {
     const calls = answer('get', 'organizations/tern/operations/', listOf([]))
     const { user, search } = renderAt('/o/tern/operations')
     expect(await screen.findByText(operationTexts.empty)).toBeInTheDocument()
@@ -374,14 +374,14 @@ describe('the list of operations', () => {
     expect(search()).toEqual({ state: 'failed' })
     expect(calls.at(-1)?.url.searchParams.get('state')).toBe('failed')
   })
-  test('says why when it cannot be read', async () => {
+  test('shows the reason when loading fails', async () => {
     answer('get', 'organizations/tern/operations/', problem('portal.busy', 'Anywhere is busy', 'Try again.'), 500)
     renderAt('/o/tern/operations')
     expect(await screen.findByText('Anywhere is busy')).toBeInTheDocument()
   })
 })
 
-test('an operation that is not there is shown as a page, and not asked for again', async () => {
+test('an unknown operation shows a not-found page and is not requested again', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   const calls = answer('get', 'operations/o9/', problem('not_found', 'Not found', 'There is no such thing.'), 404)
   renderAt('/o/tern/operations/o9')
@@ -442,7 +442,7 @@ const stack = {
   ],
 }
 
-test('the members of a stack are steps with their own progress and the way to their own page', async () => {
+test('the members of a stack are steps with their own progress and a link to their page', async () => {
   answer('get', 'operations/o1/', ofStack)
   answer('get', 'operations/o2/', {
     ...operation,

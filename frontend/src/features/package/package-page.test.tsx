@@ -88,7 +88,7 @@ test('it says what it is, its plans, what it creates and needs, and where it fit
   expect(asked[0]?.body).toMatchObject({ package: 'kafka', plan: 'small', name: 'kafka-1' })
 })
 
-test('a package that first needs a value says which, and not that a cluster does not fit', async () => {
+test('a package that needs a value names it instead of reporting an unfit cluster', async () => {
   answer('get', 'catalog/packages/kafka/', item)
   answer('post', 'organizations/tern/services/names/', {
     suggested: 'kafka-1',
@@ -123,13 +123,13 @@ test('a package that first needs a value says which, and not that a cluster does
   expect(screen.queryByText(/cannot be rendered/)).not.toBeInTheDocument()
 })
 
-test('a package that is not there says so', async () => {
+test('an unknown package is reported as not found', async () => {
   answer('get', 'catalog/packages/nothing/', problem('not_found', 'Not found', ''), 404)
   renderAt('/o/tern/catalogue/nothing')
   expect(await screen.findByRole('heading', { level: 1, name: sharedTexts.notFound })).toBeInTheDocument()
 })
 
-test('a stack shows its services, what each asks for with each plan, and how they are bound', async () => {
+test('a stack shows its services, their resource requests per plan, and their bindings', async () => {
   const requests = { cpu: 0.5, memory: 1073741824, storage: 0, pods: 1 }
   const member = (name: string, title: string, bound: string[], optional = false) => ({
     name,

@@ -24,7 +24,7 @@ const schema = {
 const shown = shownFields(schema, [])
 const paths = (corrections: Corrections) => corrections.fields?.map((each) => each.path)
 
-test('a field moves among its group, and at its end into the next one', () => {
+test('a field moves within its group, and from its end into the next group', () => {
   expect(paths(withFieldMoved({}, shown, 'user', 1))).toEqual(['tag', 'user', 'size'])
   expect(withFieldMoved({}, shown, 'tag', 1).fields).toEqual([
     { path: 'user' },
@@ -44,7 +44,7 @@ test('texts change without moving a field, and an empty text restores that of th
   ])
 })
 
-test('a field is taken off the form and comes back with its words', () => {
+test('a field is hidden and shown again with its texts intact', () => {
   const off = withFieldShown(withTexts({}, shown, 'tag', { label: 'Edition' }), shown, 'tag', false)
   expect(off.fields?.at(-1)).toEqual({ path: 'tag', label: 'Edition', ask: false })
   expect(withFieldShown(off, shown, 'tag', true).fields?.at(-1)).toEqual({ path: 'tag', label: 'Edition' })
@@ -87,7 +87,7 @@ const echo = (call: Call) => {
   return { ...seen, corrections, title: corrections.title ?? seen.title }
 }
 
-test('a publisher sees form and Connect page as people will', async () => {
+test('a publisher previews the form and the Connect page', async () => {
   answer('get', `${place}corrections/`, seen)
   renderAt('/p/acme/packages/shop/versions/2.0.0')
   await screen.findByText(providerTexts.installForm)
@@ -97,7 +97,7 @@ test('a publisher sees form and Connect page as people will', async () => {
   expect(await violations()).toEqual([])
 })
 
-test('a publisher corrects them in place and publishes', async () => {
+test('a publisher corrects the form and the Connect page in place and publishes', async () => {
   answer('get', `${place}corrections/`, seen)
   answer('post', `${place}corrections/`, echo)
   const kept = answer('put', `${place}corrections/`, echo)
@@ -123,7 +123,7 @@ test('a publisher corrects them in place and publishes', async () => {
   })
 })
 
-test('who is no owner sees the same, and nothing to change or publish it with', async () => {
+test('a non-owner sees a read-only preview without Save or Publish', async () => {
   const organizations = [{ slug: 'tern', name: 'Tern Logistics', role: 'member' }]
   answer('get', 'auth/session/', { ...session, user: { ...session.user, organizations } })
   answer('get', `${place}corrections/`, seen)
@@ -133,7 +133,7 @@ test('who is no owner sees the same, and nothing to change or publish it with', 
   for (const name of ['Save', 'Publish', 'Undo']) expect(screen.queryByRole('button', { name })).toBeNull()
 })
 
-test('what is not saved is not lost by a click, and can be undone', async () => {
+test('unsaved changes ask for confirmation before navigation, and can be undone', async () => {
   answer('get', `${place}corrections/`, seen)
   answer('post', `${place}corrections/`, echo)
   const { user, path } = renderAt('/p/acme/packages/shop/versions/2.0.0')
@@ -146,7 +146,7 @@ test('what is not saved is not lost by a click, and can be undone', async () => 
   expect(screen.getByText(providerTexts.saved)).toBeInTheDocument()
 })
 
-test('what the chart has no place for is shown at its field, and blocks saving', async () => {
+test('a value that does not fit the chart is reported at its field and blocks saving', async () => {
   const unfit = [{ place: 'defaults.user', detail: 'This has to be text.' }]
   answer('get', `${place}corrections/`, seen)
   answer('post', `${place}corrections/`, { ...seen, unfit })
@@ -157,7 +157,7 @@ test('what the chart has no place for is shown at its field, and blocks saving',
   expect(screen.getByRole('button', { name: 'Save' })).toBeDisabled()
 })
 
-test('a version that does not exist is told of', async () => {
+test('an unknown version is reported as not found', async () => {
   answer('get', `${place}corrections/`, problem('not_found', 'Not found', 'shop has no version 2.0.0.'), 404)
   renderAt('/p/acme/packages/shop/versions/2.0.0')
   expect(await screen.findByRole('heading', { name: sharedTexts.notFound })).toBeInTheDocument()

@@ -5,7 +5,7 @@ import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
 import { slugOf } from './new-provider-page'
 
-test('an owner makes the provider of the organization and comes to its packages', async () => {
+test('an owner creates the provider of the organization and is taken to its packages', async () => {
   answer('get', 'providers/acme-labs/packages/', listOf([]))
   const sent = answer(
     'post',
@@ -23,14 +23,14 @@ test('an owner makes the provider of the organization and comes to its packages'
   expect(sent[0]?.body).toEqual({ organization: 'tern', name: 'Acme Labs', slug: 'acme-labs' })
 })
 
-test('who owns the packages that come with the portal can publish under a name of their own', async () => {
+test('the owner of the bundled packages is offered to publish under their own name', async () => {
   answer('get', 'providers/', listOf([{ id: 'p0', slug: 'anywhere', name: 'Anywhere', organization: 'tern' }]))
   renderAt('/o/tern')
   expect(await screen.findByRole('link', { name: 'Publish packages' })).toBeVisible()
   expect(screen.getByRole('link', { name: 'Packages' })).toBeVisible()
 })
 
-test('a name that is taken is told at its field', async () => {
+test('a taken name is shown at its field', async () => {
   answer(
     'post',
     'providers/',

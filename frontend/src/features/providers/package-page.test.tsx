@@ -80,7 +80,7 @@ test('an Undo that would overwrite the change of somebody else is refused, and t
   expect(done).toHaveLength(1)
 })
 
-test('a channel is moved to another version, and removed after a question', async () => {
+test('a channel is moved to another version, and removed after confirmation', async () => {
   answer('get', `${place}channels/`, listOf([{ name: 'stable', version: '2.0.0' }]))
   const moved = answer('post', `${place}channels/`, { name: 'stable', version: '1.0.0' })
   const removed = answer('delete', `${place}channels/stable/`, null, 204)
@@ -110,7 +110,7 @@ test('a package is shared with an organization, and everybody gets it after a re
   await waitFor(() => expect(requested).toHaveLength(1))
 })
 
-test('release notes are written where they are read', async () => {
+test('release notes are edited in place', async () => {
   answer('get', `${place}versions/2.0.0/`, { ...version('2.0.0', 'listed'), release_notes: '- Faster' })
   const saved = answer('patch', `${place}versions/2.0.0/`, version('2.0.0', 'listed'))
   const { user } = renderAt('/p/acme/packages/shop')

@@ -41,7 +41,7 @@ test('shows installs by version, health and why operations failed', async () => 
   expect(screen.getByText('66 %')).toBeInTheDocument()
   expect(await screen.findByRole('link', { name: 'Example 1' })).toHaveAttribute('href', '/o/tern/operations/o1')
 })
-test('a provider without packages is told what appears here', async () => {
+test('a provider without packages sees an empty state', async () => {
   answer('get', 'providers/anywhere/packages/', listOf([]))
   renderAt('/p/anywhere/packages')
   expect(await screen.findByText(providerTexts.nothingPublished)).toBeInTheDocument()

@@ -52,7 +52,7 @@ test('a chart is dropped, its findings are shown, and it is listed', async () =>
   expect(listed[0]?.body).toEqual({ state: 'listed' })
 })
 
-test('a job is trusted, and its text is there to copy', async () => {
+test('adding a trusted job shows its publish command', async () => {
   const asked = answer('post', 'providers/acme/jobs/', {
     id: 'j1',
     workflow: '.github/workflows/release.yml',

@@ -38,7 +38,7 @@ test('stages are shares of the services, and the state is in words', () => {
   expect([readStages('5, 25,100'), readStages('5; 25'), readStages('')]).toEqual([[5, 25, 100], null, null])
 })
 
-test('shows how far a rollout is, why upgrades failed, and stops it after a question', async () => {
+test('shows rollout progress and why upgrades failed, and stops it after confirmation', async () => {
   answer('get', 'providers/acme/rollouts/', listOf([rollout]))
   const calls = answer('post', 'rollouts/r1/stop/', { ...rollout, state: 'stopped', stop_reason: 'person' })
   const { user } = renderAt('/p/acme/rollouts')

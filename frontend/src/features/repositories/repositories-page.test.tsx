@@ -89,7 +89,7 @@ test('a refresh shows what it found, and what is not offered has its reason', as
   expect(await violations()).toEqual([])
 })
 
-test('one that fails says why, and one that lost too much waits for a person', async () => {
+test('a failed refresh shows the reason, and an index with many removals needs confirmation', async () => {
   const error = { code: 'repository.sign_in', title: 'The repository refuses the sign-in', detail: 'It answered 401.' }
   const kept: Repository = {
     ...charts,
@@ -130,7 +130,7 @@ test('a member refreshes, an owner removes', async () => {
   expect(screen.queryByText(repositoryTexts.wellKnown)).not.toBeInTheDocument()
 })
 
-test('names are made of addresses', () => {
+test('a name is derived from the URL', () => {
   const names = {
     'https://prometheus-community.github.io/helm-charts': 'prometheus-community',
     'https://charts.jetstack.io': 'jetstack',

@@ -24,7 +24,7 @@ const card = () => screen.findByRole('region', { name: 'Alert rules' })
 
 beforeEach(() => answerService())
 
-test('the overview says which alert rules hold', async () => {
+test('the overview shows which alert rules are firing', async () => {
   answer('get', 'services/s1/alert-rules/', rules)
   renderAt('/o/tern/services/s1')
   expect(await screen.findByRole('img', { name: 'Alert open' })).toBeInTheDocument()

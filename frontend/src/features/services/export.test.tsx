@@ -39,7 +39,7 @@ test('the menu opens the file, the commands, and what is left out', async () => 
   expect(asked.map((one) => new URL(one.url).searchParams.get('to'))).toEqual(['helm', 'terraform'])
 })
 
-test('a refusal is told in the dialog, and another tool can be tried', async () => {
+test('a refusal is shown in the dialog, and another tool can be tried', async () => {
   answer('get', 'services/s1/export/', problem('service.uninstalled', 'Refused by the mock', 'Why.'), 409)
   renderAt('/o/tern/services/s1?do=export')
   expect(await within(await dialog()).findByText('Refused by the mock')).toBeInTheDocument()

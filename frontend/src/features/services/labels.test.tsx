@@ -26,7 +26,7 @@ test('labels are added and removed, and only those are sent', async () => {
   expect(sent.map((call) => call.body)).toEqual([{ labels: { env: null, tier: '1', plain: '' } }])
 })
 
-test('a refused label is told beside the input', async () => {
+test('a refused label is reported beside the input', async () => {
   const refused = {
     ...problem('service.bad_labels', 'These labels cannot be used', ''),
     fields: { labels: ['The value of team'] },

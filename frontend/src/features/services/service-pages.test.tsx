@@ -151,7 +151,7 @@ function asViewer(): void {
 }
 
 describe('the overview', () => {
-  test('opens with what was asked, what is done and what is seen', async () => {
+  test('shows the requested, in-progress and current state', async () => {
     given()
     renderAt('/o/tern/services/s1')
     const facts = await screen.findByRole('region', { name: 'Requested, in progress and current state' })
@@ -186,7 +186,7 @@ describe('the overview', () => {
     expect(origin).toHaveTextContent(`${serviceTexts.requested} 1 Nov by mira@tern.example`)
     expect(screen.queryByText((text) => text.includes(`· ${serviceTexts.installed}`))).not.toBeInTheDocument()
   })
-  test('keeps its error while it is tried anew', async () => {
+  test('keeps its error during a retry', async () => {
     answer('get', 'services/s1/', problem('portal.broken', 'Unexpected response from Anywhere', ''), 500)
     const { user } = renderAt('/o/tern/services/s1')
     await screen.findByRole('heading', { level: 1, name: 'Unexpected response from Anywhere' })
@@ -197,7 +197,7 @@ describe('the overview', () => {
     )
     expect(screen.queryByRole('group', { name: 'Loading the service' })).not.toBeInTheDocument()
   })
-  test('cuts a long name of a pod in the middle, so that its end is seen', async () => {
+  test('truncates a long pod name in the middle, so that its end stays visible', async () => {
     given()
     answer('get', 'services/s1/objects/', {
       observed_at: null,
@@ -234,7 +234,7 @@ describe('the overview', () => {
     expect(end).not.toHaveClass('clip')
     expect(end.parentElement).toHaveTextContent('cache-proxy-58c8d4f9b-x7k2p')
   })
-  test('leads from a failed operation to what can be done', async () => {
+  test('links from a failed operation to the recovery actions', async () => {
     given({
       operation: { ...started('o7', 'change'), state: 'failed', error: { title: 'Quota exceeded' } } as Operation,
     })
@@ -263,7 +263,7 @@ describe('the overview', () => {
     await waitFor(() => expect(path()).toBe('/o/tern/operations/o1'))
     expect(calls[0]?.body).toEqual({ component: 'broker', replicas: 5 })
   })
-  test('a refused plan says why and offers no way past it', async () => {
+  test('a refused plan shows the reason and cannot be applied', async () => {
     given()
     answer(
       'post',
@@ -293,14 +293,14 @@ describe('the overview', () => {
   })
 })
 
-describe('what the package says of nodes, costs and procedures', () => {
+describe('pod roles, resource requests and procedures of the package', () => {
   const repair = {
     name: 'repair',
     title: 'Repair',
     summary: 'Compares all copies.',
     danger: 'The service is slower meanwhile.',
   }
-  test('stands on the overview', async () => {
+  test('the overview shows role, lag and resource requests', async () => {
     given({
       costs: [
         { unit: 'cpu', each: '1', times: 3 },
@@ -329,7 +329,7 @@ describe('what the package says of nodes, costs and procedures', () => {
     )
     expect(await violations()).toEqual([])
   })
-  test('a procedure runs after its danger was shown', async () => {
+  test('a procedure runs after its warning was shown', async () => {
     given({ scaling: [] })
     answer('get', 'services/s1/procedures/', { results: [repair] })
     const calls = answer('post', 'services/s1/procedures/repair/', started('o9', 'procedure'), 202)
@@ -343,7 +343,7 @@ describe('what the package says of nodes, costs and procedures', () => {
     await user.click(within(dialog).getByRole('button', { name: 'Repair' }))
     await waitFor(() => expect(calls).toHaveLength(1))
   })
-  test('the focus goes back to the menu when what was chosen in it is closed', async () => {
+  test('the focus returns to the menu when the dialog it opened is closed', async () => {
     given({ scaling: [] })
     answer('get', 'services/s1/procedures/', { results: [repair] })
     const { user, search } = renderAt('/o/tern/services/s1')
@@ -379,7 +379,7 @@ describe('what the package says of nodes, costs and procedures', () => {
     expect(await screen.findByRole('dialog', { name: 'Repair: orders' })).toBeInTheDocument()
     expect(search()).toEqual({ run: 'repair' })
   })
-  test('a procedure waits for what is under way', async () => {
+  test('a procedure is disabled while an operation is running', async () => {
     given({ scaling: [], operation: { ...started('o1'), state: 'running', steps: [] } as unknown as Operation })
     answer('get', 'services/s1/procedures/', { results: [repair] })
     const { user } = renderAt('/o/tern/services/s1')
@@ -388,7 +388,7 @@ describe('what the package says of nodes, costs and procedures', () => {
   })
 })
 
-test('the tab one is on stays in view when the window is made narrow', async () => {
+test('the active tab stays in view when the window narrows', async () => {
   given()
   const shown: Element[] = []
   vi.spyOn(Element.prototype, 'scrollIntoView').mockImplementation(function (this: Element) {
@@ -402,7 +402,7 @@ test('the tab one is on stays in view when the window is made narrow', async () 
   vi.restoreAllMocks()
 })
 
-test('support that was asked for is shown, with each view', async () => {
+test('an open support request is shown with its view count', async () => {
   given()
   const at = '2026-11-21T14:00:00Z'
   const views = [{ at, by: 'mira@acme.example', what: 'status' }]
@@ -449,7 +449,7 @@ describe('connect', () => {
     await user.click(screen.getByRole('button', { name: 'Hide' }))
     expect(screen.queryByText('example-not-real')).not.toBeInTheDocument()
   })
-  test('shows the way from the own machine first', async () => {
+  test('shows local access before the addresses', async () => {
     given()
     const { user } = renderAt('/o/tern/services/s1/connect')
     expect(await screen.findByText('anywhere connect orders --exec kcat')).toBeInTheDocument()
@@ -458,7 +458,7 @@ describe('connect', () => {
     await user.click(screen.getByRole('button', { name: 'Copy the command that forwards a port' }))
     await waitFor(async () => expect(await navigator.clipboard.readText()).toBe('anywhere connect orders --forward'))
   })
-  test('says where the command comes from, and copies how it is signed in', async () => {
+  test('links to the CLI install page and copies the sign-in command', async () => {
     given()
     const { user } = renderAt('/o/tern/services/s1/connect')
     expect(await screen.findByRole('link', { name: 'Install the command' })).toHaveAttribute(
@@ -488,7 +488,7 @@ describe('connect', () => {
     expect(use).not.toHaveTextContent(serviceTexts.worksInside)
     expect(use).not.toHaveTextContent('./password')
   })
-  test('the command is there when the portal does not tell the ports', async () => {
+  test('shows the port-forward command even when the ports cannot be loaded', async () => {
     given()
     answer('get', 'services/s1/forward/', problem('x', 'Broken', ''), 500)
     renderAt('/o/tern/services/s1/connect')
@@ -518,7 +518,7 @@ describe('connect', () => {
     await user.click(await screen.findByRole('button', { name: 'Show' }))
     expect(await screen.findByRole('alert')).toHaveTextContent('prod-eu is unreachable')
   })
-  test('a viewer is told who can see them', async () => {
+  test('a viewer is told who can see the credentials', async () => {
     asViewer()
     given()
     renderAt('/o/tern/services/s1/connect')
@@ -527,7 +527,7 @@ describe('connect', () => {
   })
 })
 
-test('each tab shows the health, and the former address of the events leads to the timeline', async () => {
+test('each tab shows the health, and the old events URL redirects to the timeline', async () => {
   given()
   const { path } = renderAt('/o/tern/services/s1/events')
   const heading = await screen.findByRole('heading', { name: 'orders', level: 1 })
@@ -628,13 +628,13 @@ describe('values', () => {
       secrets: ['auth.password'],
     })
   }
-  test('secrets are dots', async () => {
+  test('secrets are masked', async () => {
     arrange()
     renderAt('/o/tern/services/s1/values')
     expect(await screen.findByLabelText('your values')).toHaveTextContent('password: ••••')
     expect(await violations()).toEqual([])
   })
-  test('a change is planned first and sends no mark of a secret', async () => {
+  test('a change is planned first and sends no secret mask', async () => {
     arrange()
     const plans = answer('post', 'services/s1/plan/', planned(plan), 202)
     const calls = answer('patch', 'services/s1/', started('o1', 'change'), 202)
@@ -677,7 +677,7 @@ describe('values', () => {
       'zone a → b',
     ])
   })
-  test.each([true, false])('what is immutable is locked only in a service that is there: %s', async (installed) => {
+  test.each([true, false])('an immutable field is locked only when the service is installed: %s', async (installed) => {
     arrange()
     answer('get', 'services/s1/', { ...service, installed })
     answer('get', 'catalog/packages/kafka/versions/:version/form/', {
@@ -697,7 +697,7 @@ describe('values', () => {
     if (installed) expect(field).toBeDisabled()
     else expect(field).toBeEnabled()
   })
-  test('when somebody was faster it says what they changed, and makes the same change on top', async () => {
+  test('a conflict shows the concurrent change and reapplies the edit on top', async () => {
     arrange()
     answer('post', 'services/s1/plan/', planned(plan), 202)
     const edits = [
@@ -738,7 +738,7 @@ describe('values', () => {
     await waitFor(() => expect(path()).toBe('/o/tern/operations/o1'))
     expect([calls[0]?.headers.get('If-Match'), calls[0]?.body]).toEqual(['"2"', { values: { replicas: 5 } }])
   })
-  test('another plan asks whether a size that was set here stays', async () => {
+  test('changing the plan asks whether to keep a custom size', async () => {
     arrange()
     answer('get', 'services/s1/values/', {
       values: { replicas: 2 },
@@ -760,7 +760,7 @@ describe('values', () => {
     await user.click(screen.getByRole('button', { name: 'Review changes' }))
     await waitFor(() => expect(plans[0]?.body).toEqual({ plan: 'small', values: { replicas: null }, merge: true }))
   })
-  test('a value outside its range is shown on its field, and nothing is asked of the cluster', async () => {
+  test('a value outside its range is shown at its field, and no plan is requested', async () => {
     arrange()
     const plans = answer('post', 'services/s1/plan/', planned(plan), 202)
     const { user } = renderAt('/o/tern/services/s1/values?do=change')
@@ -771,7 +771,7 @@ describe('values', () => {
     expect(await screen.findAllByText(formTexts.maximum(5), { exact: false })).not.toHaveLength(0)
     expect(plans).toHaveLength(0)
   })
-  test('a text that cannot be read keeps the change from being checked', async () => {
+  test('invalid YAML blocks the review of the change', async () => {
     arrange()
     const { user } = renderAt('/o/tern/services/s1/values?do=change')
     await user.click(await screen.findByRole('button', { name: 'Edit' }))
@@ -782,7 +782,7 @@ describe('values', () => {
     expect(screen.getByRole('button', { name: 'Review changes' })).toBeDisabled()
     expect(screen.getAllByText(/Line 2: /)).not.toHaveLength(0)
   })
-  test('the same can be written as YAML, with the difference beside it', async () => {
+  test('values can be edited as YAML, with a diff', async () => {
     arrange()
     const { user } = renderAt('/o/tern/services/s1/values?do=change')
     await user.click(await screen.findByRole('button', { name: 'Edit' }))
@@ -816,7 +816,7 @@ describe('uninstall', () => {
     expect(listed(dialog, 'Kept')).toEqual(['Job prepare Made by a hook of the package.'])
     expect(await violations()).toEqual([])
   })
-  test('of what was never installed only takes it off the list', async () => {
+  test('of a service that was never installed only removes it from the list', async () => {
     given({ installed: false })
     const calls = answer('post', 'services/s1/uninstall/', started('o1', 'uninstall'), 202)
     swallowOperation('o1')
@@ -826,7 +826,7 @@ describe('uninstall', () => {
     await user.click(within(dialog).getByRole('button', { name: 'Remove from the list' }))
     await waitFor(() => expect(calls[0]?.body).toEqual({ delete_data: false }))
   })
-  test('of a service on a silent cluster can be done without the cluster', async () => {
+  test('of a service on an unreachable cluster can be done without the cluster', async () => {
     given()
     answer('get', 'services/s1/uninstall/', {
       ...removal,
@@ -867,7 +867,7 @@ describe('uninstall', () => {
   })
 })
 
-test('a service that is not there is shown as a page, and not asked for again', async () => {
+test('an unknown service shows a not-found page and is not requested again', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   const calls = answer('get', 'services/s9/', problem('not_found', 'Not found', 'There is no such thing.'), 404)
   renderAt('/o/tern/services/s9')
@@ -885,7 +885,7 @@ test('an uninstalled service is not called suspended', async () => {
   expect(screen.queryByText('Suspended')).not.toBeInTheDocument()
 })
 
-test('an uninstalled service leads to its install with all that it was', async () => {
+test('an uninstalled service links to a reinstall with its former settings', async () => {
   given({ state: 'uninstalled' })
   renderAt('/o/tern/services/s1')
   const again = new URL((await screen.findByRole<HTMLAnchorElement>('link', { name: 'Install again' })).href)
@@ -901,7 +901,7 @@ test('an uninstalled service leads to its install with all that it was', async (
 
 describe('a service of a stack', () => {
   const other = (id: string, name: string) => ({ id, name, title: 'Spark', verdict: 'healthy' as const })
-  test('says of which, and what it is bound to', async () => {
+  test('shows its stack and its bindings', async () => {
     given({ stack: { id: 'k1', name: 'data' }, bound_to: [], bound_by: [other('s2', 'data-spark')] })
     renderAt('/o/tern/services/s1')
     expect(await screen.findByRole('link', { name: 'data' })).toHaveAttribute('href', '/o/tern/stacks/k1')
@@ -1007,7 +1007,7 @@ describe('the web pages of a service', () => {
   })
 })
 
-test('a restart is confirmed first, and goes by the generation that was seen', async () => {
+test('a restart is confirmed first and sends the displayed generation as If-Match', async () => {
   given()
   const subject = { type: 'service', id: 's1', name: 'orders' }
   const calls = answer('post', 'services/s1/restart/', { id: 'o9', kind: 'restart', state: 'queued', subject }, 202)

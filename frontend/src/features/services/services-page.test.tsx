@@ -61,7 +61,7 @@ const totals = () =>
   })
 
 describe('the list', () => {
-  test('keeps the order of the portal, and its search, filters and order in the address', async () => {
+  test("keeps the server's order, and its search, filters and sorting in the URL", async () => {
     totals()
     const calls = answer('get', list, listOf(both))
     const { user, search } = renderAt('/o/tern/services')
@@ -86,7 +86,7 @@ describe('the list', () => {
       'ascending',
     )
   })
-  test('of what is uninstalled says what the page of each says', async () => {
+  test('shows an uninstalled service as uninstalled, not as unknown or stale', async () => {
     answer(
       'get',
       list,
@@ -106,7 +106,7 @@ describe('the list', () => {
     expect(screen.getByText(serviceTexts.uninstalledList)).toBeInTheDocument()
     expect(screen.queryByRole('checkbox')).not.toBeInTheDocument()
   })
-  test('keeps its error while it is tried anew', async () => {
+  test('keeps its error during a retry', async () => {
     answer('get', list, problem('portal.broken', 'Unexpected response from Anywhere', ''), 500)
     const { user } = renderAt('/o/tern/services')
     await screen.findByRole('heading', { name: 'Unexpected response from Anywhere' })
@@ -117,7 +117,7 @@ describe('the list', () => {
     )
     expect(screen.queryByRole('group', { name: 'Loading services' })).not.toBeInTheDocument()
   })
-  test('says of a refused install that nothing is there', async () => {
+  test('shows a refused install as not installed', async () => {
     answer('get', list, listOf([service('s1', 'orders', 'failed', { installed: false })]))
     renderAt('/o/tern/services')
     expect((await screen.findByRole('link', { name: 'orders' })).closest('tr')).toHaveTextContent(
@@ -139,7 +139,7 @@ describe('the list', () => {
 })
 
 describe('several services', () => {
-  test('are uninstalled after one question that names each, and each has its own result', async () => {
+  test('are uninstalled after one confirmation that names each, and each has its own result', async () => {
     answer('get', list, listOf(both))
     const asked = answer(
       'post',
@@ -179,7 +179,7 @@ describe('several services', () => {
     await user.click(within(dialog).getByRole('button', { name: 'Done' }))
     expect(await screen.findByText(serviceTexts.selected(1))).toBeInTheDocument()
   })
-  test('that cannot take part are left out with the reason', async () => {
+  test('that are not eligible are skipped with the reason', async () => {
     answer(
       'get',
       list,
@@ -205,7 +205,7 @@ describe('several services', () => {
     await waitFor(() => expect(retried).toHaveLength(1))
     expect(retried[0]?.headers.get('If-Match')).toBe('"4"')
   })
-  test('cannot be selected by who may only look', async () => {
+  test('cannot be selected by a viewer', async () => {
     answer('get', 'auth/session/', {
       ...session,
       user: { ...session.user, organizations: [{ slug: 'tern', name: 'Tern', role: 'viewer' }] },

@@ -69,7 +69,7 @@ const operation = (over: Partial<Operation>): Operation => ({
   ...over,
 })
 
-test('a stack shows its services, how they are and what each is bound to', async () => {
+test('a stack shows its services with their health and bindings', async () => {
   answer('get', 'stacks/k1/', stack)
   renderAt('/o/tern/stacks/k1')
   expect(await screen.findByRole('heading', { level: 1, name: 'data' })).toBeInTheDocument()
@@ -86,7 +86,7 @@ test('a stack shows its services, how they are and what each is bound to', async
   expect(await violations()).toEqual([])
 })
 
-test('times in the reasons are shown in the zone of the person', async () => {
+test('times in the reasons are shown in the local time zone', async () => {
   const reason = 'The cluster cannot be reached, since 13:39 UTC on 21 November.'
   const spark = member('spark', 'Spark', { verdict: 'unknown', reason })
   answer('get', 'stacks/k1/', { ...stack, members: [spark], health: { verdict: 'unknown', reason } })
@@ -96,7 +96,7 @@ test('times in the reasons are shown in the zone of the person', async () => {
   for (const each of told) expect(each).not.toHaveTextContent('UTC')
 })
 
-test('during its install it leads to the operation, and services that are not there yet are no links', async () => {
+test('during its install a stack links to the operation, but not to planned services', async () => {
   answer('get', 'stacks/k1/', {
     ...stack,
     operation: operation({}),
@@ -112,7 +112,7 @@ test('during its install it leads to the operation, and services that are not th
   expect(screen.queryByRole('link', { name: 'data-kafka' })).not.toBeInTheDocument()
 })
 
-test('a failed install says why and where to go on', async () => {
+test('a failed install shows the reason and links to the details', async () => {
   const error = {
     code: 'x',
     title: 'data-spark: The image was not found',
@@ -129,7 +129,7 @@ test('a failed install says why and where to go on', async () => {
   expect(screen.getByRole('link', { name: 'View details' })).toBeInTheDocument()
 })
 
-test('uninstalling keeps the data, or wants the name typed', async () => {
+test('uninstalling keeps the data, or requires typing the name', async () => {
   answer('get', 'stacks/k1/', stack)
   answer('get', 'operations/o2/', problem('x', 'On the way', ''), 404)
   answer('get', 'stacks/k1/uninstall/', { deleted: [], data: [], kept: [], notes: [], is_current: true })
@@ -192,7 +192,7 @@ test('a stack moves to another plan, or some of its services are scaled', async 
   expect(calls[0]?.body).toEqual({ plan: 'large', sizes: 'plan' })
 })
 
-test('what a stack sends is what differs', () => {
+test('a stack change contains only the differences', () => {
   const given = { ...stack, members: [member('kafka', 'Kafka', { scaling }), member('spark', 'Spark')] }
   expect(stackChange(given, 'small', 'keep', { kafka: 3 })).toBeNull()
   expect(stackChange(given, 'small', 'keep', { kafka: 5 })).toEqual({ replicas: { kafka: 5 } })
@@ -213,7 +213,7 @@ test('an uninstalled stack can be installed again under the same name', async ()
   expect(screen.queryByRole('button', { name: 'Uninstall the stack' })).not.toBeInTheDocument()
 })
 
-test('one that is not there says so', async () => {
+test('an unknown stack is reported as not found', async () => {
   answer(
     'get',
     'stacks/k1/',

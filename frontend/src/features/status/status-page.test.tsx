@@ -20,7 +20,7 @@ const well: PortalStatus = {
   disk: { path: '/data', size: 2 ** 34, free: 2 ** 33 },
 }
 
-test('a portal that runs says so', async () => {
+test('a healthy portal is shown as running', async () => {
   answer('get', 'status/', well)
   renderAt('/status')
   expect(await screen.findByText(statusTexts.fine)).toBeInTheDocument()
@@ -67,7 +67,7 @@ test('each fault says what to do', async () => {
   expect(await violations()).toEqual([])
 })
 
-test('who does not administer the portal is told so', async () => {
+test('a non-administrator is told that access is denied', async () => {
   answer('get', 'status/', problem('forbidden', 'Only administrators of the portal can do this', ''), 403)
   renderAt('/status')
   expect(await screen.findByText('Only administrators of the portal can do this')).toBeInTheDocument()

@@ -37,7 +37,7 @@ const shown = {
   events: [],
 }
 
-test('the provider looks at a service only when it asks to, and answers', async () => {
+test('the provider loads a service only on request, and replies', async () => {
   answer('get', 'providers/acme/support/', listOf([request]))
   const looks = answer('get', 'providers/acme/support/r1/', shown)
   const sent = answer('post', 'providers/acme/support/r1/messages/', {}, 201)

@@ -12,7 +12,7 @@ const used = { hours: 240, cpu_hours: 120.25, memory_gib_hours: 480, storage_gib
 const line = { ...used, service: 's1', name: 'shop-db', cluster: 'prod', package: 'acme/web', plan: 'small' }
 const month = { month: '2026-11', months: ['2026-12', '2026-11'], lines: [], total: used, cut: false }
 
-test('a month with its services, their cost and the sum', async () => {
+test('a month shows its services, their cost and the total', async () => {
   answer('get', 'organizations/tern/usage/', { ...month, lines: [{ ...line, is_practice: false }] })
   const { container } = renderAt('/o/tern/usage')
   const row = (await screen.findByRole('link', { name: 'shop-db' })).closest('tr') as HTMLElement
@@ -25,7 +25,7 @@ test('a month with its services, their cost and the sum', async () => {
   expect(await violations(container)).toEqual([])
 })
 
-test('nothing was used, or it cannot be read', async () => {
+test('shows an empty state without usage, and an error when loading fails', async () => {
   answer('get', 'organizations/tern/usage/', month)
   renderAt('/o/tern/usage')
   expect(await screen.findByText(usageTexts.empty('November 2026'))).toBeVisible()
@@ -67,7 +67,7 @@ const price = (since: string, plan = '', per_hour = '1') => ({
   since,
 })
 
-test('the price of a plan is its own, else that of all plans, and never one to come', () => {
+test('a plan uses its own price, otherwise the general one, and never a future one', () => {
   const prices = [price('2026-01-01T00:00Z'), price('2026-02-01T00:00Z', 'small'), price('2027-01-01T00:00Z', 'small')]
   const at = (time: string, plan: string) => priceOf(prices, plan, Date.parse(time))?.id
   expect(at('2026-01-10T00:00Z', 'small')).toBe('2026-01-01T00:00Z')

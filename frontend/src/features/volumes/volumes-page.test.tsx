@@ -18,7 +18,7 @@ const volume: Volume = {
   service: { id: 's1', name: 'orders', title: 'Kafka' },
 }
 
-test('a kept volume says whose it was, and is deleted once its name is typed', async () => {
+test('a kept volume shows its former service, and is deleted once its name is typed', async () => {
   answer('get', 'organizations/tern/volumes/', listOf([volume]))
   const calls = answer(
     'post',
@@ -42,7 +42,7 @@ test('a kept volume says whose it was, and is deleted once its name is typed', a
   expect(calls[0]?.body).toEqual({ confirm: 'data-orders-0' })
 })
 
-test('without any the page says when there would be some', async () => {
+test('the empty state explains when volumes are kept', async () => {
   answer('get', 'organizations/tern/volumes/', listOf([]))
   renderAt('/o/tern/volumes')
   expect(await screen.findByText(volumeTexts.empty)).toBeInTheDocument()

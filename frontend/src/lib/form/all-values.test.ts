@@ -19,7 +19,7 @@ describe('all values of a chart', () => {
     ])
     expect(otherValues({ ...schema, 'x-all-values': undefined })).toEqual([])
   })
-  it('are found by all words of a search, by name first, and stay while they are changed', () => {
+  it('are matched by all search words, and stay listed while modified', () => {
     const found = otherValues(schema)
     const paths = (search: string) => filterFields(found, search, (path) => path === 'token').map((field) => field.path)
     expect(paths('first seconds')).toEqual(['probe.delay'])

@@ -87,7 +87,7 @@ describe('values', () => {
       d: 1,
     })
   })
-  test('the difference holds only what is not as in the base', () => {
+  test('the diff contains only values that differ from the base', () => {
     const wanted = setPath(setPath(defaults, 'replicas', 3), 'persistence.size', '5Gi')
     expect(difference(defaults, wanted)).toEqual({ replicas: 3 })
     expect(difference({ a: 1, b: 2 }, { b: 2 })).toEqual({ a: null })
@@ -126,7 +126,7 @@ describe('fields', () => {
     expect(nodePort && isShown(nodePort, defaults, fields)).toBe(false)
     expect(nodePort && isShown(nodePort, setPath(defaults, 'service.type', 'NodePort'), fields)).toBe(true)
   })
-  test('a fold says its values and how many were changed', () => {
+  test('a collapsed group summarizes its values and counts the changed ones', () => {
     const storage = groupsOf(fields).find((group) => group.name === 'Storage')
     expect(storage && groupSummary(storage, defaults, () => false)).toBe('5 GiB')
     expect(storage && groupSummary(storage, defaults, () => true)).toBe('5 GiB · 1 changed')
@@ -179,7 +179,7 @@ describe('validation', () => {
 })
 
 describe('yaml', () => {
-  test('text and tree are the same thing', () => {
+  test('values convert to and from YAML', () => {
     expect(parseYaml('replicas: 3\nauth:\n  database: shop\n')).toEqual({
       ok: true,
       values: { replicas: 3, auth: { database: 'shop' } },
@@ -193,7 +193,7 @@ describe('yaml', () => {
     expect(parsed.ok).toBe(false)
     expect(!parsed.ok && parsed.errors[0]?.line).toBeGreaterThanOrEqual(2)
   })
-  test('a secret has to be text', () => {
+  test('a secret has to be a string', () => {
     const secrets = ['auth.password', 'users.*.password']
     expect(parseYaml('auth:\n  password: 0123', secrets)).toEqual({
       ok: false,
@@ -202,7 +202,7 @@ describe('yaml', () => {
     expect(parseYaml('users:\n- name: a\n  password: yes', secrets)).toMatchObject({ ok: false, errors: [{ line: 3 }] })
     expect(parseYaml('auth: {password: "0123"}\nusers: [{password: null}]', secrets).ok).toBe(true)
   })
-  test('text that looks like something else is written in quotes', () => {
+  test('strings that look like another type are quoted', () => {
     const words = [
       'yes',
       '0400',
@@ -226,8 +226,8 @@ describe('yaml', () => {
   })
 })
 
-describe('difference as text', () => {
-  test('old and new stand below their parents, secrets as dots', () => {
+describe('diff as text', () => {
+  test('old and new values are nested under their parents, with secrets masked', () => {
     expect(
       diffLines(defaults, { replicas: 3, persistence: { size: '9Gi' }, auth: { password: 'geheim' } }, [
         'auth.password',
@@ -251,7 +251,7 @@ describe('secrets', () => {
     expect(taken).toEqual({ values: { auth: { database: 'shop' } }, secrets: { 'auth.password': 'geheim' } })
     expect(withSecrets(taken.values, taken.secrets)).toEqual({ auth: { database: 'shop', password: 'geheim' } })
   })
-  test('those in lists are dots where values are shown', () => {
+  test('secrets in lists are masked for display', () => {
     const values = {
       users: [
         { name: 'a', key: 'geheim' },
@@ -267,7 +267,7 @@ describe('secrets', () => {
       auth: { password: '••••••' },
     })
   })
-  test('dots that stand for a kept secret are not sent', () => {
+  test('the mask of a stored secret is not sent', () => {
     expect(extractSecrets({ auth: { password: '••••' } }, ['auth.password'])).toEqual({ values: {}, secrets: {} })
     const written = { auth: { user: 'ada', password: { value: 'geheim', length: 6 } } }
     const taken = extractSecrets(written, ['auth.password'])
@@ -302,7 +302,7 @@ describe('what the bundled packages use', () => {
   test('a reserved name is refused at its field', () => {
     expect(validateValues(own, { username: 'postgres' })).toEqual({ username: [formTexts.reserved] })
   })
-  test('a wrong form is reported with what is expected', () => {
+  test('a pattern mismatch is reported with the expected format', () => {
     expect(validateValues(own, { username: 'A' })).toEqual({ username: [formTexts.pattern(['lowercase letters'], [])] })
   })
   test.each([
@@ -323,7 +323,7 @@ describe('what the bundled packages use', () => {
     ['[a-z]+', ''],
     ['^[^a-z]+$', ''],
   ])('%s in words', (pattern, words) => expect(patternSentence(pattern)).toBe(words))
-  test('what a value has to be is reported in the words of the schema', () => {
+  test('a constraint is reported with the message from the schema', () => {
     const worded = (pattern: string, words: string) => ({
       type: 'string',
       if: { pattern },
@@ -354,7 +354,7 @@ describe('what the bundled packages use', () => {
     })
     expect(Object.keys(validateValues(schema, { heap: 'an amount such as 512m' }))).toEqual(['heap'])
   })
-  test('an amount without words of its own is reported with a unit as example', () => {
+  test('an invalid quantity without a custom message is reported with an example', () => {
     const amount = (unit: string) => ({
       type: 'object',
       properties: { size: { type: 'string', pattern: '^[1-9][0-9]*(Gi|m)$', 'x-form': { widget: 'quantity', unit } } },
@@ -366,7 +366,7 @@ describe('what the bundled packages use', () => {
       size: [formTexts.noAmount('500m')],
     })
   })
-  test('what is wrong inside a list is found at the list, with its place', () => {
+  test('errors inside a list are reported at the list, with their position', () => {
     const errors = {
       'models.0.weight': [formTexts.maximum(100)],
       models: [formTexts.maxItems(2)],
@@ -375,7 +375,7 @@ describe('what the bundled packages use', () => {
     expect(errorsAt(errors, 'models')).toEqual([`Entry 1, weight: ${formTexts.maximum(100)}`, formTexts.maxItems(2)])
     expect(errorsAt(errors, 'other')).toEqual([])
   })
-  test('free settings are checked by name and kind', () => {
+  test('free-form settings are validated by key and type', () => {
     expect(Object.keys(validateValues(own, { extra: { Big: 1 } }))[0]).toMatch(/^extra/)
     expect(validateValues(own, { extra: { small: true } })).toEqual({
       'extra.small': [formTexts.mustBe('text or a number')],
@@ -391,7 +391,7 @@ describe('secrets in the entries of lists', () => {
       { name: 'ben', password: 'two' },
     ],
   }
-  test('are numbered marks in a text, and come back wherever their mark went', () => {
+  test('become numbered masks, and are restored wherever their mask moved', () => {
     const { values: masked, hidden } = hideSecrets(values, paths)
     expect(JSON.stringify(masked)).not.toMatch(/one|two/)
     expect(showSecrets(masked, paths, hidden)).toEqual(values)

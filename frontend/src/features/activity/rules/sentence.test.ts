@@ -10,7 +10,7 @@ test.each([
 ])('%s is worded as %s', (action, words) => {
   expect(actionText(action)).toBe(words)
 })
-test('who did it: a person, else Anywhere', () => {
+test('the actor is a person, otherwise Anywhere', () => {
   expect([actorName({ actor: { email: 'a@b.example' } }), actorName({ actor: null })]).toEqual([
     'a@b.example',
     'Anywhere',
@@ -37,7 +37,7 @@ test('days keep the order of the entries', () => {
   const now = Date.parse('2026-11-21T12:00:00')
   expect(days.map((day) => dayTitle(day.key, now))).toEqual([activityTexts.today, activityTexts.yesterday])
 })
-test('a person is named once for what they did in a row, and the same in a row is one line', () => {
+test('consecutive entries name their actor once, and identical ones collapse into one line', () => {
   const same = { subject: { type: 'service', id: 's', name: 's' }, action: 'service.reveal_credentials' }
   const [day] = byDay([
     entry('5', '2026-11-21T10:00:00', same),
@@ -52,7 +52,7 @@ test('a person is named once for what they did in a row, and the same in a row i
     ['1', 1, '07:00', 'Anywhere'],
   ])
 })
-test('the detail says what the action does not: no ids, and no verb a second time', () => {
+test('the detail omits ids and does not repeat the verb', () => {
   const operation = '72b7e1c2-3854-4d70-b268-e57eccfe29e9'
   expect(detailText({ cluster: 'prod-eu', operation, summary: 'Install Valkey 1.0.0', digest: 'a77c' })).toBe(
     `Valkey 1.0.0 ${activityTexts.onCluster('prod-eu')}`,

@@ -24,7 +24,7 @@ const channel: Channel = {
   last_delivered_at: null,
 }
 
-test('a channel goes through its form unchanged', () => {
+test('a channel round-trips through its form unchanged', () => {
   const form = formOf(channel, 'webhook')
   expect(form.settings.to).toBe('a@example.com, b@example.com')
   expect(draftOf(form)).toEqual({
@@ -38,7 +38,7 @@ test('a channel goes through its form unchanged', () => {
   })
 })
 
-test('what is missing or wrong is shown by field; a stored secret is not missing', () => {
+test('missing and invalid values are reported by field; a stored secret is not missing', () => {
   const of = (kind: Channel['kind'], settings: Record<string, string>, secretsSet: string[] = []) =>
     Object.keys(formErrors({ ...formOf(null, kind), name: 'x', settings }, secretsSet))
   expect(of('slack', {})).toEqual(['url'])
@@ -50,7 +50,7 @@ test('what is missing or wrong is shown by field; a stored secret is not missing
   expect(Object.keys(formErrors({ ...formOf(channel, 'email'), severities: [] }, []))).toEqual(['severities'])
 })
 
-test('the list says what reaches a channel', () => {
+test('the list describes which alerts a channel receives', () => {
   expect(routeText(channel)).toBe(
     `${alertTexts.allAlerts}, ${alertTexts.clusters(2)}, ${alertTexts.quiet('22:00', '07:00', 'Europe/Berlin')}`,
   )
@@ -59,14 +59,14 @@ test('the list says what reaches a channel', () => {
   ).toBe(`${severityLabels.critical}, ${alertTexts.packages(1)}`)
 })
 
-test('the address holds known filters only', () => {
+test('the URL keeps only known filters', () => {
   expect(readAlertFilters({ severity: 'critical,loud', cluster: 'c1', state: 'x', service: '' })).toEqual({
     severity: 'critical',
     cluster: 'c1',
   })
 })
 
-test('the last notice over each channel counts', () => {
+test('only the latest notice of each channel is kept', () => {
   const notice = (id: string, state: Notice['state']) => ({ channel: { id }, state }) as Notice
   const notices = [notice('k1', 'failed'), notice('k2', 'delivered'), notice('k1', 'waiting')]
   expect(lastNotices(notices).map(({ channel, state }) => [channel.id, state])).toEqual([

@@ -22,7 +22,7 @@ const card = (name: string, category: string): PackageCard => ({
   publishers: 1,
 })
 
-test('the address keeps only what is known', () => {
+test('the URL keeps only known parameters', () => {
   expect(readCatalogueSearch({ q: 'kafka', category: '', sort: 'popular', other: 1 })).toEqual({ q: 'kafka' })
   expect(readCatalogueSearch({ q: 7, sort: 'newest', cluster: 'prod-eu' })).toEqual({
     sort: 'newest',
@@ -30,7 +30,7 @@ test('the address keeps only what is known', () => {
   })
 })
 
-test('packages stand on the shelf of their purpose, unknown ones last', () => {
+test('packages are grouped by category, unknown ones last', () => {
   const shelves = sectionsOf({
     results: [card('odd', 'x'), card('postgresql', 'databases')],
     facets: {
@@ -47,7 +47,7 @@ test('packages stand on the shelf of their purpose, unknown ones last', () => {
   ])
 })
 
-test('a badge is chosen and given back', () => {
+test('a badge filter is toggled on and off', () => {
   const chosen = withBadge(readCatalogueSearch({ badge: 'signed' }), 'verified')
   expect(chosen).toEqual({ badge: ['signed', 'verified'] })
   expect(withBadge(withBadge(chosen, 'signed'), 'verified').badge).toBeUndefined()

@@ -50,8 +50,8 @@ const cluster = (over: Partial<Cluster['reachability']>, state: Cluster['state']
   reachability: { reachable: true, since: '2026-11-20T10:00:00', checked_at: null, reason: '', ...over },
 })
 
-describe('room', () => {
-  test('is what was asked for, of what there is', () => {
+describe('capacity', () => {
+  test('is the requested share of the total', () => {
     expect(
       capacityMeters(inventory.totals).map((meter) => [
         meter.title,
@@ -76,7 +76,7 @@ describe('room', () => {
   ])('%d of %d: %d percent, full only when full', (used, all, expected) => {
     expect(percentOf(used, all)).toBe(expected)
   })
-  test('a cell is short, and none without any', () => {
+  test('a table cell is compact, and absent for a resource that the cluster lacks', () => {
     expect(capacityCell('memory', inventory.totals)).toEqual({ text: '118 of 192', percent: 61 })
     expect(capacityCell('gpu', inventory.totals)).toBeNull()
   })
@@ -84,11 +84,11 @@ describe('room', () => {
     expect(largestPod(inventory.largest_pod)).toBe(clusterTexts.largestPod('5.5 cores', '22 GiB'))
     expect(largestPod({ cpu: 0, memory: GiB })).toBe(clusterTexts.noPodFits)
   })
-  test('a node has its own shares', () => {
+  test('a node has its own percentages', () => {
     const node = inventory.nodes[0]
     expect(node && nodePercentages(node)).toEqual({ cpu: 84, memory: 50 })
   })
-  test('the line of facts names what is known', () => {
+  test('the facts line lists only known values', () => {
     expect(factsLine({ inventory, server_host: 'k8s.example', is_practice: false })).toBe(
       `EKS · 1.35.2 · ${clusterTexts.nodes(2)}`,
     )
@@ -99,7 +99,7 @@ describe('room', () => {
   })
 })
 
-describe('reach', () => {
+describe('reachability', () => {
   test.each([
     ['answers', cluster({}), { verdict: 'healthy', word: clusterTexts.reachable, since: sharedTexts.since('20 Nov') }],
     [
@@ -128,7 +128,7 @@ describe('reach', () => {
   ])('the summary of %#', (given, expected) => {
     expect(reachabilitySummary(given)).toBe(expected)
   })
-  test('the credential says how long it is good', () => {
+  test('the credential line shows how long it is valid', () => {
     expect(
       credentialLine({ kind: 'token', renewed_at: '2026-11-21T02:10:00', expires_at: '2026-11-22T02:20:00' }, now),
     ).toBe(`${clusterTexts.renewed('02:10')}, ${clusterTexts.validFor('12 h')}`)
@@ -143,7 +143,7 @@ describe('reach', () => {
   })
 })
 
-test('abilities say what follows from what is missing', () => {
+test('capabilities explain the consequence of each missing one', () => {
   expect(capabilities(inventory).map((ability) => [ability.able, ability.text, ability.detail])).toEqual([
     [true, clusterTexts.volumeExpansion, clusterTexts.defaultClass('gp3')],
     [false, clusterTexts.balancersUnknown, clusterTexts.noBalancerRequested],
@@ -182,7 +182,7 @@ describe('kubeconfig', () => {
       [clusterTexts.context('Staging.EU', 'bot', 'ci'), true],
     ])
   })
-  test('what was read is one sentence', () => {
+  test('the parsed kubeconfig is summarized in one sentence', () => {
     expect(previewKubeconfig(read, null).sentence).toBe(
       [
         clusterTexts.kubeconfigRead('k8s.eu.example', 'admin', 'certificate'),
@@ -190,7 +190,7 @@ describe('kubeconfig', () => {
       ].join(' '),
     )
   })
-  test('a refusal keeps the button off; a remark does not', () => {
+  test('a refusal disables the button; a note does not', () => {
     const finding = { code: 'kubeconfig.exec_not_allowed', title: 'Commands are refused', detail: '', fix: '' }
     expect(previewKubeconfig({ ...read, findings: [{ ...finding, level: 'error' }] }, null)).toMatchObject({
       canConnect: false,
@@ -205,11 +205,11 @@ describe('kubeconfig', () => {
   ])('a name is suggested for context %s', (context, expected) => {
     expect(suggestName(read, context)).toBe(expected)
   })
-  test('more than 1 MiB is not even sent', () => {
+  test('a file over 1 MiB is not sent', () => {
     expect(kubeconfigError('a'.repeat(1024 * 1024))).toBeNull()
     expect(kubeconfigError('a'.repeat(1024 * 1024 + 1))).toBe(clusterTexts.kubeconfigTooLarge)
   })
-  test('permissions are grouped by what they are for', () => {
+  test('permissions are grouped by purpose', () => {
     expect(
       permissionsByReason([
         { why: 'See room', resources: ['nodes'], verbs: ['get', 'list'] },

@@ -20,7 +20,7 @@ test.each([
   expect(homeTitle({ needs_attention: needs as never[], counts })).toEqual({ title, lead })
 })
 
-test('the shape beside a line says what kind of trouble it is', () => {
+test('the icon of a line shows the kind of problem', () => {
   expect(attentionVerdict('service.failed')).toBe('failed')
   expect(attentionVerdict('cluster.unreachable')).toBe('unknown')
   expect(attentionVerdict('cluster.credential_expiring')).toBe('degraded')

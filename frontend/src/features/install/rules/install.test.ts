@@ -12,7 +12,7 @@ const checked = (id: string, verdict: 'fits' | 'risk' | 'no'): PreflightResult['
   requests: null,
 })
 
-test('until one is picked, a cluster that fits goes before a risky one; one that does not fit is never taken', () => {
+test('by default a fitting cluster is preferred to a risky one, and an unfit one is never chosen', () => {
   expect(chooseCluster(null, [checked('a', 'risk'), checked('b', 'fits')])?.cluster.id).toBe('b')
   expect(chooseCluster(null, [checked('a', 'no')])).toBeNull()
 })
@@ -23,7 +23,7 @@ test('a picked cluster is never replaced: not by a better one, not when it stops
   expect(chooseCluster('gone', [checked('b', 'fits')])).toBeNull()
 })
 
-test('what keeps a choice of cluster from being installed on says why and what to do', () => {
+test('a cluster choice that blocks the install gives the reason and the fix', () => {
   const full = {
     ...checked('a', 'no'),
     findings: [{ level: 'error' as const, code: 'room', title: 'No node has 4 cores free.', detail: '', fix: '' }],
@@ -40,7 +40,7 @@ test('what keeps a choice of cluster from being installed on says why and what t
   ]).toEqual([null, null])
 })
 
-test('a cluster stays to be chosen while the chart refuses the values, which says nothing of the cluster', () => {
+test('a cluster stays selectable when the chart refuses the values', () => {
   const refused = {
     ...checked('a', 'no'),
     findings: [
@@ -75,35 +75,37 @@ test('a refusal of the chart belongs to the field that it names first', () => {
     },
   }
   const at = (words: string) => Object.keys(refusalAtField(words, schema, { backup: { enabled: false } }))
-  expect(at('backup.enabled needs bindings.objectStore, the store that receives the backups.')).toEqual(['backup.enabled'])
+  expect(at('backup.enabled needs bindings.objectStore, the store that receives the backups.')).toEqual([
+    'backup.enabled',
+  ])
   expect(at('backup.prefix lies in a store: name it in bindings.objectStore.')).toEqual(['bindings.objectStore'])
   expect(at('models is empty. Name at least one.')).toEqual(['models'])
   expect(at('Kafka keeps replicas of its data on 3 nodes.')).toEqual([])
   expect(at('a.backup.enabledX is odd.')).toEqual([])
 })
 
-test('what is installed again begins as it was, and a reload keeps what was changed since', () => {
+test('a reinstall starts from the former settings, and a reload keeps later edits', () => {
   const former = { name: 'orders', values: { replicas: 3 } }
   expect(initialDraft(null, former, {})).toEqual({ ...emptyDraft, ...former })
   expect(initialDraft(JSON.stringify({ ...emptyDraft, name: 'orders-2' }), former, {}).name).toBe('orders-2')
   expect(initialDraft(JSON.stringify({ ...emptyDraft, plan: 'small' }), {}, { plan: 'large' }).plan).toBe('large')
 })
 
-test('the recommended plan is taken unless another is wanted', () => {
+test('the recommended plan is the default unless another is requested', () => {
   const plans = [{ name: 'small' }, { name: 'standard', recommended: true }]
   expect(choosePlan(null, plans)?.name).toBe('standard')
   expect(choosePlan('small', plans)?.name).toBe('small')
   expect(choosePlan('gone', plans)?.name).toBe('standard')
 })
 
-test('a draft survives a reload; what is not one is an empty draft', () => {
+test('a draft survives a reload; an invalid one becomes an empty draft', () => {
   const draft = { ...emptyDraft, name: 'orders-db', values: { replicas: 3 } }
   expect(readDraft(JSON.stringify(draft))).toEqual(draft)
   expect(readDraft('no json')).toEqual(emptyDraft)
   expect(readDraft('[1]')).toEqual(emptyDraft)
 })
 
-test("the server's findings land on their fields", () => {
+test("the server's findings are mapped to their fields", () => {
   expect(serverErrors({ 'values.auth.database': ['Too long.'], name: ['Taken.'] })).toEqual({
     values: { 'auth.database': ['Too long.'] },
     own: { name: ['Taken.'] },

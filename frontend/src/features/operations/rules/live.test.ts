@@ -35,7 +35,7 @@ const operation: OperationRecord = {
 }
 
 describe('reading a message of the stream', () => {
-  test('one of ours becomes an event', () => {
+  test('a known message is parsed into an event', () => {
     const read = readEvent({
       id: '7',
       event: 'step',
@@ -50,7 +50,7 @@ describe('reading a message of the stream', () => {
     ['broken JSON', { id: '1', event: 'log', data: '{' }],
     ['a list', { id: '1', event: 'log', data: '[]' }],
     ['no number', { id: null, event: 'log', data: '{"message":"x"}' }],
-  ])('%s is left out', (_, message) => {
+  ])('%s is ignored', (_, message) => {
     expect(readEvent(message)?.seq || null).toBeNull()
   })
 })
@@ -60,7 +60,7 @@ test('the log stays in order and never repeats a line', () => {
   expect(log.map((line) => line.seq)).toEqual([1, 2, 3])
 })
 
-describe('folding an event into an operation', () => {
+describe('applying an event to an operation', () => {
   test('a step begins and ends', () => {
     const begun = applyEvent(operation, event({ event: 'step', data: { name: 'apply', state: 'running', detail: '' } }))
     expect(begun.steps[0]).toMatchObject({ state: 'running', started_at: '2026-11-21T14:00:20Z', finished_at: null })
@@ -104,14 +104,14 @@ describe('folding an event into an operation', () => {
     )
     expect(second.workloads.map((workload) => workload.name)).toEqual(['b'])
   })
-  test('a state that runs begins the clock; a final one is read fresh, not taken from here', () => {
+  test('a running state sets the start time; a final state is not applied from the event', () => {
     expect(applyEvent(operation, event({ event: 'state', data: { state: 'running' } }))).toMatchObject({
       state: 'running',
       started_at: '2026-11-21T14:00:20Z',
     })
     expect(applyEvent(operation, event({ event: 'state', data: { state: 'succeeded' } })).state).toBe('queued')
   })
-  test('a step that turned out to be needed gets its place, and keeps it', () => {
+  test('a step added at run time is inserted at its position, only once', () => {
     const told = event({
       event: 'step',
       step: 'r1-b-0-0',
@@ -122,7 +122,7 @@ describe('folding an event into an operation', () => {
     expect(once.steps[0]?.title).toBe('Move the data off orders-2')
     expect(applyEvent(once, told).steps).toEqual(once.steps)
   })
-  test('the same event twice changes nothing more', () => {
+  test('applying the same event twice is idempotent', () => {
     const one = event({ event: 'step', data: { name: 'apply', state: 'running' } })
     expect(applyEvent(applyEvent(operation, one), one)).toEqual(applyEvent(operation, one))
   })
@@ -136,7 +136,7 @@ test.each([
   ['p0-0-1', 'command'],
   ['u-0-0', 'command'],
   ['object-store', 'object-store'],
-])('a line of %s is of %s', (step, word) => {
+])('a log line of step %s is labelled %s', (step, word) => {
   expect(stepLabel(step)).toBe(word)
 })
 

@@ -21,7 +21,7 @@ const claim = (over: Partial<OperationWorkload> = {}): OperationWorkload => ({
   ...over,
 })
 
-test('a workload becomes a bar with its words', () => {
+test('a workload becomes a progress bar with its labels', () => {
   expect(workloadRows([set()])).toEqual([
     {
       key: 'StatefulSet/broker',
@@ -35,7 +35,7 @@ test('a workload becomes a bar with its words', () => {
   ])
 })
 
-test('volumes are one line together and say what the first waiting one waits for', () => {
+test('volumes share one row, which shows why the first pending one is waiting', () => {
   const rows = workloadRows([
     set(),
     claim(),
@@ -64,6 +64,6 @@ test.each([
   expect(workloadSentence(given)).toEqual(expected)
 })
 
-test('nothing wanted is complete, not a division by zero', () => {
+test('zero desired replicas count as complete, without a division by zero', () => {
   expect(workloadRows([set({ ready: 0, desired: 0 })])[0]).toMatchObject({ percent: 100, complete: true })
 })

@@ -38,7 +38,7 @@ test('adoption is compared with four weeks ago, where there is something to comp
   expect(adoptionText({ ...found, weeks: weeks.slice(-1) })).toBe(providerTexts.adoption('2.0.0', 2, 3))
 })
 
-test('weeks are drawn from the first install on, the newest version first, old ones as one', () => {
+test('weeks start at the first install, newest version first, with old versions merged', () => {
   const week = (versions: Record<string, number>) => ({ at: '', versions })
   const weeks = [week({}), week({ '1': 2 }), week({ '1': 1, '2': 1, '3': 1, '4': 1, '5': 4 })]
   const found = { package: 'shop', newest: '5', on_newest: 4, installs: 8, weeks }

@@ -39,7 +39,7 @@ beforeEach(() => {
 })
 afterEach(() => vi.unstubAllGlobals())
 
-test('a console opens where a container runs, warns, says when it is cut, and opens again', async () => {
+test('a console opens in a running container, warns, reports a disconnect, and reopens', async () => {
   given()
   const asked: URL[] = []
   const typed: string[] = []
@@ -68,7 +68,7 @@ test('a console opens where a container runs, warns, says when it is cut, and op
   await waitFor(() => expect(asked).toHaveLength(2))
 })
 
-test('who may not open consoles is told who can', async () => {
+test('a user who may not open consoles is told who can', async () => {
   given({ ...consoles, refusal: 'Only owners may.' })
   renderAt(address)
   expect(await screen.findByText('Only owners may.')).toBeInTheDocument()

@@ -64,7 +64,7 @@ afterEach(() => vi.restoreAllMocks())
 
 const log = () => screen.findByRole('log', { name: 'Log lines' })
 
-test('lines of several pods are text, with their pod, and go on after a cut', async () => {
+test('lines of several pods are shown as plain text with their pod, and resume after a disconnect', async () => {
   const asked = given(
     event('containers', { containers: [container('orders-0'), container('orders-1')] }) +
       lines('a', line('<b>first</b>', 1), line('second', 2, 'orders-1')),
@@ -93,7 +93,7 @@ test('the log store of the cluster is linked, for the container that is shown', 
   await waitFor(() => expect(addresses()).toContain(`https://logs.example/?ns=${service.namespace}&pod=orders-0`))
 })
 
-test('a search marks and counts its lines; only matches are asked of the portal', async () => {
+test('a search highlights and counts its lines; the matches-only filter is sent to the API', async () => {
   const asked = given(
     event('containers', { containers: [container('orders-0')] }) +
       lines('a', line('ERROR disk full', 1), line('fine', 2), line('no error', 3)),
@@ -121,7 +121,7 @@ test('the container that fails is shown first, and all on request', async () => 
   await waitFor(() => expect(asked.at(-1)?.url.searchParams.getAll('pod')).toEqual([]))
 })
 
-test('a linked line is read from shortly before it, and marked', async () => {
+test('a linked line is loaded with the lines just before it, and highlighted', async () => {
   const asked = given(
     event('containers', { containers: [container('orders-0')] }) + lines('a', line('before', 1), line('linked', 2)),
   )
@@ -141,7 +141,7 @@ test.each([
   expect(await screen.findByRole('heading', { name: title })).toBeInTheDocument()
 })
 
-test('a refusal gives its reason and a way to retry', async () => {
+test('a refusal shows its reason and offers a retry', async () => {
   given()
   server.use(
     http.get('*/api/v1/services/s1/logs/', () =>
@@ -155,7 +155,7 @@ test('a refusal gives its reason and a way to retry', async () => {
   expect(await screen.findByText('back')).toBeInTheDocument()
 })
 
-test('a cluster that is away is told, and its lines stay', async () => {
+test('an unreachable cluster is reported, and its lines stay', async () => {
   const away = {
     code: 'cluster.unreachable',
     title: 'The cluster cannot be reached',

@@ -61,7 +61,7 @@ afterEach(() => {
 
 const panel = (name: string) => screen.findByRole('region', { name })
 
-test('a panel says now, least and most, and a problem stays in its panel', async () => {
+test('a panel shows the current, minimum and maximum values, and an error stays in its panel', async () => {
   answer('get', 'services/s1/metrics/', metrics)
   renderAt(address)
   expect(await panel('CPU')).toHaveTextContent(`0.3 cores. ${metricTexts.range('0.1 cores', '0.3 cores')}`)
@@ -70,7 +70,7 @@ test('a panel says now, least and most, and a problem stays in its panel', async
   expect(await violations()).toEqual([])
 })
 
-test('arrow keys move the cursor and speak; Enter opens what happened there', async () => {
+test('arrow keys move the cursor and announce its value; Enter opens the mark there', async () => {
   answer('get', 'services/s1/metrics/', metrics)
   answer('get', 'operations/o1/', { status: 404 }, 404)
   const { user, path } = renderAt(address)
@@ -86,7 +86,7 @@ test('arrow keys move the cursor and speak; Enter opens what happened there', as
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o1'))
 })
 
-test('a table has the same values, and a gap is a gap', async () => {
+test('the table shows the same values, including gaps', async () => {
   answer('get', 'services/s1/metrics/', metrics)
   const { user } = renderAt(address)
   await user.click(within(await panel('CPU')).getByRole('button', { name: 'Show as table' }))
@@ -96,7 +96,7 @@ test('a table has the same values, and a gap is a gap', async () => {
   ).toEqual(['Time', '0.3 cores', '0.2 cores', '–', '0.1 cores'])
 })
 
-test('the range is in the address, and the old plots stay until the new ones are there', async () => {
+test('the range is in the URL, and the old plots stay until the new ones have loaded', async () => {
   const asked = answer('get', 'services/s1/metrics/', metrics)
   const { user, search } = renderAt(address)
   await panel('CPU')
@@ -106,7 +106,7 @@ test('the range is in the address, and the old plots stay until the new ones are
   await waitFor(() => expect(asked.at(-1)?.url.search).toBe('?range=7d'))
 })
 
-test('plots stay when the monitoring stops to answer', async () => {
+test('plots stay when monitoring stops responding', async () => {
   answer('get', 'services/s1/metrics/', metrics)
   renderAt(address)
   await panel('CPU')
@@ -119,14 +119,14 @@ test('plots stay when the monitoring stops to answer', async () => {
 test.each([
   ['no_data', metricTexts.noData],
   ['unreachable', metricTexts.unreachable],
-] as const)('with the state %s it says so beside what is used now', async (state, title) => {
+] as const)('the state %s is shown beside the current usage', async (state, title) => {
   answer('get', 'services/s1/metrics/', { ...metrics, state, detail: 'Why.', panels: [], times: [] })
   renderAt(address)
   expect(await panel(title)).toHaveTextContent('Why.')
   expect(await panel('Current usage')).toHaveTextContent('0.3 cores of 1 core')
 })
 
-test('metrics that are off lead to the values', async () => {
+test('disabled metrics link to the values', async () => {
   const hint = { code: 'metrics.off', detail: 'They are off.', setting: 'metrics.enabled' }
   answer('get', 'services/s1/metrics/', { ...metrics, hint })
   renderAt(address)
@@ -189,7 +189,7 @@ test.each(['not_installed', 'no_rights'])('with %s a Prometheus that was not fou
   expect(sent[0]?.body).toEqual({ endpoint: { namespace: 'watch', service: 'numbers', port: 9090 } })
 })
 
-test('who may not install reads whom to ask', async () => {
+test('a user who may not install is told whom to ask', async () => {
   const [organization] = session.user?.organizations ?? []
   answer('get', 'auth/session/', {
     ...session,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { customValues } from './custom-values'
 
-test('secrets that were generated are not values of the person, those they gave are', () => {
+test('custom values include user-supplied secrets but not generated ones', () => {
   const secret = { type: 'string', writeOnly: true }
   const schema = {
     type: 'object',

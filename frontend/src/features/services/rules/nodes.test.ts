@@ -7,11 +7,11 @@ test.each([
   [{ value: 5_242_880, unit: 'bytes' }, serviceTexts.behind('5 MiB')],
   [{ value: 1, unit: 'seconds' }, serviceTexts.behind('1 second')],
   [{ value: 1234.56, unit: 'records' }, serviceTexts.behind('1,234.6 records')],
-] as const)('how far behind: %o', (lag, words) => {
+] as const)('replication lag: %o', (lag, words) => {
   expect(lagText(lag)).toBe(words)
 })
 
-test('a node says its role and lag, or why it does not', () => {
+test('a pod shows its role and lag, or why they are unavailable', () => {
   expect(nodeText({ role: 'leader', lag: { value: 0, unit: 'seconds' }, problem: '' })).toBe(
     `leader · ${serviceTexts.upToDate}`,
   )
@@ -19,7 +19,7 @@ test('a node says its role and lag, or why it does not', () => {
   expect(nodeText(undefined)).toBe('')
 })
 
-test('what a service asks for is one sentence', () => {
+test('the resource requests of a service are one sentence', () => {
   expect(
     costSentence([
       { unit: 'cpu', each: '1', times: 3 },

@@ -24,8 +24,8 @@ const scaling = (over: Partial<Scaling> = {}): Scaling => ({
   ...over,
 })
 
-describe('asked for', () => {
-  test('is the plan and the size, with the update that waits', () => {
+describe('desired state', () => {
+  test('shows the plan, the size and an available update', () => {
     const service = {
       desired: { version: '2.4.0', plan: 'standard', generation: 1, replicas: { broker: 3 } },
       scaling: [scaling()],
@@ -49,9 +49,9 @@ describe('asked for', () => {
   })
 })
 
-describe('seen', () => {
+describe('observed health', () => {
   const cluster = { id: 'c1', name: 'plant-ham', is_practice: false, reachable: false }
-  test('a stale verdict is a memory', () => {
+  test('a stale verdict is shown as unknown, with the last one seen', () => {
     expect(
       healthView(
         {
@@ -73,7 +73,7 @@ describe('seen', () => {
       text: serviceTexts.lastSeen('plant-ham', 'healthy', '14:02'),
     })
   })
-  test('a fresh one is as the watcher says', () => {
+  test('a fresh verdict is shown as reported', () => {
     expect(
       healthView(
         {
@@ -95,7 +95,7 @@ describe('seen', () => {
       text: 'Disk 91 % full.',
     })
   })
-  test('one that is uninstalled is stopped on purpose, not unknown', () => {
+  test('an uninstalled service is stopped on purpose, not unknown', () => {
     expect(
       healthView(
         {
@@ -198,7 +198,7 @@ describe('the plan of a change', () => {
     severity: 'none',
     ...over,
   })
-  test('shows what hurts first', () => {
+  test('lists the most disruptive changes first', () => {
     const summary = summarizePlan({
       changes: [
         change({}),
@@ -224,7 +224,7 @@ describe('the plan of a change', () => {
       `${changeTexts.change} ConfigMap a`,
     ])
   })
-  test('a Job that is made anew comes after what was asked for', () => {
+  test('a recreated Job is listed after the requested changes', () => {
     const job = (name: string) => ({ kind: 'Job', name, namespace: 'n' })
     const changes = [
       change({ object: job('setup-1'), action: 'delete', severity: 'restart' }),
@@ -237,7 +237,7 @@ describe('the plan of a change', () => {
       'Job setup-2',
     ])
   })
-  test('a refusal wins over the changes', () => {
+  test('a refusal takes precedence over the changes', () => {
     expect(
       summarizePlan({
         changes: [change({})],
@@ -246,7 +246,7 @@ describe('the plan of a change', () => {
       }),
     ).toMatchObject({ kind: 'refused', headline: serviceTexts.changeRefused })
   })
-  test('nothing to do says so', () => {
+  test('an empty plan is reported as nothing to do', () => {
     expect(summarizePlan({ changes: [], refusals: [], summary: '' })).toMatchObject({
       kind: 'nothing',
       headline: serviceTexts.nothingChanges,
@@ -255,7 +255,7 @@ describe('the plan of a change', () => {
 })
 
 describe('scaling', () => {
-  test('goes over the sizes the package allows', () => {
+  test('lists the sizes that the package allows', () => {
     expect(sizes(scaling())).toEqual([1, 3, 5])
     expect(sizes(scaling({ allowed: null, minimum: 2, maximum: 4 }))).toEqual([2, 3, 4])
   })
@@ -290,13 +290,13 @@ describe('connect', () => {
     ],
     port_forward: 'kubectl port-forward svc/db 5432',
   }
-  test('addresses say from where they work', () => {
+  test('addresses show where they are reachable from', () => {
     expect(endpointLines(connection.endpoints, 'prod-eu').map((line) => `${line.title}: ${line.address}`)).toEqual([
       `${serviceTexts.address}, ${serviceTexts.inside('prod-eu')}: db.ns.svc:5432`,
       `${serviceTexts.address}, ${serviceTexts.outside}: [2001:db8::1]:5432`,
     ])
   })
-  test('only addresses of the web are opened', () => {
+  test('only web addresses can be opened', () => {
     const given = [
       'https://a.test/lab',
       'http://a.test/',
@@ -314,7 +314,7 @@ describe('connect', () => {
       snippets({ snippets: [{ id: 'port-forward', title: 'x', language: 'shell', text: 'y' }], port_forward: 'z' }),
     ).toHaveLength(1)
   })
-  test('credentials are in the order people type them, in words', () => {
+  test('credentials are labelled and listed in the order of entry', () => {
     expect(credentialOrder(['uri', 'type', 'password', 'ca.crt', 'username', 'provider'])).toEqual([
       'username',
       'password',
@@ -335,12 +335,12 @@ describe('secrets in values', () => {
     extra: { token: { $secret: true } },
     replicas: 3,
   }
-  test('a mark is never sent back', () => {
+  test('a secret mask is never sent back', () => {
     expect(withoutMasks(values)).toEqual({ auth: { username: 'app' }, replicas: 3 })
     expect(isMask({ $secret: true })).toBe(true)
     expect(isMask('••••')).toBe(false)
   })
-  test('a mark is shown as dots', () => {
+  test('a secret mask is shown as dots', () => {
     expect(redactMasks(values)).toEqual({
       auth: { password: '••••', username: 'app' },
       extra: { token: '••••' },
@@ -365,14 +365,14 @@ describe('secrets in values', () => {
       merge: true,
     })
   })
-  test('what a merge patch cannot say replaces all values', () => {
+  test('a change that a merge patch cannot express replaces all values', () => {
     const at = { values: { replicas: 3, log: 'info' }, plan: '', version: '1.0.0' }
     expect(changeRequest(at, { ...draftOf(at), values: { replicas: 3, log: null } })).toEqual({
       values: { replicas: 3, log: null },
     })
     expect(changeRequest(at, { ...draftOf(at), secrets: { 'users.0.password': 'new' } })?.merge).toBeUndefined()
   })
-  test('an edit is made again on top of what others changed', () => {
+  test('an edit is reapplied on top of concurrent changes', () => {
     const was = { values: { a: 1, b: { c: 1, d: 1 }, gone: 1 }, plan: 'small', version: '1.0.0' }
     const mine = { ...draftOf(was), values: { a: 2, b: { d: 1 }, none: null }, version: '1.1.0' }
     const theirs = { values: { a: 1, b: { c: 1, d: 5 }, gone: 1, more: 1 }, plan: 'large', version: '1.0.0' }
@@ -385,7 +385,7 @@ describe('secrets in values', () => {
   })
 })
 
-test('recent operations are past sentences', () => {
+test('recent operations are described in the past tense', () => {
   const operation = (kind: string, state: Operation['state'], title?: string) =>
     ({ kind, state, error: title ? { title } : null }) as Operation
   expect(recentLine(operation('scale', 'succeeded'))).toMatchObject({ text: pastTexts.scale, icon: 'scale' })

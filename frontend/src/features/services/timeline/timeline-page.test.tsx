@@ -68,7 +68,7 @@ beforeEach(() => {
   answer('get', 'services/s1/connect/', { endpoints: [], credential_keys: [], snippets: [], domain: null })
 })
 
-test('everything is in one list, newest first, with links and what is not kept', async () => {
+test('all entries are in one list, newest first, with links and a note on retention', async () => {
   answerWith(timeline)
   renderAt(address)
   const list = await screen.findByRole('region', { name: 'What happened' })
@@ -90,7 +90,7 @@ test('everything is in one list, newest first, with links and what is not kept',
   expect(await violations()).toEqual([])
 })
 
-test('a moment chosen by keyboard is in the address, and leads to logs, metrics and the operation', async () => {
+test('a moment chosen by keyboard is in the URL, and links to logs, metrics and the operation', async () => {
   answerWith(timeline)
   const { user, search } = renderAt(address)
   const lanes = await screen.findByRole('slider', { name: 'Moment' })
@@ -114,7 +114,7 @@ test('a moment chosen by keyboard is in the address, and leads to logs, metrics 
   await waitFor(() => expect(search()).not.toHaveProperty('at'))
 })
 
-test('a link to a moment shows the time around it, and copies with the span that is seen', async () => {
+test('a link to a moment shows the time around it, and is copied with the visible span', async () => {
   const asked = answerWith(timeline)
   const { user } = renderAt(`${address}?at=${at(30)}`)
   const moment = await screen.findByRole('region', { name: /^At / })
@@ -142,7 +142,7 @@ test('dragging zooms, and a double click shows the whole range again', async () 
   await waitFor(() => expect(search()).toEqual({ range: '1h' }))
 })
 
-test('a free span is refused when it ends before it begins', async () => {
+test('a custom span is refused when it ends before it begins', async () => {
   answerWith(timeline)
   const { user, search } = renderAt(address)
   await user.click(await screen.findByRole('button', { name: 'Custom range' }))
@@ -157,14 +157,14 @@ test('a free span is refused when it ends before it begins', async () => {
   )
 })
 
-test('an empty time says what to do, and a failure says why', async () => {
+test('an empty range shows the empty state and names the truncated kinds', async () => {
   answerWith({ ...timeline, entries: [], cut: ['event'] })
   renderAt(`${address}?kind=event`)
   expect(await screen.findByText(timelineTexts.empty)).toBeInTheDocument()
   expect(screen.getByText(timelineTexts.cut(['cluster events']))).toBeInTheDocument()
 })
 
-test('a portal that does not answer is told as such', async () => {
+test('an unreachable portal is reported', async () => {
   answer(
     'get',
     'services/s1/timeline/',
@@ -175,7 +175,7 @@ test('a portal that does not answer is told as such', async () => {
   expect(await screen.findByText('Anywhere could not finish this')).toBeInTheDocument()
 })
 
-test('an older service is shown for a day', async () => {
+test('an older service shows the last day', async () => {
   const calls = answerWith(timeline)
   answer('get', 'services/s1/', { ...service, created_at: new Date(Date.now() - 3 * 86_400_000).toISOString() })
   renderAt(address)
@@ -183,7 +183,7 @@ test('an older service is shown for a day', async () => {
   expect(calls[0]?.url.searchParams.has('from')).toBe(false)
 })
 
-test('a young service is shown from its install until now', async () => {
+test('a new service shows the time since its install', async () => {
   const created = new Date(Date.now() - 4 * minute).toISOString()
   const calls = answerWith(timeline)
   answer('get', 'services/s1/', { ...service, created_at: created })

@@ -23,7 +23,7 @@ const member = (
   operation: null,
 })
 
-test('the plan and the services that are wanted are what was asked for', () => {
+test('the desired state shows the plan and the number of wanted services', () => {
   expect(desiredText({ plan: 'small', members: [member('a'), member('b', 'unknown', 'planned')] })).toBe(
     stackTexts.desired('Small', 2),
   )
@@ -32,7 +32,7 @@ test('the plan and the services that are wanted are what was asked for', () => {
   )
 })
 
-test('a stack is as well as the worst of its services, and says how many are well', () => {
+test('a stack has the worst health of its services, and counts the healthy ones', () => {
   const health = { verdict: 'failed' as const, reason: 'data-b: The image was not found.' }
   expect(
     healthView({ state: 'present', members: [member('a'), member('b', 'failed')], health, operation: null }),
@@ -62,7 +62,7 @@ test('a stack is as well as the worst of its services, and says how many are wel
   ).toBe('suspended')
 })
 
-test('while it is being installed, a service whose turn has not come is nothing to worry about', () => {
+test('during the install, a service that has not started yet is not a problem', () => {
   const operation = { state: 'running' } as Operation
   const members = [member('a'), member('b', 'unknown')]
   expect(
@@ -83,7 +83,7 @@ test('while it is being installed, a service whose turn has not come is nothing 
   ).toBe('unknown')
 })
 
-test('a service that is not there says whether it comes or has gone', () => {
+test('an absent service is labelled as planned or uninstalled', () => {
   expect(absenceLabel(member('a', 'unknown', 'planned'))).toBe(stackTexts.planned)
   expect(absenceLabel(member('a', 'unknown', 'uninstalled'))).toBe(stackTexts.memberUninstalled)
 })

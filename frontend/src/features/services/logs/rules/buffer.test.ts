@@ -13,7 +13,7 @@ const line = (text: string, second = 0, pod = 'db-0'): LogLine => ({
 const batch = (...lines: LogLine[]) => ({ lines, skipped: 0, gaps: [] })
 const texts = (buffer: LogBuffer) => buffer.rows.map((row) => row.text)
 
-test('a page that follows keeps the newest lines within both limits', () => {
+test('while following, the buffer keeps the newest lines within both limits', () => {
   const buffer = new LogBuffer('', { lines: 3, characters: 10 })
   buffer.add(batch(line('1'), line('2'), line('3'), line('4')))
   buffer.trim()
@@ -27,7 +27,7 @@ test('a page that follows keeps the newest lines within both limits', () => {
   expect(texts(buffer)).toEqual(['longer than the limit'])
 })
 
-test('a page that is read fills up, and has room again when it goes on', () => {
+test('while paused, the buffer fills up, and trimming frees it again', () => {
   const buffer = new LogBuffer('', { lines: 2, characters: 100 })
   buffer.add(batch(line('1'), line('2'), line('3')))
   expect(buffer.isFull).toBe(false)
@@ -38,7 +38,7 @@ test('a page that is read fills up, and has room again when it goes on', () => {
   expect(texts(buffer)).toEqual(['3', '4'])
 })
 
-test('rows keep their numbers when older ones go', () => {
+test('rows keep their numbers when older ones are dropped', () => {
   const buffer = new LogBuffer('', { lines: 2, characters: 100 })
   buffer.add(batch(line('1'), line('2'), line('3')))
   buffer.trim()
@@ -60,7 +60,7 @@ test('matches follow new lines, dropped lines and another search', () => {
   expect(buffer.matches).toEqual([])
 })
 
-test('missing lines are told in their place, and are no match', () => {
+test('skipped lines are reported in place and do not match a search', () => {
   const buffer = new LogBuffer()
   buffer.search('lines')
   buffer.add({ lines: [line('next')], skipped: 1200, gaps: ['db-0/db'] })
@@ -68,7 +68,7 @@ test('missing lines are told in their place, and are no match', () => {
   expect(buffer.matches).toEqual([])
 })
 
-test('a moment is found by the first line that is not older', () => {
+test('a timestamp resolves to the first line at or after it', () => {
   const buffer = new LogBuffer()
   buffer.add({ lines: [line('a', 1), line('b', 3)], skipped: 5, gaps: [] })
   expect(indexAt(buffer.rows, '2026-12-23T15:40:02Z')).toBe(2)

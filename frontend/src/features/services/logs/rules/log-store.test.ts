@@ -10,7 +10,7 @@ test('values are URL-encoded and the last hour is shown', () => {
   )
 })
 
-test('a moment that is looked at is in the middle', () => {
+test('the time range is centered on the selected timestamp', () => {
   const url = logStoreUrl('https://l/{from}/{to}', { ...place, at: '2026-11-01T10:00:00Z' }, now)
   expect(decodeURIComponent(url)).toBe('https://l/2026-11-01T09:30:00.000Z/2026-11-01T10:30:00.000Z')
 })

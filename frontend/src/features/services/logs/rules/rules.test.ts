@@ -17,7 +17,7 @@ const container = (more: Partial<LogContainer>): LogContainer => ({
   ...more,
 })
 
-test('a search takes its text as it is, in any case', () => {
+test('a search is literal and case-insensitive', () => {
   expect(matcher('a.b(')('x A.B( y')).toBe(true)
   expect(matcher('a.b(')('axb(')).toBe(false)
   expect(matcher('')('anything')).toBe(false)
@@ -25,7 +25,7 @@ test('a search takes its text as it is, in any case', () => {
   expect([again('x'), again('x')]).toEqual([true, true])
 })
 
-test('a line is cut at its matches', () => {
+test('a line is split at its matches', () => {
   expect(splitByMatch('Error: no error', 'error')).toEqual([
     { text: 'Error', isMatch: true },
     { text: ': no ', isMatch: false },
@@ -38,7 +38,7 @@ test('a line is cut at its matches', () => {
   expect(long.map((piece) => piece.text).join('')).toHaveLength(5000)
 })
 
-test('the way through the matches goes round the ends', () => {
+test('navigation through the matches wraps around', () => {
   const matches = [3, 7, 9]
   expect([nextMatch(matches, null, 1), nextMatch(matches, null, -1)]).toEqual([9, 9])
   expect([nextMatch(matches, 7, 1), nextMatch(matches, 7, -1)]).toEqual([9, 3])
@@ -47,7 +47,7 @@ test('the way through the matches goes round the ends', () => {
   expect(nextMatch([], null, 1)).toBeUndefined()
 })
 
-test('an address is read as far as it makes sense', () => {
+test('valid URL parameters are parsed and invalid ones are dropped', () => {
   const at = '2026-12-23T15:40:01.123456789Z'
   expect(readLogView({ pod: 'db-0,db-1', level: 'error', previous: true, since: '15m', q: 404, at })).toEqual({
     pod: 'db-0,db-1',
@@ -60,7 +60,7 @@ test('an address is read as far as it makes sense', () => {
   expect(readLogView({ since: 'yesterday', at: 'now', previous: 'yes', other: 1, q: '' })).toEqual({})
 })
 
-test('the portal is asked for the newest lines, a time, or what came before a linked line', () => {
+test('the query requests the newest lines, a time range, or the lines before a linked line', () => {
   expect(logQuery({}, startAt(undefined))).toMatchObject({ limit: initialLines, since: undefined, q: undefined })
   expect(logQuery({ since: '1h', q: 'x' }, startAt(undefined))).toMatchObject({
     limit: 10_000,
@@ -80,7 +80,7 @@ test('the containers shown are those of the chosen pods and names', () => {
   expect(shownContainers(all, { pod: 'db-0', container: 'db' })).toEqual([all[0]])
 })
 
-test('names leave out the service, times the day of today', () => {
+test('pod names are shortened, and times of today omit the date', () => {
   expect([
     shortPod('orders-db-0', 'orders-db'),
     shortPod('orders-db-proxy-1', 'orders-db'),
@@ -93,7 +93,7 @@ test('names leave out the service, times the day of today', () => {
   expect(lineTime('', now)).toBe('')
 })
 
-test('what is copied tells where each line is from', () => {
+test('copied text includes the source of each line', () => {
   const source = { pod: 'db-0', container: 'db', number: 0 }
   expect(
     asText([

@@ -98,7 +98,7 @@ test('a scale grows at once and does not shrink; a limit far above the values is
   expect(scaleOf(lines, 'cores', { from: 0, to: 1 })).toEqual({ from: 0, to: 1 })
 })
 
-test('one sentence says the newest value, the least and the most', () => {
+test('the summary gives the latest, minimum and maximum values', () => {
   const times = [600, 630, 660]
   const two = panel(
     'cores',
@@ -125,7 +125,7 @@ test('a mark is found near its time only', () => {
   expect(markAt([mark], 106, 5)).toBeNull()
 })
 
-test('an address specifies a range or a part of the past', () => {
+test('the URL specifies a relative range or an absolute time span', () => {
   const part = { from: '2026-12-23T14:00:00Z', to: '2026-12-23T15:00:00Z' }
   expect(readTimeSpan({ range: '6h', from: 'x', other: 1 })).toEqual({ range: '6h' })
   expect(readTimeSpan({ range: 'toString' })).toEqual({})
@@ -144,14 +144,14 @@ test('an address specifies a range or a part of the past', () => {
   expect(selectedSpan({}, 100, 130)).toBeNull()
 })
 
-test('the page looks again as often as there are new values, and not at the past', () => {
+test('polling follows the sample interval and is off for a past time span', () => {
   expect(pollInterval({}, 'ready', 30)).toBe(30_000)
   expect(pollInterval({ range: '30d' }, 'ready', 10_800)).toBe(300_000)
   expect(pollInterval({}, 'no_data', 30)).toBe(15_000)
   expect(pollInterval({ from: 'a', to: 'b' }, 'ready', 30)).toBe(false)
 })
 
-test('usage has a bar where something limits it', () => {
+test('usage has a bar when there is a limit', () => {
   const now = {
     cpu: { used: 0.2, requested: 0.5, limit: null },
     memory: { used: null, requested: GiB, limit: 2 * GiB },
@@ -171,7 +171,7 @@ test('usage has a bar where something limits it', () => {
   ).toEqual(['data-2', 'data-0', 'data-4', metricTexts.moreVolumes(2)])
 })
 
-test('volumes are spoken of from 80 percent on, the fullest first', () => {
+test('volumes are reported from 80 percent full, the fullest first', () => {
   const volume = (name: string, used: number | null) => ({ name, used, capacity: 100 })
   expect(fullVolumes([volume('a', 79.9), volume('b', null)])).toBeNull()
   expect(fullVolumes([volume('a', 80)])).toBe(metricTexts.volumeFull('a', 80))
