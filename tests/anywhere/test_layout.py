@@ -25,7 +25,7 @@ def test_the_source_root_is_no_package_and_python_s_own_module_is_found():
     assert platform.system()
 
 
-def test_the_client_alone_needs_what_the_portal_brings():
+def test_the_clients_dependencies_are_a_subset_of_the_portals():
     client = tomllib.loads((settings.ROOT / "platform" / "pyproject.toml").read_text())["project"]["dependencies"]
     assert set(client) < set((settings.ROOT / "requirements" / "run.in").read_text().split())
 
@@ -41,7 +41,7 @@ def test_the_image_installs_opentelemetry_in_the_versions_that_are_tested():
     assert set(extra) <= installed <= pins("run.txt", "test.txt")
 
 
-def test_nothing_that_git_ignores_is_kept_in_it():
+def test_no_ignored_file_is_tracked_by_git():
     """A run leaves the work tree unchanged."""
     listing = ["git", "-C", str(settings.ROOT), "ls-files", "--cached", "--ignored", "--exclude-standard"]
     listed = subprocess.run(listing, capture_output=True, text=True, check=False)

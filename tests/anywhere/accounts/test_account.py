@@ -57,13 +57,13 @@ def test_a_deleted_or_expired_token_stops_working(alice):
         assert own.get("/api/v1/account/").status_code == 401
 
 
-def test_somebody_else_s_token_is_not_there(alice):
+def test_deleting_another_users_token_returns_404(alice):
     row = ApiToken.objects.create(user=factories.user(), name="x", prefix="x", digest="x")
     assert factories.client(alice).delete(f"{TOKENS}{row.pk}/").status_code == 404
     assert ApiToken.objects.filter(pk=row.pk).exists()
 
 
-def test_a_token_s_stored_answer_is_sealed_and_opens_again(alice):
+def test_a_created_token_is_replayed_by_idempotency_key_and_not_stored_in_plain_text(alice):
     client = factories.client(alice)
     key = {"Idempotency-Key": "once"}
     first = client.post(TOKENS, {"name": "ci"}, headers=key)
@@ -97,7 +97,7 @@ def test_a_bad_change_of_password_changes_nothing(alice, current, new, code, fie
     assert client.get("/api/v1/account/").status_code == 200
 
 
-def test_what_is_over_is_forgotten(alice):
+def test_old_idempotency_records_and_expired_tokens_are_deleted(alice):
     client = factories.client(alice)
     client.post(TOKENS, {"name": "ci"}, headers={"Idempotency-Key": "old"})
     client.post(TOKENS, {"name": "ci"}, headers={"Idempotency-Key": "new"})

@@ -46,7 +46,7 @@ def test_an_invited_person_is_no_member_yet(alice, bob, invited):
     assert [row["email"] for row in factories.client(alice).get(f"{ACME}members/").json()["results"]] == [alice.email]
 
 
-def test_who_accepts_is_a_member_with_the_offered_role(alice, bob, invited):
+def test_accepting_an_invitation_grants_the_offered_role(alice, bob, invited):
     me = factories.client(bob)
     [row] = me.get(MINE).json()["results"]
     assert (row["organization"], row["role"], row["invited_by"]) == (
@@ -61,7 +61,7 @@ def test_who_accepts_is_a_member_with_the_offered_role(alice, bob, invited):
     assert me.post(f"{MINE}{row['id']}/accept/").status_code == 404
 
 
-def test_who_declines_is_not_asked_again(alice, bob, invited):
+def test_declining_an_invitation_removes_it_and_grants_no_access(alice, bob, invited):
     assert factories.client(bob).post(f"{MINE}{invited['id']}/decline/").status_code == 204
     assert factories.client(bob).get(ACME).status_code == 404
     assert factories.client(alice).get(f"{ACME}invitations/").json()["results"] == []
@@ -90,5 +90,5 @@ def test_the_organization_worked_in_last_is_remembered_and_never_one_that_was_on
     assert me.get("/api/v1/account/").json()["organization"] == "zoo"
 
 
-def test_who_is_in_no_organization_works_in_none():
+def test_a_user_without_memberships_has_no_current_organization():
     assert factories.client(factories.user()).get("/api/v1/account/").json()["organization"] is None

@@ -37,7 +37,7 @@ def test_a_person_sees_their_organizations_with_their_role(acme, bob):
     assert [(row["slug"], row["role"]) for row in rows] == [("acme", "viewer")]
 
 
-def test_who_makes_an_organization_owns_it(bob):
+def test_the_creator_of_an_organization_is_its_owner(bob):
     answer = factories.client(bob).post("/api/v1/organizations/", {"name": "Blue Team"})
     assert (answer.status_code, answer.json()["slug"], answer.json()["role"]) == (201, "blue-team", "owner")
 

@@ -100,7 +100,7 @@ def test_too_many_failures_are_held_off_and_a_success_is_never_counted(alice):
     assert 0 < int(answer["Retry-After"]) <= PER_ADDRESS.first_wait
 
 
-def test_nobody_waits_for_what_others_behind_the_same_address_typed(alice):
+def test_failed_sign_ins_of_others_at_the_same_ip_address_do_not_throttle_a_user(alice):
     factories.user("bob@example.com")
     client = APIClient()
     for email in ("bob@example.com", "nobody@example.com"):
@@ -109,7 +109,7 @@ def test_nobody_waits_for_what_others_behind_the_same_address_typed(alice):
     assert client.post(SESSION, right()).status_code == 200
 
 
-def test_a_few_mistakes_are_forgotten_after_signing_in(alice):
+def test_signing_in_resets_the_failure_count(alice):
     client = APIClient()
     for _ in range(3):
         assert [wrong(client).status_code for _ in range(PER_ADDRESS.free)] == [401] * PER_ADDRESS.free

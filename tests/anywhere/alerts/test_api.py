@@ -31,7 +31,7 @@ def client(owner, acme):
     return factories.client(owner)
 
 
-def test_open_alerts_come_first_and_pages_go_on(client, acme):
+def test_open_alerts_come_first_in_the_paginated_list(client, acme):
     now = timezone.now()
     for minutes, state in enumerate(("resolved", "open", "resolved", "open", "pending")):
         factories.alert(acme, title=f"a{minutes}", state=state, started_at=now - timedelta(minutes=minutes))
@@ -42,7 +42,7 @@ def test_open_alerts_come_first_and_pages_go_on(client, acme):
     assert client.get(f"{ACME}/overview/").json()["open_alerts"] == {"critical": 2, "warning": 0}
 
 
-def test_an_alert_says_who_was_told_and_who_takes_care(client, acme):
+def test_an_alert_shows_its_notices_and_who_acknowledged_it(client, acme):
     alert, channel = factories.alert(acme), factories.channel(acme, name="On call")
     outbox.write([(alert, "opened")], timezone.now())
     factories.mute(acme, severity=["critical"])
@@ -105,7 +105,7 @@ def test_a_channel_that_cannot_work_is_refused_with_its_field(client, acme, body
     assert answer.status_code == 400 and field in answer.json()["fields"], answer.json()
 
 
-def test_ways_of_sending_say_why_they_are_missing(client, acme):
+def test_unavailable_channel_kinds_give_a_reason(client, acme):
     found = {row["kind"]: row["reason"] for row in client.get(f"{ACME}/channel-kinds/").json()}
     assert len(found) == 8 and "ANYWHERE_EMAIL_URL" in found["email"] and found["slack"] == ""
 
@@ -128,7 +128,7 @@ def test_ways_of_sending_say_why_they_are_missing(client, acme):
         ("mutes", {"until": "2027-01-01T00:00:00Z", "reason": "\u0000"}),
     ],
 )
-def test_odd_input_is_refused(client, acme, path, body):
+def test_invalid_input_returns_400(client, acme, path, body):
     whole = (
         {"name": "x", "kind": "slack", "settings": {"url": "https://example.com"}, **body}
         if path == "channels"

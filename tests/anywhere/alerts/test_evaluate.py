@@ -19,7 +19,7 @@ def sent_codes() -> list[tuple[str, str]]:
     return list(NoticeEntry.objects.order_by("created_at", "alert__title").values_list("event", "alert__code"))
 
 
-def test_a_failure_is_told_once_and_its_end_once(world):
+def test_a_failure_sends_one_opened_and_one_resolved_notice(world):
     cache = factories.service(world.organization, "cache")
     world.see(cache, "failed", "Container valkey stops with exit code 1.", "container.exited")
     world.wait(minutes=10)
@@ -37,7 +37,7 @@ def test_a_failure_is_told_once_and_its_end_once(world):
     assert world.told() == [("opened", "cache has failed"), ("resolved", "cache has failed")]
 
 
-def test_a_cluster_that_is_away_swallows_its_services(world):
+def test_an_unreachable_cluster_suppresses_the_alerts_of_its_services(world):
     cluster = factories.cluster(world.organization, "production")
     services = [factories.service(world.organization, f"s{i:02}", cluster=cluster) for i in range(30)]
     for service in services:
@@ -72,7 +72,7 @@ def test_a_node_that_is_off_gives_one_alert(world):
     assert Alert.objects.get(state="open").affected_count == 2
 
 
-def test_an_operation_and_a_mute_keep_quiet(world):
+def test_a_running_operation_and_a_mute_suppress_notices(world):
     one, two = (factories.service(world.organization, name) for name in ("one", "two"))
     operation = factories.operation(world.organization, state="running", subject_type="service", subject_id=one.pk)
     Service.objects.filter(pk=one.pk).update(operation=operation)
@@ -88,7 +88,7 @@ def test_an_operation_and_a_mute_keep_quiet(world):
     assert world.told() == [("opened", "one has failed"), ("opened", "two has failed")]
 
 
-def test_after_a_start_the_portal_waits(world):
+def test_notices_wait_for_a_grace_period_after_startup(world):
     cache = factories.service(world.organization, "cache")
     world.now += timedelta(hours=1)
     world.see(cache, "failed")
@@ -98,7 +98,7 @@ def test_after_a_start_the_portal_waits(world):
     assert world.told() == [("opened", "cache has failed")]
 
 
-def test_what_the_watcher_has_not_seen_lately_is_unknown(world):
+def test_a_stale_health_verdict_does_not_resolve_an_alert(world):
     cache = factories.service(world.organization, "cache")
     world.see(cache, "failed")
     world.wait(minutes=1)
@@ -126,7 +126,7 @@ def test_reminders_end_when_somebody_acknowledges(world):
     assert len(world.told()) == 3
 
 
-def test_a_service_that_gets_worse_is_told_again(world):
+def test_a_rise_in_severity_sends_a_notice(world):
     cache = factories.service(world.organization, "cache")
     Channel.objects.update(severities=["critical"])
     world.see(cache, "degraded")
@@ -154,13 +154,13 @@ def test_a_thousand_failures_at_once_are_one_message(world, django_assert_max_nu
     assert notice.entries.count() == 1000
 
 
-def test_the_portal_tells_the_organization_of_its_administrator(world):
+def test_portal_alerts_go_to_the_organization_of_an_administrator(world):
     factories.organization("admins", owner=factories.user(is_staff=True))
     world.wait(minutes=2)
     assert list(Alert.objects.values_list("organization__slug", "code")) == [("admins", "portal.no_worker")]
 
 
-def test_who_was_woken_hears_of_the_end_at_once(world):
+def test_a_critical_alerts_resolution_bypasses_quiet_hours(world):
     """A service that recovers is degraded for a while, and its alert is a warning then."""
     hour = world.now.astimezone(UTC)
     night = {"from": f"{hour - timedelta(hours=1):%H:%M}", "to": f"{hour + timedelta(hours=5):%H:%M}"}
@@ -173,7 +173,7 @@ def test_who_was_woken_hears_of_the_end_at_once(world):
     assert not Notice.objects.filter(due_at__gt=world.now).exists()
 
 
-def test_who_was_woken_hears_of_the_end_at_once_after_a_reminder_of_a_warning(world):
+def test_a_critical_alerts_resolution_bypasses_quiet_hours_after_a_held_reminder(world):
     hour = world.now.astimezone(UTC)
     night = {"from": f"{hour - timedelta(hours=1):%H:%M}", "to": f"{hour + timedelta(hours=5):%H:%M}"}
     Channel.objects.update(quiet_hours={**night, "time_zone": "UTC"})
@@ -241,7 +241,7 @@ def test_a_token_that_the_portal_renews_is_quiet_until_half_of_its_life_is_over(
     assert open_alerts() == [("cluster.credential_ends", "critical")]
 
 
-def test_a_credential_that_was_replaced_by_one_without_an_end(world):
+def test_an_expiry_alert_resolves_when_the_credential_no_longer_expires(world):
     cluster = factories.cluster(world.organization, "production")
     credential = Credential(cluster=cluster, purpose="portal", kind="token", expires_at=world.now + timedelta(days=3))
     credential.secret = {"token": "t"}

@@ -48,11 +48,13 @@ def told(seen: dict[int, bool], until: int) -> list[tuple[int, str]]:
         ),
     ],
 )
-def test_what_is_told(seen: dict[int, bool], expected: list[tuple[int, str]]) -> None:
+def test_a_sequence_of_observations_produces_the_expected_events(
+    seen: dict[int, bool], expected: list[tuple[int, str]]
+) -> None:
     assert told(seen, 6000) == expected
 
 
-def test_a_cause_that_is_old_already_is_told_at_once() -> None:
+def test_an_old_cause_opens_its_alert_immediately() -> None:
     assert lifecycle.begin(START - timedelta(minutes=5), START).unsent_event == "opened"
 
 

@@ -52,7 +52,7 @@ def test_a_message_leads_to_the_page_about_its_alert(channel, hook):
     assert alert["url"].endswith("/p/tern/support") and "/o/" not in alert["url"]
 
 
-def test_a_receiver_that_is_away_gets_everything_later_in_order(channel, hook):
+def test_an_unavailable_receiver_gets_all_notices_later_in_order(channel, hook):
     hook.status = 503
     [first] = tell(channel, "first")
     assert outbox.send_due(channel.pk) == 0
@@ -79,7 +79,7 @@ def test_a_receiver_that_is_away_gets_everything_later_in_order(channel, hook):
         (["west"], ["kafka"], {"kafka on west"}),
     ],
 )
-def test_a_channel_is_told_of_its_clusters_and_packages_only(world, clusters, packages, told):
+def test_a_channel_is_notified_only_of_its_clusters_and_packages(world, clusters, packages, told):
     places = {name: factories.cluster(world.organization, name) for name in ("east", "west")}
     Channel.objects.update(clusters=[str(places[name].pk) for name in clusters], packages=packages)
     for package in (factories.package("valkey"), factories.package("kafka")):
@@ -148,12 +148,12 @@ def test_quiet_hours_follow_the_time_zone_of_their_person(channel):
         (datetime(2026, 10, 24, 23, tzinfo=UTC), datetime(2026, 10, 25, 6, tzinfo=UTC)),  # the clock goes back
     ],
 )
-def test_quiet_hours_are_those_of_the_persons_clock(moment, ends):
+def test_quiet_hours_end_in_local_time(moment, ends):
     assert quiet_until(NIGHT, moment) == ends
 
 
 @pytest.mark.django_db(transaction=True)
-def test_a_worker_killed_while_it_sends(hook, settings, monkeypatch):
+def test_a_notice_survives_a_worker_killed_while_sending_it(hook, settings, monkeypatch):
     organization = factories.organization()
     channel = factories.channel(organization, "webhook", {"secret": new_secret()}, settings={"url": hook.url})
     tell(channel, "cache has failed")
@@ -201,7 +201,7 @@ EVENING = datetime(2026, 1, 2, 20, 30, tzinfo=UTC)
 NIGHT_TIME, MORNING = EVENING + timedelta(hours=2), datetime(2026, 1, 3, 6, tzinfo=UTC)
 
 
-def test_the_morning_does_not_bring_back_what_ended_in_the_night(channel):
+def test_an_alert_resolved_in_quiet_hours_is_not_sent_afterwards(channel):
     channel.quiet_hours = NIGHT
     channel.save()
     [alert] = tell(channel, "cache is degraded", severity="warning", now=NIGHT_TIME)
@@ -212,7 +212,7 @@ def test_the_morning_does_not_bring_back_what_ended_in_the_night(channel):
     assert events == ["resolved"] and send(channel, MORNING) == []
 
 
-def test_the_end_of_a_warning_waits_though_the_alert_was_critical_another_time(channel):
+def test_quiet_hours_hold_a_resolved_warning_even_if_an_earlier_occurrence_was_critical(channel):
     channel.quiet_hours = NIGHT
     channel.save()
     [alert] = tell(channel, "cache has failed", now=EVENING)
@@ -223,7 +223,7 @@ def test_the_end_of_a_warning_waits_though_the_alert_was_critical_another_time(c
     assert send(channel, NIGHT_TIME) == [] and len(send(channel, MORNING)) == 1
 
 
-def test_an_incident_ends_that_began_again_before_its_end_was_told(channel):
+def test_an_alert_that_reopens_in_quiet_hours_closes_its_previous_incident(channel):
     channel.quiet_hours = NIGHT
     channel.save()
     [alert] = tell(channel, "cache is degraded", severity="warning", now=EVENING)
@@ -251,7 +251,7 @@ def test_a_channel_whose_secret_cannot_be_read_is_seen_to_fail(channel, settings
     assert outbox.send_due(channel.pk) == 1
 
 
-def test_a_message_that_the_portal_cannot_make_holds_up_no_other_for_ever(channel, hook):
+def test_a_notice_that_cannot_be_rendered_fails_and_unblocks_the_queue(channel, hook):
     tell(channel, "one")
     Notice.objects.update(message={"of": "another version"}, attempts=1)
     tell(channel, "two")
@@ -262,7 +262,7 @@ def test_a_message_that_the_portal_cannot_make_holds_up_no_other_for_ever(channe
     assert "KeyError" in Notice.objects.get(state="failed").error
 
 
-def test_a_test_that_arrives_ends_the_failure_of_a_channel(channel, hook):
+def test_a_delivered_test_message_clears_the_failure_of_a_channel(channel, hook):
     hook.status = 503
     tell(channel, "cache has failed")
     outbox.send_due(channel.pk)
@@ -273,7 +273,7 @@ def test_a_test_that_arrives_ends_the_failure_of_a_channel(channel, hook):
     assert outbox.send_due(channel.pk) == 1
 
 
-def test_an_alertmanager_hears_the_end_of_what_it_was_told_though_the_cause_changed(db, hook):
+def test_alertmanager_alerts_are_resolved_even_if_the_cause_changed(db, hook):
     """Alertmanager identifies alerts by labels, and a recovering service often first degrades for another reason."""
     there = {"url": hook.url, "user": ""}
     channel = factories.channel(factories.organization(), "alertmanager", {"password": ""}, settings=there)

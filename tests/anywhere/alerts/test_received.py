@@ -53,7 +53,7 @@ def alert(world, status="firing", fingerprint="5ef77f1f8a3ecf8d", annotations=No
     }
 
 
-def test_an_alert_comes_in_once_and_ends(world, send):
+def test_a_repeated_incoming_alert_opens_and_resolves_once(world, send):
     for _ in range(3):
         assert send(alert(world)).status_code == 204
         world.wait(minutes=5)
@@ -66,7 +66,7 @@ def test_an_alert_comes_in_once_and_ends(world, send):
     assert not ReceivedAlert.objects.exists()
 
 
-def test_what_is_not_repeated_for_25_hours_ends(world, send):
+def test_an_alert_not_repeated_for_25_hours_is_resolved(world, send):
     send(alert(world))
     world.wait(minutes=1)
     for hours in (24, 2):
@@ -86,7 +86,7 @@ def test_a_severity_that_is_not_known_is_a_warning(world, send, given, severity)
     assert (Alert.objects.get().severity, Alert.objects.get().title) == (severity, "DiskFull")
 
 
-def test_each_organization_has_its_own(world, send):
+def test_received_alerts_are_isolated_by_organization(world, send):
     other = factories.organization("other", owner=factories.user("other@example.com"))
     other.memberships.create(user=factories.user("both@example.com"), role=20)
     assert send(alert(world), organization=other).status_code == 404
@@ -100,7 +100,7 @@ def test_each_organization_has_its_own(world, send):
     assert dict(Alert.objects.values_list("title", "state")) == {"The disk is full": "resolved", "Theirs": "open"}
 
 
-def test_who_may_only_look_sends_nothing(world):
+def test_a_viewer_cannot_send_alerts(world):
     viewer = factories.user("viewer@example.com")
     world.organization.memberships.create(user=viewer, role=10)
     path = f"/api/v1/organizations/{world.organization.slug}/alerts/received/"
@@ -118,7 +118,7 @@ def test_who_may_only_look_sends_nothing(world):
         '{"alerts": [{"labels": {"a": {"b": 1}}}]}',
     ],
 )
-def test_a_body_that_cannot_be_read_is_refused_for_good(world, body):
+def test_a_malformed_body_returns_400(world, body):
     owner = factories.user("owner@example.com")
     world.organization.memberships.create(user=owner, role=30)
     path = f"/api/v1/organizations/{world.organization.slug}/alerts/received/"
@@ -126,7 +126,7 @@ def test_a_body_that_cannot_be_read_is_refused_for_good(world, body):
     assert answer.status_code == 400, answer.content  # Alertmanager retries after a 5xx
 
 
-def test_too_many_alerts_are_refused_and_known_ones_go_on(world, send, monkeypatch):
+def test_new_alerts_over_the_limit_are_refused_and_known_ones_are_accepted(world, send, monkeypatch):
     many = [alert(world, fingerprint=f"{i:016x}") for i in range(received.MAX_SENT + 1)]
     answer = send(*many)
     assert (answer.status_code, list(answer.json()["fields"])) == (400, ["alerts"])
@@ -143,7 +143,7 @@ def test_too_many_alerts_are_refused_and_known_ones_go_on(world, send, monkeypat
     assert send(alert(world, fingerprint="new")).status_code == 204
 
 
-def test_the_portals_own_alerts_do_not_come_back(world, send):
+def test_the_portals_own_alerts_are_ignored_when_received(world, send):
     cache = factories.service(world.organization, "cache")
     world.see(cache, "failed")
     world.wait(minutes=1)
@@ -152,7 +152,7 @@ def test_the_portals_own_alerts_do_not_come_back(world, send):
     assert [row.fingerprint for row in ReceivedAlert.objects.all()] == ["b"]
 
 
-def test_what_an_alertmanager_sent_goes_to_none(world, send):
+def test_received_alerts_are_not_forwarded_to_alertmanager_channels(world, send):
     factories.channel(world.organization, name="Back", kind="alertmanager")
     send(alert(world))
     world.wait(minutes=1)

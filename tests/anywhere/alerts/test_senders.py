@@ -64,7 +64,7 @@ def mailbox(settings):
         yield one
 
 
-def test_a_mail_names_service_cause_and_way_out(mailbox):
+def test_a_mail_names_the_service_the_cause_and_the_next_step(mailbox):
     send("email", {"to": ["a@example.com", "b@example.com"]})
     [mail] = mailbox.mails
     assert mail["To"] == "a@example.com, b@example.com"
@@ -77,7 +77,7 @@ def test_a_mail_names_service_cause_and_way_out(mailbox):
         assert part in text
 
 
-def test_what_users_wrote_stays_text_in_a_mail(mailbox):
+def test_user_input_is_escaped_in_a_mail(mailbox):
     send("email", {"to": ["a@example.com"]}, entry(title=NASTY))
     [mail] = mailbox.mails
     assert mail["Bcc"] is None and "Bcc: all@example.com" in mail["Subject"]
@@ -86,7 +86,7 @@ def test_what_users_wrote_stays_text_in_a_mail(mailbox):
 
 
 @pytest.mark.parametrize(("answer", "is_passing"), [("450 later", True), ("550 no such mailbox", False)])
-def test_a_mail_that_is_refused(mailbox, answer, is_passing):
+def test_a_rejected_mail_is_retryable_only_for_temporary_errors(mailbox, answer, is_passing):
     mailbox.refuses = answer
     with pytest.raises(NotDelivered, match=answer) as refused:
         send("email", {"to": ["a@example.com"]})
@@ -164,7 +164,7 @@ def test_an_alertmanager_gets_begin_and_end(hook):
 
 
 @pytest.mark.parametrize(("status", "is_passing"), [(302, False), (404, False), (429, True), (503, True)])
-def test_an_answer_that_is_no_success(hook, status, is_passing):
+def test_an_http_error_is_classified_as_retryable_or_not_and_redacted(hook, status, is_passing):
     hook.status, hook.answer = status, b"token=abcdef is wrong"
     with pytest.raises(NotDelivered, match=str(status)) as refused:
         send("slack", {"url": hook.url})
@@ -181,7 +181,7 @@ def test_an_answer_that_is_no_success(hook, status, is_passing):
         (5, "https"),
     ],
 )
-def test_an_address_that_cannot_be_one(url, says):
+def test_an_invalid_url_is_refused(url, says):
     with pytest.raises(ValueError, match=says):
         requests.read_url(url)
 

@@ -35,12 +35,12 @@ def test_the_same_files_give_the_same_bytes(folder):
     )
 
 
-def test_an_archive_is_taken_as_it_is(tmp_path):
+def test_an_existing_archive_is_used_unchanged(tmp_path):
     (tmp_path / "web-1.0.0.tgz").write_bytes(b"bytes")
     assert archive(tmp_path / "web-1.0.0.tgz") == b"bytes"
 
 
-def test_what_is_no_chart_is_named(folder, tmp_path):
+def test_an_invalid_chart_path_or_missing_dependency_is_reported(folder, tmp_path):
     with pytest.raises(CliError) as no_chart:
         archive(tmp_path)
     assert "Chart.yaml" in no_chart.value.detail

@@ -119,7 +119,7 @@ def test_a_link_to_another_server_is_followed_on_the_own_one_and_the_token_stays
     assert {token for _, token in own.seen} == {"Bearer aw_secret"}
 
 
-def test_a_stream_that_breaks_goes_on_behind_its_last_event(serve):
+def test_a_broken_stream_resumes_after_its_last_event(serve):
     streams = iter([event(1) + event(2), "", event(3) + END])
     server = serve(lambda path: (200, next(streams)) if path.endswith("/events/") else (200, OPERATION))
     assert [one["seq"] for one in client(server).events("o1", time.monotonic() + 20)] == [1, 2, 3]
@@ -136,7 +136,7 @@ def test_a_portal_that_restarts_is_waited_for(serve):
     assert [one["seq"] for one in told] == [2]
 
 
-def test_a_portal_that_stays_away_ends_the_wait_when_the_time_is_up():
+def test_waiting_for_an_unreachable_portal_times_out():
     nobody = Client(Config(server=f"http://127.0.0.1:{free_port()}", token="t", organization="acme"))
     with pytest.raises(CliError) as error:
         list(nobody.events("o1", time.monotonic() + 2))
@@ -223,7 +223,7 @@ def logs_of_shop(text: str) -> Callable[[str], Answer]:
     return lambda path: (200, text) if "/logs/" in path else (200, services)
 
 
-def test_logs_go_on_behind_the_last_line_of_a_broken_stream(serve):
+def test_logs_resume_after_the_last_line_of_a_broken_stream(serve):
     streams = iter([log_lines("a", "one") + "id: b\n\n", log_lines("c", "two") + END])
     server = serve(lambda path: (200, next(streams)))
     told = client(server).logs("s1", follow="true", pod=["web-0", "web-1"])
@@ -324,7 +324,7 @@ def cells(text: str) -> list[list[str]]:
     return [re.split(r"\s{2,}", line.strip()) for line in text.splitlines()]
 
 
-def test_metrics_are_the_figures_of_now_and_name_the_panels(serve):
+def test_metrics_show_current_usage_and_list_the_panels(serve):
     server = serve(metrics_of_shop("ready", panel("cores", ("a", [0.1]))))
     shown, stderr = start(server, "metrics", "shop").communicate(timeout=30)
     *figures, [panels], [way] = cells(shown)
@@ -344,7 +344,7 @@ def test_metrics_that_are_off_come_with_the_command_that_switches_them_on(serve)
     assert "anywhere services change shop --namespace blue --set metrics.enabled=true" in stderr
 
 
-def test_a_panel_is_a_small_table_where_a_gap_is_a_gap(serve):
+def test_a_panel_is_a_table_with_sparklines_that_keep_gaps(serve):
     lines = ("a", [0.0, None, 2.0, 4.0]), ("Limit", [8.0] * 4)
     server = serve(metrics_of_shop("ready", panel("seconds", *lines)))
     shown, _ = start(server, "metrics", "shop", "--panel", "cpu", "--range", "6h").communicate(timeout=30)
@@ -355,13 +355,13 @@ def test_a_panel_is_a_small_table_where_a_gap_is_a_gap(serve):
     assert "range=6h&panel=cpu" in server.seen[-1][0]
 
 
-def test_a_panel_that_is_not_there_is_named_with_those_that_are(serve):
+def test_an_unknown_panel_is_reported_with_the_available_ones(serve):
     command = start(serve(metrics_of_shop("ready", panel("cores"))), "metrics", "shop", "--panel", "disk")
     _, stderr = command.communicate(timeout=30)
     assert command.returncode == 3 and "disk" in stderr and "cpu" in stderr
 
 
-def test_a_panel_without_monitoring_ends_with_1_and_says_why(serve):
+def test_a_panel_without_monitoring_exits_with_1_and_says_why(serve):
     command = start(serve(metrics_of_shop("not_installed")), "metrics", "shop", "--panel", "cpu")
     assert command.communicate(timeout=30) == ("", "Why.\n")
     assert command.returncode == 1

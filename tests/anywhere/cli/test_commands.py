@@ -10,7 +10,7 @@ from anywhere.cli.errors import cluster_needed
 from tests.support.command_line import CommandLine
 
 
-def test_the_token_is_kept_where_only_its_owner_reads(aw: CommandLine):
+def test_the_token_file_is_readable_only_by_its_owner(aw: CommandLine):
     file = Path(aw.env["ANYWHERE_CONFIG"])
     assert stat.S_IMODE(file.stat().st_mode) == 0o600
     assert set(json.loads(file.read_text())) == {"server", "token", "organization"}
@@ -28,14 +28,14 @@ def test_the_catalogue_forgives_typing_errors(aw: CommandLine):
     assert "PLAN" in aw.run("catalog", "show", "kafka")
 
 
-def test_the_state_of_the_portal_itself(aw: CommandLine):
+def test_status_lists_the_processes_of_the_portal(aw: CommandLine):
     found = aw.wait_for(lambda: (s := aw.json("status", code=None))["findings"] == [] and s, 60)
     assert {one["kind"] for one in found["processes"]} == {"web", "events", "gate", "worker", "watcher", "beat"}
     shown = aw.run("status")
     assert "Everything is running" in shown and "worker@" in shown
 
 
-def test_what_a_cluster_has_is_read_again_when_asked_for(aw: CommandLine):
+def test_clusters_refresh_updates_the_inventory(aw: CommandLine):
     before = aw.json("clusters", "show", "try")["inventory"]["observed_at"]
     assert aw.json("clusters", "refresh", "try")["state"] == "succeeded"
     assert aw.json("clusters", "show", "try")["inventory"]["observed_at"] > before
@@ -107,7 +107,7 @@ def test_kafka_scales_out_and_not_in(aw: CommandLine):
     aw.run("services", "uninstall", "log", "--wait")
 
 
-def test_an_install_that_fails_says_why_and_ends_with_1(aw: CommandLine):
+def test_a_failed_install_says_why_and_exits_with_1(aw: CommandLine):
     arguments = ("install", "valkey", "broken", "--cluster", "try", "--set", "image.tag=missing", "--wait")
     operation = aw.json(*arguments, code=1)
     assert operation["error"]["code"] == "image.not_found"
@@ -128,13 +128,13 @@ def test_an_operation_is_cancelled(aw: CommandLine):
     aw.run("services", "uninstall", "stopped", "--wait")
 
 
-def test_waiting_ends_with_5_when_time_is_up(aw: CommandLine):
+def test_a_wait_timeout_exits_with_5(aw: CommandLine):
     values = ("--set", "image.tag=missing", "--wait", "--timeout", "1")
     aw.run("install", "valkey", "slow", "--cluster", "try", *values, code=5)
     aw.run("services", "uninstall", "slow", "--wait")
 
 
-def test_wrong_uses_end_with_2_and_missing_things_with_3(aw: CommandLine):
+def test_usage_errors_exit_with_2_and_missing_resources_with_3(aw: CommandLine):
     aw.run("services", "change", code=2)
     aw.run("clusters", "add", "x", code=2)
     aw.run("bogus", code=2)
@@ -145,7 +145,7 @@ def test_wrong_uses_end_with_2_and_missing_things_with_3(aw: CommandLine):
     aw.run("operations", "show", "00000000-0000-0000-0000-000000000000", code=3)
 
 
-def test_a_server_that_is_not_there_ends_with_1(aw: CommandLine):
+def test_an_unreachable_server_exits_with_1(aw: CommandLine):
     aw.run("--server", "http://127.0.0.1:9", "clusters", "list", code=1)
 
 

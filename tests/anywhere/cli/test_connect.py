@@ -52,7 +52,7 @@ def test_a_port_of_this_machine_leads_to_the_service_until_it_is_stopped(aw: Com
         socket.create_connection(("127.0.0.1", port), 5)
 
 
-def test_the_addresses_come_with_the_ways_from_this_machine(aw: CommandLine) -> None:
+def test_connect_shows_endpoints_with_forward_and_exec_commands(aw: CommandLine) -> None:
     output = aw.run("connect", "orders")
     assert "anywhere connect orders --forward" in output and "anywhere connect orders --exec" in output
     assert "kubectl" in output

@@ -17,7 +17,7 @@ def _service(aw: CommandLine) -> None:
     aw.run("install", "valkey", "cache", "--cluster", "try", "--wait")
 
 
-def test_at_a_terminal_keys_go_through_and_all_is_as_before_in_the_end(aw: CommandLine) -> None:
+def test_a_console_passes_keys_through_and_restores_the_terminal(aw: CommandLine) -> None:
     ours, theirs = pty.openpty()
     before = termios.tcgetattr(theirs)
     command = [*aw.program, "console", "cache"]

@@ -65,7 +65,7 @@ def running(aw: CommandLine) -> set[str]:
     return {one["id"] for one in aw.json("operations", "list", "--service", "db", "--state", "running")}
 
 
-def test_waiting_follows_the_request_that_took_the_place_of_the_first(aw: CommandLine):
+def test_waiting_follows_the_superseding_operation(aw: CommandLine):
     change = [sys.executable, "-m", "anywhere.cli", "services", "change", "db", "--set", "image.tag=missing", "--wait"]
     earlier = running(aw)
     with subprocess.Popen(change, env=aw.env, stderr=subprocess.PIPE, text=True) as waits:
@@ -76,7 +76,7 @@ def test_waiting_follows_the_request_that_took_the_place_of_the_first(aw: Comman
     assert "“" in stderr and "roll back" not in stderr.lower(), "it names the request that it follows"
 
 
-def test_a_change_that_an_uninstall_took_the_place_of_has_failed(aw: CommandLine):
+def test_a_change_superseded_by_an_uninstall_exits_with_1(aw: CommandLine):
     change = [sys.executable, "-m", "anywhere.cli", "services", "change", "db", "--set", "image.tag=missing", "--wait"]
     earlier = running(aw)
     with subprocess.Popen(change, env=aw.env, stderr=subprocess.PIPE, text=True) as waits:

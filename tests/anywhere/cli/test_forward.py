@@ -28,7 +28,7 @@ async def answers(request: web.Request) -> web.WebSocketResponse:
     return there
 
 
-async def test_a_program_here_does_not_wait_for_a_portal_that_is_gone(
+async def test_a_forwarded_connection_closes_when_the_portal_stops_responding(
     monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(forward, "SILENT_SECONDS", 0.8)

@@ -34,7 +34,7 @@ def test_a_service_is_shared_and_shared_no_longer(aw: CommandLine):
     assert aw.json("services", "share", "notes")["host"] == ""
 
 
-def test_what_is_no_domain_or_has_no_issuer_is_refused(aw: CommandLine):
+def test_an_invalid_domain_or_a_missing_issuer_is_refused(aw: CommandLine):
     client = Client(Config(**json.loads(Path(aw.env["ANYWHERE_CONFIG"]).read_text())))
     service = client.service("notes")
     for wrong in ("https://notes.example.org/lab", "10.0.0.1", "notes_1.example.org"):

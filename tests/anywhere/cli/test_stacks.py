@@ -48,7 +48,7 @@ def test_a_stack_is_installed_by_the_same_verb_and_managed_as_one(aw: CommandLin
     aw.run("stacks", "show", "mine", code=3)
 
 
-def test_a_stack_goes_on_after_its_cause_was_mended(aw: CommandLine):
+def test_a_failed_stack_resumes_after_its_cause_is_fixed(aw: CommandLine):
     missing = ("--set", "cache.image.tag=missing")
     failed = aw.json("install", "shop-stack", "half", "--cluster", "try", *missing, "--wait", code=1)
     assert "half-cache" in failed["error"]["title"]
@@ -61,7 +61,7 @@ def test_a_stack_goes_on_after_its_cause_was_mended(aw: CommandLine):
     assert ended["result"] == {"data_kept": [], "data_deleted": True}
 
 
-def test_wrong_uses_of_stacks_say_what_to_do(aw: CommandLine):
+def test_usage_errors_of_stacks_say_what_to_do(aw: CommandLine):
     aw.run("install", "valkey", "x", "--cluster", "try", "--without", "cache", code=2)
     aw.run("stacks", "show", "nothing", code=3)
     error = aw.json("install", "shop-stack", "x" * 60, "--cluster", "try", code=4)["error"]

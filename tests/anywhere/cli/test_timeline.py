@@ -15,7 +15,7 @@ def service(aw: CommandLine) -> str:
     return "moments"
 
 
-def test_the_timeline_is_told_oldest_first(aw: CommandLine, service: str):
+def test_the_timeline_is_printed_oldest_first(aw: CommandLine, service: str):
     def verdicts() -> list[str]:
         return [one["verdict"] for one in aw.json("timeline", service, "--kind", "health")["entries"]]
 

@@ -37,7 +37,7 @@ def stdin(monkeypatch):
     return write
 
 
-def test_nothing_given_is_nothing():
+def test_no_value_options_give_none():
     assert ValueOptions().read() is None
     assert ValueOptions(files=[], sets=[]).read() is None
 
@@ -148,7 +148,7 @@ def test_another_encoding_is_refused_with_its_cause(tmp_path, data, words):
     assert words in refused.value.detail
 
 
-def test_a_file_that_is_not_there_is_a_wrong_use():
+def test_a_missing_file_is_a_usage_error():
     with pytest.raises(CliError) as refused:
         ValueOptions(files=["/no/such/file"]).read()
     assert (refused.value.exit_code, "No such file" in refused.value.detail) == (USAGE, True)

@@ -17,7 +17,7 @@ def place(db):
     return factories.client(person), f"/api/v1/clusters/{cluster.pk}/"
 
 
-def test_it_is_set_and_removed_and_the_name_stays(place):
+def test_the_log_link_is_set_and_removed_without_changing_the_name(place):
     client, address = place
     assert client.get(address).json()["log_link"] == ""
     for link in (GOOD, ""):

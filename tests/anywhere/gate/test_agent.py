@@ -67,7 +67,7 @@ async def secure(tmp_path: Path) -> AsyncIterator[tuple[int, str]]:
     await runner.cleanup()
 
 
-async def test_the_way_out_may_be_a_proxy_with_a_password_and_the_gate_have_an_authority_of_its_own(secure):
+async def test_the_agent_supports_an_authenticated_proxy_and_a_custom_ca(secure):
     port, ca = secure
     proxy = OutwardProxy(port)
     server = await asyncio.start_server(proxy.serve, "127.0.0.1", 0)

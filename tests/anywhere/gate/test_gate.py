@@ -59,7 +59,7 @@ async def test_both_clients_reach_a_cluster_whose_address_is_in_another_network(
     [("made-up", agents.TOKEN_UNKNOWN), ("", agents.TOKEN_UNKNOWN), (OTHERS, agents.TOKEN_OF_OTHERS)],
     ids=["made up", "empty", "of another account"],
 )
-async def test_another_token_is_refused_and_the_agent_is_told(world, token, reason, caplog):
+async def test_a_wrong_token_is_refused_and_the_agent_logs_why(world, token, reason, caplog):
     caplog.set_level(logging.WARNING)
     gate = await world.gate()
     connected = world.agent(gate, token)
@@ -68,7 +68,7 @@ async def test_another_token_is_refused_and_the_agent_is_told(world, token, reas
     assert [one for one in caplog.records if one.name == "agent" and reason in one.getMessage()]
 
 
-async def test_somebody_with_another_certificate_is_not_taken_for_the_cluster(world, tmp_path, caplog):
+async def test_an_agent_whose_api_server_has_a_wrong_certificate_is_refused(world, tmp_path, caplog):
     gate = await world.gate()
     (tmp_path / "false").mkdir()
     false = OddServer(tmp_path / "false", world.api.speak)
@@ -95,7 +95,7 @@ async def test_an_agent_that_waits_for_its_turn_is_not_ready(world, monkeypatch)
     await until(connected.exists)
 
 
-async def test_who_says_nothing_or_too_much_is_cut_off(world, monkeypatch):
+async def test_a_silent_or_oversized_handshake_is_disconnected(world, monkeypatch):
     monkeypatch.setattr(agents, "HELLO_SECONDS", 0.3)
     gate = await world.gate()
     async with aiohttp.ClientSession() as session:
@@ -106,7 +106,7 @@ async def test_who_says_nothing_or_too_much_is_cut_off(world, monkeypatch):
         assert (await loud.receive(timeout=5)).type in (aiohttp.WSMsgType.CLOSE, aiohttp.WSMsgType.CLOSED)
 
 
-async def test_only_a_few_may_wait_to_be_let_in(world):
+async def test_pending_handshakes_over_the_limit_get_503(world):
     gate = await world.gate()
     async with aiohttp.ClientSession() as session:
         waiting = [await session.ws_connect(gate.web.make_url("/agent/one")) for _ in range(agents.MOST_WAITING_EACH)]
@@ -156,7 +156,7 @@ async def test_a_gate_that_is_down_is_named(world):
     assert refused.value.detail == gate_away().detail
 
 
-async def test_the_way_is_only_open_to_who_knows_its_secret(world):
+async def test_connecting_through_the_gate_requires_the_proxy_credentials(world):
     gate = await world.gate()
     connected = world.agent(gate)
     await until(connected.exists)
@@ -198,7 +198,7 @@ async def test_one_token_holds_only_a_few_connections(world, monkeypatch):
     assert await version(world, gate) == "v1.36.3"
 
 
-async def test_an_agent_comes_back_to_a_gate_that_was_killed(world):
+async def test_an_agent_reconnects_to_a_restarted_gate(world):
     first = await world.gate()
     port = first.web.port
     connected = world.agent(first)
@@ -224,7 +224,7 @@ async def test_another_gate_passes_the_connection_on_to_the_one_that_holds_the_a
         await version(world, other)
 
 
-async def test_a_newer_agent_is_left_to_its_gate(world):
+async def test_an_older_gate_does_not_overwrite_the_record_of_a_newer_agent(world):
     older, newer = await world.gate(), await world.gate()
     await older.holders.take("one", "a")
     await newer.holders.take("one", "b")
@@ -235,7 +235,7 @@ async def test_a_newer_agent_is_left_to_its_gate(world):
     assert holders.connected_agents() == {"one": "b"}
 
 
-async def test_agents_of_a_killed_gate_are_away_since_it_lived_last(world, monkeypatch):
+async def test_agents_of_a_killed_gate_are_disconnected_with_a_last_seen_time(world, monkeypatch):
     killed, other = await world.gate(), await world.gate()
     await killed.holders.take("one", "a")
     monkeypatch.setattr(holders, "ALIVE_SECONDS", 0)
@@ -250,7 +250,7 @@ async def test_a_gate_that_starts_again_has_no_agents_yet(world):
     assert await other.holders.find("one") == "" and await other.holders.seen_at("one")
 
 
-async def test_what_redis_forgot_is_written_again(world):
+async def test_records_lost_by_redis_are_written_again(world):
     gate, other = await world.gate(), await world.gate()
     await gate.holders.take("one", "a")
     await gate.holders._redis.delete(holders.GATES, holders.HOLDERS)
@@ -274,7 +274,7 @@ def test_the_tests_have_a_redis():
     assert settings.REDIS_URL and GOOD
 
 
-async def test_a_token_that_cannot_be_asked_about_is_refused_and_holds_no_place(world, caplog):
+async def test_a_malformed_token_is_refused_and_frees_its_waiting_slot(world, caplog):
     gate = await world.gate()
     world.agent(gate, "two\nlines")
     await until(lambda: "not connected" in caplog.text, 5)
@@ -282,7 +282,7 @@ async def test_a_token_that_cannot_be_asked_about_is_refused_and_holds_no_place(
     await until(lambda: not gate.agents._waiting)
 
 
-async def test_what_could_not_be_written_while_redis_was_away_is_written_later(world, monkeypatch):
+async def test_writes_that_failed_during_a_redis_outage_are_retried(world, monkeypatch):
     older, newer, other = [await world.gate() for _ in range(3)]
     await older.holders.take("one", "a")
     with monkeypatch.context() as away:
@@ -305,7 +305,7 @@ async def test_an_older_agent_is_found_again_when_the_newer_one_leaves(world):
     assert await other.holders.find("one") == older.address
 
 
-async def test_nothing_stays_written_of_a_removed_cluster(monkeypatch):
+async def test_the_records_of_a_removed_cluster_are_deleted(monkeypatch):
     gate = tunnels.Tunnels(settings.REDIS_URL, "127.0.0.1", free_port())
     for cluster in ("kept", "removed"):
         await gate.holders.take(cluster, "a")
@@ -338,7 +338,7 @@ async def test_an_agent_of_an_earlier_portal_dials_in_again(world, monkeypatch):
     assert await version(world, gate) == "v1.36.3"
 
 
-async def test_an_agent_whose_api_server_is_away_for_a_while_stays(world, monkeypatch):
+async def test_an_agent_stays_connected_during_a_short_api_server_outage(world, monkeypatch):
     monkeypatch.setattr(agent, "PROVE_SECONDS", 0.2)
     gate = await world.gate()
     await until(world.agent(gate).exists)
@@ -349,7 +349,7 @@ async def test_an_agent_whose_api_server_is_away_for_a_while_stays(world, monkey
     assert gate.agents.tunnels["one"] == [held] and await version(world, gate) == "v1.36.3"
 
 
-async def test_nobody_waits_for_proofs_of_an_agent_that_has_left(world):
+async def test_reverification_stops_when_the_agent_disconnects(world):
     gate = await world.gate()
     await until(world.agent(gate).exists)
     [held] = gate.agents.tunnels["one"]

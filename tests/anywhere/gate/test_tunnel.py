@@ -71,7 +71,7 @@ async def test_a_stream_that_nobody_reads_holds_one_window_and_delays_no_other()
     writing.cancel()
 
 
-async def test_whoever_sends_more_than_was_granted_loses_the_tunnel():
+async def test_exceeding_the_flow_control_window_is_an_error():
     _, far = await Pair().open()
     with pytest.raises(StreamBroken):
         for _ in range(WINDOW // PIECE + 1):
@@ -79,7 +79,7 @@ async def test_whoever_sends_more_than_was_granted_loses_the_tunnel():
 
 
 @pytest.mark.parametrize("message", [b"", b"\x03", bytes(tunnel.LARGEST_MESSAGE + 1)])
-async def test_what_is_no_message_ends_the_tunnel(message):
+async def test_a_malformed_message_is_an_error(message):
     with pytest.raises(StreamBroken):
         Pair().near.receive(message)
 
@@ -96,7 +96,7 @@ async def test_a_closed_tunnel_tells_readers_and_writers_why():
         await near.write(b"x")
 
 
-async def test_what_arrived_before_the_end_is_still_read():
+async def test_buffered_data_is_readable_after_the_tunnel_closes():
     pair = Pair()
     near, far = await pair.open()
     await near.write(b"last words")

@@ -169,7 +169,7 @@ def test_a_chart_that_cannot_be_rendered_says_why(
     assert caught.value.detail and len(caught.value.detail) < 1600
 
 
-def test_what_a_chart_says_when_it_refuses_values_is_the_whole_message(access: ClusterAccess, places: Path) -> None:
+def test_the_fail_message_of_a_chart_is_the_whole_error_detail(access: ClusterAccess, places: Path) -> None:
     chart = write_chart(places / "charts", "broken", {"broken.yaml": '{{ fail "\\n\\nChoose a number.\\n" }}'})
     with connect(access) as gateways, pytest.raises(InvalidChart) as caught:
         gateways.helm.template(ReleaseRequest("web", "shop", chart))
@@ -291,7 +291,7 @@ data: {word: {{ .Values.word | toJson }}, opens: 22:30, chance: {{ randAlphaNum 
 """
 
 
-def test_an_install_that_was_begun_applies_what_was_rendered_when_it_is_requested(
+def test_a_prestarted_install_applies_the_rendered_manifest_when_requested(
     access: ClusterAccess, places: Path, session: Session
 ) -> None:
     chart = write_chart(places / "charts", "sample", {"sample.yaml": HOOKED})
@@ -309,7 +309,7 @@ def test_an_install_that_was_begun_applies_what_was_rendered_when_it_is_requeste
 
 
 @pytest.mark.parametrize("change", [{"values": {"replicas": 3}}, {"no_hooks": True}], ids=["values", "way"])
-def test_an_install_that_is_requested_otherwise_than_begun_is_rendered_again(
+def test_a_prestarted_install_is_rendered_again_if_the_request_differs(
     access: ClusterAccess, places: Path, chart: Path, session: Session, change: dict[str, Any]
 ) -> None:
     session.make("/api/v1/namespaces", {"metadata": {"name": "shop"}})
@@ -321,7 +321,7 @@ def test_an_install_that_is_requested_otherwise_than_begun_is_rendered_again(
         assert deployment["spec"]["replicas"] == change.get("values", request.values)["replicas"]
 
 
-def test_an_install_that_was_begun_and_is_not_requested_changes_nothing_and_ends(
+def test_a_prestarted_install_that_is_never_requested_exits_without_changes(
     access: ClusterAccess, places: Path, chart: Path, session: Session
 ) -> None:
     session.make("/api/v1/namespaces", {"metadata": {"name": "shop"}})
@@ -335,7 +335,7 @@ def test_an_install_that_was_begun_and_is_not_requested_changes_nothing_and_ends
     assert [path.name for path in (places / "run").iterdir()] == ["discovery"]
 
 
-def test_an_install_that_was_begun_by_a_worker_that_is_gone_changes_nothing(
+def test_a_prestarted_install_of_a_dead_worker_changes_nothing(
     access: ClusterAccess, places: Path, chart: Path, session: Session
 ) -> None:
     session.make("/api/v1/namespaces", {"metadata": {"name": "shop"}})
@@ -367,7 +367,7 @@ def _has_reader(pipe: int) -> bool:
     return not any(event & select.POLLERR for _, event in poll.poll(0))
 
 
-def test_a_chart_that_does_not_render_or_brings_definitions_is_not_begun(access: ClusterAccess, places: Path) -> None:
+def test_a_chart_that_fails_to_render_or_has_crds_is_not_prestarted(access: ClusterAccess, places: Path) -> None:
     broken = write_chart(places / "charts", "broken", {"broken.yaml": '{{ fail "choose a number" }}'})
     crd = write_chart(places / "charts", "crds", {"../crds/x.yaml": "a: 1\n"})
     with connect(access) as gateways:

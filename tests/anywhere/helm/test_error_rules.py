@@ -18,18 +18,20 @@ AWAY = 'Error: kubernetes cluster unreachable: Get "https://192.0.2.1/version": 
 
 @pytest.mark.parametrize(("stderr", "kind"), [(REFUSED, Invalid), (AWAY, Unreachable)])
 @pytest.mark.parametrize("before", ["", BROKEN_API])
-def test_an_api_of_others_that_is_away_hides_no_reason(before: str, stderr: str, kind: type[GatewayError]) -> None:
+def test_an_unavailable_aggregated_api_does_not_mask_the_real_error(
+    before: str, stderr: str, kind: type[GatewayError]
+) -> None:
     error = error_from_result(ProcessResult(1, b"", (before + stderr).encode()))
     assert type(error) is kind
     assert error.detail == stderr.removeprefix("Error: ").strip()
 
 
-def test_where_there_is_no_other_message_that_is_told() -> None:
+def test_an_unavailable_aggregated_api_is_reported_if_it_is_the_only_error() -> None:
     error = error_from_result(ProcessResult(1, b"", BROKEN_API.encode()))
     assert type(error) is Unreachable and "metrics.k8s.io/v1beta1" in error.detail
 
 
-def test_a_chart_that_takes_all_memory_is_the_packages() -> None:
+def test_running_out_of_memory_is_attributed_to_the_package() -> None:
     error = error_from_result(ProcessResult(1, b"", b"fatal error: runtime: out of memory"))
     assert (error.code, error.whose) == ("chart.too_heavy", "package")
 
@@ -81,6 +83,6 @@ def test_an_error_says_whether_the_same_call_may_work_later(stderr: str, code: s
     assert (error.code, error.retryable) == (code, can_retry_help)
 
 
-def test_a_helm_that_was_killed_is_told_from_one_that_used_up_its_time() -> None:
+def test_a_killed_helm_is_distinguished_from_one_over_its_limit() -> None:
     assert error_from_result(ProcessResult(-9, b"", b"")).code == "helm.killed"
     assert error_from_result(ProcessResult(-9, b"", b"", is_over_limit=True)).code == "helm.over_limit"

@@ -30,13 +30,13 @@ def _is_alive(pid: int) -> bool:
         return False
 
 
-def test_what_goes_in_and_comes_out(tmp_path: Path) -> None:
+def test_stdin_is_passed_and_stdout_and_the_exit_code_are_returned(tmp_path: Path) -> None:
     data = b"x" * 3_000_000
     ended = _python(tmp_path, "import sys; d = sys.stdin.read(); print(len(d)); sys.exit(3)", stdin=data)
     assert (ended.code, ended.stdout) == (3, b"3000000\n")
 
 
-def test_arguments_are_not_a_shells(tmp_path: Path) -> None:
+def test_arguments_are_not_interpreted_by_a_shell(tmp_path: Path) -> None:
     stdout = process.run(["/bin/echo", "$(id); `id` && id", "a b"], env=ENV, cwd=tmp_path).stdout
     assert stdout == b"$(id); `id` && id a b\n"
 
@@ -84,14 +84,14 @@ def test_a_program_that_closes_its_pipes_and_stays_is_ended(tmp_path: Path) -> N
         _python(tmp_path, "import os,time; os.close(1); os.close(2); time.sleep(60)", seconds=0.5)
 
 
-def test_too_much_output_ends_it_and_too_many_words_are_cut(tmp_path: Path) -> None:
+def test_oversized_stdout_is_an_error_and_stderr_is_truncated(tmp_path: Path) -> None:
     with pytest.raises(TooLarge):
         _python(tmp_path, "import sys\nwhile 1: sys.stdout.write('x' * 1000000)")
     ended = _python(tmp_path, "import sys; sys.stderr.write('x' * 1000000 + 'the end')")
     assert len(ended.stderr) <= process.MAX_STDERR and ended.stderr.endswith(b"the end")
 
 
-def test_limits_hold(tmp_path: Path) -> None:
+def test_cpu_memory_and_file_size_limits_are_enforced(tmp_path: Path) -> None:
     assert _python(tmp_path, "while 1: pass", limits=ProcessLimits(cpu_seconds=1), seconds=20).code < 0
     assert b"MemoryError" in _python(tmp_path, "x = bytearray(10**9)", limits=ProcessLimits(address_space=2**29)).stderr
     ended = _python(tmp_path, "open('f', 'wb').write(b'x' * 10**7)", limits=ProcessLimits(file_size=10**6))
@@ -115,7 +115,7 @@ process.run(["/bin/sh", "-c", "echo $$ > pid; exec sleep 60"], env={{}}, cwd=Pat
     wait_for(lambda: not _is_alive(child))
 
 
-def test_limits_hold_for_the_program_itself(tmp_path: Path) -> None:
+def test_resource_limits_are_set_on_the_program_itself(tmp_path: Path) -> None:
     program = (
         "import resource as r;"
         "print(*(r.getrlimit(x)[0] for x in (r.RLIMIT_CPU, r.RLIMIT_AS, r.RLIMIT_FSIZE, r.RLIMIT_NOFILE)))"
@@ -124,7 +124,7 @@ def test_limits_hold_for_the_program_itself(tmp_path: Path) -> None:
     assert stdout.split() == [b"7", str(1024**3).encode(), str(1024**2).encode(), b"64"]
 
 
-def test_a_program_that_used_up_its_processor_time_is_told_from_one_that_was_killed(tmp_path: Path) -> None:
+def test_exceeding_the_cpu_limit_is_distinguished_from_being_killed(tmp_path: Path) -> None:
     assert _python(tmp_path, "while True: pass", limits=ProcessLimits(cpu_seconds=1)).is_over_limit
     killed = _python(tmp_path, "import os; os.kill(os.getpid(), 9)")
     assert (killed.code, killed.is_over_limit) == (-9, False)

@@ -50,17 +50,17 @@ def test_a_record_of_an_old_helm_without_compression_is_read() -> None:
         {"data": {"release": base64.b64encode(b"%%").decode()}},
     ],
 )  # fmt: skip
-def test_what_is_not_a_record_is_a_bad_answer(secret: dict[str, Any]) -> None:
+def test_a_malformed_release_record_is_a_bad_response(secret: dict[str, Any]) -> None:
     with pytest.raises(BadResponse):
         storage.decode(secret)
 
 
-def test_a_record_that_unpacks_to_a_giant_is_refused() -> None:
+def test_a_record_that_decompresses_beyond_the_limit_is_refused() -> None:
     with pytest.raises(TooLarge):
         storage.decode(_secret(gzip.compress(b" " * (storage.MAX_RECORD + 10))))
 
 
-def test_lists_are_opened_and_empty_documents_left_out() -> None:
+def test_lists_are_flattened_and_empty_documents_skipped() -> None:
     text = "---\n---\napiVersion: v1\nkind: List\nitems: [{kind: Pod}, {kind: Service}]\n---\nkind: Secret\n"
     assert [one["kind"] for one in storage.documents(text)] == ["Pod", "Service", "Secret"]
 
@@ -68,7 +68,7 @@ def test_lists_are_opened_and_empty_documents_left_out() -> None:
 @pytest.mark.parametrize(
     "text", ["- a\n", "text", "a: [", "a: *nowhere", "!!python/object/apply:os.system [id]", "a: 1\na", "a: .nan"]
 )
-def test_what_is_not_a_manifest_is_refused(text: str) -> None:
+def test_a_malformed_manifest_is_refused(text: str) -> None:
     with pytest.raises(BadResponse):
         storage.documents(text)
 
@@ -81,7 +81,7 @@ def test_a_manifest_is_read_as_kubernetes_reads_it(case: dict[str, Any]) -> None
     assert as_json(found) == as_json(case["values"])
 
 
-def test_aliases_that_stand_for_a_giant_are_refused() -> None:
+def test_a_yaml_alias_bomb_is_refused() -> None:
     bomb = "a: &a [x, x, x, x, x, x, x, x, x]\n" + "".join(
         f"{key}: &{key} [{', '.join([f'*{before}'] * 9)}]\n" for before, key in zip("abcdefgh", "bcdefghi", strict=True)
     )

@@ -23,7 +23,7 @@ SPECS = {
 
 
 @pytest.mark.parametrize("spec", SPECS.values(), ids=SPECS.keys())
-def test_only_the_number_is_left_out(spec: str) -> None:
+def test_only_spec_replicas_of_the_named_workloads_is_removed(spec: str) -> None:
     text = f"kind: Deployment\nmetadata: {{name: web}}\nspec:{spec}"
     other = f"---\nkind: Deployment\nmetadata: {{name: api, annotations: {{time: 22:30, smile: 😀}}}}\nspec:{spec}"
     changed = without_replicas(text + other, {"Deployment/web", "StatefulSet/api"})
@@ -34,7 +34,7 @@ def test_only_the_number_is_left_out(spec: str) -> None:
     assert first == whole
 
 
-def test_helm_applies_a_release_without_the_number(
+def test_helm_applies_a_release_without_spec_replicas(
     access: ClusterAccess, places: Path, chart: Path, session: Session
 ) -> None:
     session.make("/api/v1/namespaces", {"metadata": {"name": "shop"}})

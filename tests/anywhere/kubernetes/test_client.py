@@ -59,7 +59,7 @@ def serve(tmp_path: Path) -> Iterator[Serve]:
         one.close()
 
 
-def test_what_is_applied_can_be_read_as_yaml(serve: Serve) -> None:
+def test_a_server_side_apply_body_is_valid_yaml(serve: Serve) -> None:
     heard: list[bytes] = []
 
     def speak(conversation: Conversation) -> None:
@@ -180,7 +180,7 @@ def test_the_issuing_authority_alone_is_trusted(serve: Serve) -> None:
     assert _api(server, ca_data=issued[0]).version().git_version == "v1.36.3"
 
 
-def test_more_open_files_than_select_takes(serve: Serve) -> None:
+def test_requests_work_with_more_than_1024_open_files(serve: Serve) -> None:
     server = serve(_always("200 OK", {"gitVersion": "v1.36.3"}))
     soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (min(hard, 4096), hard))
@@ -203,7 +203,7 @@ def test_a_redirect_is_an_error_and_is_not_followed(serve: Serve, status: str) -
     assert other.connections == 0
 
 
-def test_a_dripping_server_is_left_at_the_deadline(serve: Serve) -> None:
+def test_a_slow_response_times_out_at_the_deadline(serve: Serve) -> None:
     def speak(conversation: Conversation) -> None:
         conversation.hear()
         server.drip(conversation, b"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n" + b" " * 100, 0.05)
@@ -215,7 +215,7 @@ def test_a_dripping_server_is_left_at_the_deadline(serve: Serve) -> None:
     assert time.monotonic() - started < 2.0
 
 
-def test_a_server_that_never_answers_is_left_and_a_write_is_of_unknown_outcome(serve: Serve) -> None:
+def test_an_unresponsive_server_times_out_and_a_write_has_an_unknown_outcome(serve: Serve) -> None:
     def speak(conversation: Conversation) -> None:
         conversation.hear()
         server.ended.wait(20)
@@ -229,7 +229,7 @@ def test_a_server_that_never_answers_is_left_and_a_write_is_of_unknown_outcome(s
     assert not caught.value.outcome_unknown
 
 
-def test_a_call_ends_when_it_is_told_to_stop(serve: Serve) -> None:
+def test_a_call_ends_when_cancelled(serve: Serve) -> None:
     def speak(conversation: Conversation) -> None:
         conversation.hear()
         server.ended.wait(20)
@@ -278,7 +278,7 @@ def test_an_answer_that_stops_half_way_is_an_error(serve: Serve) -> None:
         _api(serve(speak)).get(POD)
 
 
-def test_an_announced_giant_is_not_read(serve: Serve) -> None:
+def test_an_oversized_content_length_is_refused(serve: Serve) -> None:
     def speak(conversation: Conversation) -> None:
         conversation.hear()
         conversation.sock.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 4000000000\r\n\r\n")
@@ -289,7 +289,7 @@ def test_an_announced_giant_is_not_read(serve: Serve) -> None:
         _api(server).get(POD)
 
 
-def test_an_endless_answer_is_left_at_the_budget(serve: Serve) -> None:
+def test_an_endless_response_is_aborted_at_the_size_limit(serve: Serve) -> None:
     def speak(conversation: Conversation) -> None:
         conversation.hear()
         conversation.sock.sendall(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n")
@@ -361,7 +361,7 @@ def test_a_hundred_thousand_headers_are_refused(serve: Serve) -> None:
         ("504 G", "Timeout", "took too long", TimedOut, "cluster.timed_out"),
     ],
 )
-def test_a_refusal_is_told_in_the_servers_own_words(
+def test_an_api_error_keeps_the_servers_message(
     serve: Serve, status: str, reason: str, message: str, error: type[GatewayError], code: str
 ) -> None:
     server = serve(_always(status, _refusal(reason, message, int(status[:3]))))
@@ -398,7 +398,7 @@ def test_retry_after_is_honoured_and_bounded(serve: Serve) -> None:
     assert 0.9 < times[1] - times[0] < 3
 
 
-def test_a_server_that_is_always_too_busy_is_told_so(serve: Serve) -> None:
+def test_persistent_429_responses_are_reported_as_throttled(serve: Serve) -> None:
     server = serve(_always("429 T", _refusal("TooManyRequests", "slow down", 429), "Retry-After: 3600"))
     with pytest.raises(GatewayError) as caught:
         _api(server).request("GET", "/version", timeout=2)
@@ -424,7 +424,7 @@ def test_the_name_given_is_the_name_checked(serve: Serve) -> None:
     assert _api(server, tls_server_name="odd.test").get(POD) == {"kind": "Pod"}
 
 
-def test_a_server_without_tls_is_told(tmp_path: Path, serve: Serve) -> None:
+def test_a_server_without_tls_is_reported(tmp_path: Path, serve: Serve) -> None:
     server = serve(_always("200 OK", {}))
 
     class Plain:
@@ -439,7 +439,7 @@ def test_a_server_without_tls_is_told(tmp_path: Path, serve: Serve) -> None:
     assert "TLS" in caught.value.detail or "secure" in caught.value.detail
 
 
-def test_nobody_listening_is_unreachable(tmp_path: Path) -> None:
+def test_a_refused_connection_is_reported_as_unreachable(tmp_path: Path) -> None:
     with socket.socket() as taken, pytest.raises(Unreachable) as caught:
         taken.bind(("127.0.0.1", 0))
         KubernetesClient(ClusterAccess(f"https://127.0.0.1:{taken.getsockname()[1]}", policy=LOOPBACK)).get(POD)

@@ -101,7 +101,7 @@ def test_messages_in_pieces_and_pings_between_them_are_read(serve):
     assert (done.output, heard) == ("one\ntwo\nthree", ["one", "two"])
 
 
-def test_only_the_last_of_much_output_is_kept_and_no_half_line(serve):
+def test_long_output_keeps_only_its_last_whole_lines(serve):
     line = "x" * 99 + "\n"
     shout = [frame(b"\x01" + line.encode() * 300) for _ in range(20)]
     done = run(serve(lambda talk: upgrade(talk, *shout, frame(OK))))
@@ -109,14 +109,14 @@ def test_only_the_last_of_much_output_is_kept_and_no_half_line(serve):
     assert set(done.output.splitlines()) == {"x" * 99}
 
 
-def test_the_last_of_stderr_is_told_apart(serve):
+def test_the_tail_of_stderr_is_kept_separately(serve):
     noise = [frame(b"\x02" + b"y" * 79 + b"\n") for _ in range(400)]
     done = run(serve(lambda talk: upgrade(talk, *noise, frame(b"\x02no room\n"), frame(b"\x01looking\n"), frame(OK))))
     assert done.errors.endswith("yyy\nno room\n") and len(done.errors) <= commands.MAX_ERRORS
     assert done.output.endswith("no room\nlooking\n")
 
 
-def test_a_connection_that_breaks_leaves_the_outcome_open(serve):
+def test_a_broken_connection_has_an_unknown_outcome(serve):
     for end in ([], [frame(b"\x01half")], [frame(b"", 0x88)]):
         with pytest.raises(Unreachable) as caught:
             run(serve(lambda talk, end=end: upgrade(talk, *end)))
@@ -166,7 +166,7 @@ def test_a_refusal_before_the_command_is_the_servers_own(serve, status, error):
     assert caught.value.detail == "because of that"
 
 
-def test_what_is_no_websocket_is_refused(serve):
+def test_invalid_websocket_responses_are_refused(serve):
     for speak in (
         lambda talk: upgrade(talk, frame(OK), accept="c29tZXRoaW5nIGVsc2U="),
         lambda talk: upgrade(talk, frame(OK, 0xF2)),
@@ -179,7 +179,7 @@ def test_what_is_no_websocket_is_refused(serve):
         run(serve(lambda talk: upgrade(talk, endless)))
 
 
-def test_how_it_ended_is_read_from_the_status(serve):
+def test_the_exit_code_or_error_is_read_from_the_status(serve):
     def ends(**status: object) -> OddServer:
         payload = b"\x03" + json.dumps({"status": "Failure", **status}).encode()
         return serve(lambda talk: upgrade(talk, frame(payload)))

@@ -33,6 +33,6 @@ def claim(size):
         ([{"kind": "Pod", "metadata": {"name": "bare"}, "spec": {"nodeName": "n1"}}], [], (0, 0, 0)),
     ],
 )
-def test_what_is_taken(pods, claims, expected):
+def test_requested_cpu_memory_and_storage_are_summed(pods, claims, expected):
     seen = objects_seen([], pods, claims)["requested"]
     assert (seen["cpu"], seen["memory"], seen["storage"]) == expected

@@ -74,14 +74,14 @@ async def _watch(server: OddServer, **more: float) -> list[tuple[str, dict[str, 
         return [event async for event in stream.watch("/api/v1/pods", {}, **more)]
 
 
-async def test_events_come_whole_however_they_are_cut(serve: Serve) -> None:
+async def test_events_split_across_chunks_are_reassembled(serve: Serve) -> None:
     line = _event("ADDED", metadata={"name": "ä"}) + _event("MODIFIED", a=1)
     pieces = [_chunk(line[:7]), _chunk(line[7:30]), _chunk(line[30:]), _chunk(b"")]
     found = await _watch(serve(_sends(HEAD, *pieces)))
     assert found == [("ADDED", {"metadata": {"name": "ä"}}), ("MODIFIED", {"a": 1})]
 
 
-async def test_a_quiet_watch_is_left(serve: Serve) -> None:
+async def test_an_idle_watch_times_out(serve: Serve) -> None:
     started = time.monotonic()
     with pytest.raises(TimedOut):
         await _watch(serve(_sends(HEAD, _chunk(_event("ADDED", a=1)), stay=True)), quiet_seconds=0.3)
@@ -96,14 +96,14 @@ async def test_a_line_that_is_no_event_is_a_bad_answer(serve: Serve, line: bytes
         await _watch(serve(_sends(HEAD, _chunk(line), _chunk(b""))))
 
 
-async def test_a_forgotten_version_has_a_code_of_its_own(serve: Serve) -> None:
+async def test_an_expired_resource_version_has_its_own_error_code(serve: Serve) -> None:
     gone = _event("ERROR", kind="Status", status="Failure", code=410, reason="Expired", message="too old")
     with pytest.raises(GatewayError) as caught:
         await _watch(serve(_sends(HEAD, _chunk(gone), _chunk(b""))))
     assert (caught.value.code, caught.value.detail) == ("cluster.gone", "too old")
 
 
-async def test_an_endless_line_is_left(serve: Serve) -> None:
+async def test_an_oversized_line_is_refused(serve: Serve) -> None:
     chunk = _chunk(b"x" * 1_000_000)
     with pytest.raises(TooLarge):
         await _watch(serve(_sends(HEAD, *[chunk] * 12)))
@@ -126,7 +126,7 @@ async def test_a_redirect_is_not_followed(serve: Serve) -> None:
     assert other.connections == 0
 
 
-async def test_a_dripping_answer_is_left_at_the_deadline(serve: Serve) -> None:
+async def test_a_slow_response_times_out_at_the_deadline(serve: Serve) -> None:
     def speak(conversation: Conversation) -> None:
         conversation.hear()
         server.drip(conversation, b"HTTP/1.1 200 OK\r\nContent-Length: 90\r\n\r\n" + b" " * 90, 0.03)
@@ -139,7 +139,9 @@ async def test_a_dripping_answer_is_left_at_the_deadline(serve: Serve) -> None:
     assert time.monotonic() - started < 2
 
 
-async def test_a_cut_connection_and_a_strange_certificate_are_told_apart(serve: Serve, tmp_path: Path) -> None:
+async def test_a_dropped_connection_and_an_untrusted_certificate_raise_different_errors(
+    serve: Serve, tmp_path: Path
+) -> None:
     server = serve(_sends())
     async with ClusterStream(_access(server)) as stream:
         with pytest.raises(Unreachable):
@@ -159,7 +161,7 @@ async def test_addresses_are_checked_before_anything_is_sent(serve: Serve) -> No
     assert server.connections == 0
 
 
-async def test_what_is_read_is_counted(serve: Serve) -> None:
+async def test_requests_and_bytes_are_counted(serve: Serve) -> None:
     server = serve(_sends(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}"))
     async with ClusterStream(_access(server)) as stream:
         assert await stream.get("/api") == {}

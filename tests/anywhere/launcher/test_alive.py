@@ -20,15 +20,15 @@ def database_url() -> str:
     return f"{base}/{settings.DATABASES['default']['NAME']}"
 
 
-def test_a_process_that_was_seen_is_alive(database_url: str) -> None:
+def test_a_process_with_a_heartbeat_is_alive(database_url: str) -> None:
     process_heartbeats.record("watcher-1", "watcher")
     assert is_alive(database_url, "watcher", 30)
 
 
-def test_one_that_was_not_seen_is_not(database_url: str) -> None:
+def test_a_process_without_a_heartbeat_is_not_alive(database_url: str) -> None:
     process_heartbeats.record("worker-1", "worker")
     assert not is_alive(database_url, "watcher", 30)
 
 
-def test_a_database_that_is_away_restarts_nobody() -> None:
+def test_an_unreachable_database_does_not_fail_the_liveness_check() -> None:
     assert is_alive(f"postgresql://x@127.0.0.1:{free_port()}/x", "watcher", 30)

@@ -38,7 +38,7 @@ def test_the_first_start_makes_all_secrets_and_the_second_keeps_them(home: Home)
 
 
 @pytest.mark.parametrize("name", ["field_keys", "database_password"])
-def test_a_secret_that_data_was_locked_with_is_not_replaced(home: Home, name: str) -> None:
+def test_a_missing_secret_that_protects_data_is_not_regenerated(home: Home, name: str) -> None:
     used(home)
     kept = home.read_json("secrets.json")
     home.write_json("secrets.json", {key: value for key, value in kept.items() if key != name})
@@ -47,7 +47,7 @@ def test_a_secret_that_data_was_locked_with_is_not_replaced(home: Home, name: st
     assert name not in home.read_json("secrets.json")
 
 
-def test_a_secret_that_locks_nothing_for_long_is_made_anew(home: Home) -> None:
+def test_a_missing_redis_password_is_regenerated(home: Home) -> None:
     used(home)
     kept = home.read_json("secrets.json")
     home.write_json("secrets.json", {key: value for key, value in kept.items() if key != "redis_password"})

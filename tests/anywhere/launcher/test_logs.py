@@ -14,7 +14,7 @@ def test_a_small_log_is_left_alone(tmp_path: Path) -> None:
     assert log.read_text() == "one\n"
 
 
-def test_a_large_log_moves_on_and_its_writer_goes_on_at_the_new_end(tmp_path: Path) -> None:
+def test_a_large_log_is_rotated_and_its_writer_continues_in_the_emptied_file(tmp_path: Path) -> None:
     log = tmp_path / "web.log"
     with log.open("a") as writer:
         writer.write("x" * 200 + "\n")

@@ -32,7 +32,7 @@ def test_without_any_setting_it_runs_at_port_8000_from_the_checkout() -> None:
 
 
 @pytest.mark.parametrize("port", ["eighty", "0", "65535", "-1", "80 "])
-def test_an_odd_port_is_refused_in_words(port: str) -> None:
+def test_an_invalid_port_is_refused_with_the_variable_name(port: str) -> None:
     with pytest.raises(CannotStart, match="ANYWHERE_PORT"):
         read_options({"ANYWHERE_PORT": port})
 
@@ -56,7 +56,7 @@ def test_a_second_run_from_the_same_home_is_refused(tmp_path: Path) -> None:
         pass
 
 
-def test_a_taken_port_names_the_port_and_a_way_out() -> None:
+def test_a_port_in_use_is_refused_with_the_setting_to_change() -> None:
     import socket
 
     with socket.socket() as taken:

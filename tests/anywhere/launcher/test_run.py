@@ -147,7 +147,7 @@ def test_the_end_of_the_supervisor_ends_everything_and_the_next_start_is_clean(p
     assert portal.client().get("/api/v1/account/").status_code == 200
 
 
-def test_a_taken_port_is_named_with_a_way_out(portal: Portal, tmp_path: Path) -> None:
+def test_startup_fails_and_names_a_port_in_use(portal: Portal, tmp_path: Path) -> None:
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
         taken.listen()
@@ -156,7 +156,7 @@ def test_a_taken_port_is_named_with_a_way_out(portal: Portal, tmp_path: Path) ->
             Portal(tmp_path, port).start()
 
 
-def test_servers_of_ones_own_take_the_place_of_ours() -> None:
+def test_external_database_servers_replace_the_embedded_ones() -> None:
     base = os.environ["DATABASE_URL"].rsplit("/", 1)[0]
     name = f"own_{os.getpid()}"
     with (

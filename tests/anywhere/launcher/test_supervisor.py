@@ -76,7 +76,7 @@ def test_a_process_that_keeps_ending_is_started_less_and_less_often(
     assert describe_exit(3) in messages[0]
 
 
-def test_stopping_kills_what_does_not_listen_and_says_which(
+def test_stopping_kills_and_names_processes_that_ignore_sigterm(
     supervisor: Supervisor, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("anywhere.launcher.supervisor.GRACE_FOR_PROGRAMS", 0.5)

@@ -108,7 +108,7 @@ def released() -> Iterator[Released]:
         yield Released(program[0], source, folder / "home", credentials)
 
 
-def test_everything_is_there_and_can_be_changed_and_uninstalled(released: Released) -> None:
+def test_services_survive_a_portal_upgrade_and_can_be_changed_and_uninstalled(released: Released) -> None:
     now = Portal(released.home, free_ports())
     try:
         now.start()
@@ -140,7 +140,12 @@ def test_the_released_command_works_with_todays_portal(released: Released, tmp_p
         def python(*arguments: str) -> str:
             ended = subprocess.run(
                 [released.python, *arguments],
-                env=environment, cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False,
+                env=environment,
+                cwd=tmp_path,
+                capture_output=True,
+                text=True,
+                timeout=120,
+                check=False,
             )
             assert ended.returncode == 0, ended.stdout + ended.stderr
             return ended.stdout

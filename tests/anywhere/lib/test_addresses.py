@@ -86,7 +86,7 @@ def test_n2_loopback_is_fine_when_allowed(url: str) -> None:
         "https://ⓛocalhost",
     ],
 )
-def test_n3_odd_spellings_of_loopback_meet_the_same_rule(url: str) -> None:
+def test_n3_alternative_spellings_of_loopback_are_refused(url: str) -> None:
     assert code_of(url) == "address.loopback"
 
 
@@ -144,7 +144,7 @@ def test_n4_a_name_is_refused_when_one_of_its_addresses_is() -> None:
         STRICT.choose("k8s.example", ["10.0.0.1", "127.0.0.1"])
 
 
-def test_n4_the_checked_addresses_come_back_to_be_connected_to() -> None:
+def test_n4_the_checked_addresses_are_returned_without_duplicates() -> None:
     assert STRICT.choose("k8s.example", ["10.0.0.1", "10.0.0.1", "fd12::1"]) == ["10.0.0.1", "fd12::1"]
 
 

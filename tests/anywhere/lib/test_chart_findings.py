@@ -27,5 +27,5 @@ from anywhere.lib.chart_findings import located
         ("It is not a gzip file.", "", None),
     ],
 )
-def test_the_place_is_found(message, file, line):
+def test_file_and_line_are_extracted_from_a_message(message, file, line):
     assert located("error", message, "web") == {"level": "error", "file": file, "line": line, "message": message}

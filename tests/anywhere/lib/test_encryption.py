@@ -22,26 +22,26 @@ def _keys(settings):
     settings.FIELD_KEYS = [f"new:{key('n')}", f"old:{key('o')}"]
 
 
-def test_a_value_comes_back_and_is_never_written_the_same_way_twice():
+def test_a_value_round_trips_and_its_ciphertext_differs_each_time():
     first, again = seal({"token": "canary"}, "row:1"), seal({"token": "canary"}, "row:1")
     assert unseal(first, "row:1") == unseal(again, "row:1") == {"token": "canary"}
     assert first != again
     assert b"canary" not in first
 
 
-def test_a_value_copied_to_another_row_does_not_open():
+def test_a_value_copied_to_another_row_cannot_be_decrypted():
     with pytest.raises(CannotDecrypt):
         unseal(seal("x", "row:1"), "row:2")
 
 
-def test_a_value_changed_by_one_bit_does_not_open():
+def test_a_value_changed_by_one_bit_cannot_be_decrypted():
     sealed = bytearray(seal("x", "row:1"))
     sealed[-1] ^= 1
     with pytest.raises(CannotDecrypt):
         unseal(bytes(sealed), "row:1")
 
 
-def test_an_older_key_still_opens_until_it_is_taken_away(settings):
+def test_an_older_key_decrypts_until_it_is_removed(settings):
     settings.FIELD_KEYS = [f"old:{key('o')}"]
     sealed = seal("x", "row:1")
     settings.FIELD_KEYS = [f"new:{key('n')}", f"old:{key('o')}"]

@@ -24,7 +24,7 @@ def test_values_are_read_by_their_kind(monkeypatch, tmp_path):
 
 
 @pytest.mark.parametrize(("read", "value"), [(env.flag, "maybe"), (lambda name: env.number(name, 1), "seven")])
-def test_an_odd_value_stops_the_start(monkeypatch, read, value):
+def test_an_invalid_value_stops_the_start(monkeypatch, read, value):
     monkeypatch.setenv("ODD", value)
     with pytest.raises(SystemExit, match="ODD"):
         read("ODD")

@@ -39,7 +39,7 @@ def test_a_values_file_is_read_as_helm_reads_it(case):
 
 
 @pytest.mark.parametrize("case", [param for param in FILES if param not in GOOD_FILES])
-def test_what_helm_refuses_is_refused_with_its_line(case):
+def test_yaml_that_helm_rejects_is_refused_with_its_line(case):
     with pytest.raises(helm_yaml.BadYaml) as refused:
         helm_yaml.load_values(case["text"])
     assert refused.value.line == case.get("line", refused.value.line) > 0

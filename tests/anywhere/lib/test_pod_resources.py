@@ -62,10 +62,10 @@ def test_a_pod_that_was_resized_in_place_counts_with_the_larger_size() -> None:
     assert pod_resources.requests(spec, status) == {"cpu": Decimal(2), "memory": Decimal(2**30)}
 
 
-def test_limits_leave_out_what_no_container_limits() -> None:
+def test_limits_omit_resources_that_no_container_limits() -> None:
     spec = {"containers": [container("1", limits={"memory": "1Gi"})], "overhead": {"cpu": "1", "memory": "1Gi"}}
     assert pod_resources.limits(spec) == {"memory": Decimal(2 * 2**30)}
 
 
-def test_what_is_no_quantity_is_left_to_the_api_server() -> None:
+def test_an_invalid_quantity_is_ignored() -> None:
     assert pod_resources.requests({"containers": [container("lots", "1Gi")]}) == {"memory": Decimal(2**30)}

@@ -26,12 +26,12 @@ PEM = "-----BEGIN RSA PRIVATE KEY-----\nMIIcanary\n-----END RSA PRIVATE KEY-----
         "client_secret: canary",
     ],
 )
-def test_what_looks_like_a_secret_is_taken_out(text):
+def test_secret_patterns_are_redacted(text):
     assert "canary" not in redact.text(text)
     assert redact.MASK in redact.text(text)
 
 
-def test_known_secrets_are_taken_out_wherever_they_stand():
+def test_known_secrets_are_redacted_everywhere():
     assert (
         redact.text("x=s3cr3t-and-more y=s3cr3t", ["s3cr3t", "s3cr3t-and-more"]) == f"x={redact.MASK} y={redact.MASK}"
     )
@@ -42,16 +42,16 @@ def test_a_very_short_secret_does_not_mask_everything():
 
 
 @pytest.mark.parametrize("shown", [r"pa ss\"word/1", "pa%20ss%22word%2F1", "cGEgc3Mid29yZC8x"])
-def test_a_secret_is_taken_out_however_it_is_written(shown):
+def test_a_secret_is_redacted_in_encoded_forms(shown):
     assert redact.text(f"data: {shown}.", ['pa ss"word/1']) == f"data: {redact.MASK}."
 
 
-def test_colours_of_a_terminal_are_taken_out_whole():
+def test_ansi_colour_sequences_are_removed():
     assert redact.text("\x1b[31mred\x1b[0m") == " red "
 
 
 @pytest.mark.parametrize("control", ["\x00", "\x1b", "\r", "\x7f", "\u202e", "\u2066", "\u200b", "\ud800"])
-def test_control_characters_are_taken_out(control):
+def test_control_characters_are_removed(control):
     assert control not in redact.text(f"a{control}b")
 
 

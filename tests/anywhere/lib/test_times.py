@@ -28,7 +28,7 @@ def test_a_time_is_written_in_utc_and_never_rounded_up(moment, precision, text):
     assert format_time(moment, precision) == text
 
 
-def test_both_ways_to_write_utc_are_read_again():
+def test_both_utc_formats_round_trip():
     assert format_time(WHOLE, numeric_offset=True) == "2030-01-31T08:00:00+00:00"
     assert require_time(format_time(FRACTION)) == require_time(format_time(FRACTION, numeric_offset=True)) == FRACTION
 
@@ -38,7 +38,7 @@ def test_the_prefix_of_a_second_sorts_before_its_times():
 
 
 @pytest.mark.parametrize("text", ["", "yesterday", "2030-02-30T08:00:00Z"])
-def test_what_is_no_time_is_none_or_an_error(text):
+def test_an_invalid_time_is_none_or_an_error(text):
     assert parse_time(text) is None
     with pytest.raises(ValueError):
         require_time(text)

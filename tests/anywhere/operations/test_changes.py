@@ -46,7 +46,7 @@ def told(organization: Any, moment: changes.Moment) -> set[tuple[str, Any]]:
     return {(row.kind, row.subject) for row in changes.since(moment, [organization.pk])}
 
 
-def test_every_change_that_lists_show_is_told_whoever_writes_it(acme):
+def test_every_change_visible_in_lists_is_reported_regardless_of_the_writer(acme):
     stack = factories.stack(acme)
     service = stack.services.first()
     operation = factories.operation(acme, state="running", subject_type="service", subject_id=service.pk)
@@ -70,7 +70,7 @@ def test_every_change_that_lists_show_is_told_whoever_writes_it(acme):
     assert told(acme, begun) == {whole}
 
 
-def test_a_provider_hears_of_its_package_and_not_of_the_service(acme):
+def test_a_provider_sees_a_change_of_its_package_and_not_of_the_service(acme):
     service = factories.service(acme)
     begun = changes.now()
     Service.objects.filter(pk=service.pk).update(verdict="failed")
@@ -96,7 +96,7 @@ def test_audited_actions_joins_and_steps_within_an_operation_are_changes(acme):
     assert told(acme, begun) == {("audit", entry.pk), ("join", join.pk), ("step", child.pk)}
 
 
-def test_signs_of_life_and_questions_are_no_change(acme):
+def test_heartbeats_and_preflights_are_not_changes(acme):
     service = factories.service(acme)
     operation = factories.operation(acme, state="running")
     begun = changes.now()
@@ -187,7 +187,7 @@ async def _database():
 
 
 @pytest.mark.usefixtures("_database")
-async def test_a_reader_hears_of_each_change_once_and_goes_on_after_a_lost_line(acme, token, monkeypatch):
+async def test_a_reader_gets_each_change_once_and_resumes_after_a_disconnect(acme, token, monkeypatch):
     monkeypatch.setattr(live, "POLL_SECONDS", 0.05)
     service = await sync_to_async(factories.service)(acme)
     update = sync_to_async(lambda verdict: Service.objects.filter(pk=service.pk).update(verdict=verdict))
@@ -244,7 +244,7 @@ async def test_the_urgent_channel_is_subscribed_again_after_its_connection_was_l
 
 
 @pytest.mark.usefixtures("_database")
-async def test_an_idle_reader_costs_little_and_one_who_was_removed_hears_no_more(acme, token, monkeypatch):
+async def test_an_idle_stream_sends_small_keepalives_and_ends_when_the_member_is_removed(acme, token, monkeypatch):
     assert 60 / live.KEEPALIVE_SECONDS * 100 < 1000, "bytes a minute"
     monkeypatch.setattr(live, "KEEPALIVE_SECONDS", 0.1)
     reader = await listen(token)
@@ -257,7 +257,7 @@ async def test_an_idle_reader_costs_little_and_one_who_was_removed_hears_no_more
             await asyncio.wait_for(anext(reader.parts), 20)
 
 
-def test_a_program_may_ask_for_a_document(acme, token):
+def test_changes_can_be_polled_as_json(acme, token):
     client = factories.client(acme.memberships.get().user)
     first = client.get("/api/v1/organizations/acme/events/", headers={"Accept": "application/json"}).json()
     assert first["everything"] is True

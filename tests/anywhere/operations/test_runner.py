@@ -54,7 +54,7 @@ def expire(operation: Operation) -> None:
     Operation.objects.filter(pk=operation.pk).update(lease_expires_at=Now() - timedelta(seconds=1))
 
 
-def test_an_operation_runs_its_steps_and_keeps_their_story(kind):
+def test_an_operation_runs_its_steps_and_records_their_events(kind):
     operation = asked(kind(both_steps))
     assert runner.run(str(operation.pk)) == "succeeded"
     operation.refresh_from_db()
@@ -86,7 +86,7 @@ def test_a_step_that_was_done_before_a_wait_stays_done(kind):
         (Forbidden("no pods"), Forbidden.title, "cluster", ["retry"]),
     ],
 )
-def test_what_was_refused_is_reported_with_who_can_mend_it(kind, refusal, title, whose, ways):
+def test_a_refusal_is_reported_with_the_responsible_party_and_next_actions(kind, refusal, title, whose, ways):
     def refused(run):
         raise refusal
 
@@ -132,7 +132,7 @@ def test_a_worker_that_lost_its_lease_writes_nothing_more(kind):
     assert not OperationEvent.objects.filter(operation=operation, message="too late").exists()
 
 
-def test_what_a_lost_worker_left_is_verified_first(kind):
+def test_the_operation_of_a_lost_worker_is_verified_before_it_resumes(kind):
     states = []
 
     def work(run):
@@ -206,7 +206,7 @@ def test_a_waiting_operation_is_cancelled_without_a_worker(kind):
         actions.cancel(operation)
 
 
-def test_the_newest_intent_takes_the_place_of_a_waiting_one(kind):
+def test_a_newer_request_supersedes_a_queued_operation(kind):
     subject, name = a_service(), kind(both_steps)
     first, second = asked(name, subject), asked(name, subject)
     first.refresh_from_db()
@@ -215,7 +215,7 @@ def test_the_newest_intent_takes_the_place_of_a_waiting_one(kind):
     assert runner.run(str(second.pk)) == "succeeded"
 
 
-def test_the_newest_intent_stops_a_running_one_and_follows_it(kind, in_thread):
+def test_a_newer_request_supersedes_a_running_operation_and_runs_after_it(kind, in_thread):
     subject = a_service()
 
     def waits(run):
@@ -233,7 +233,7 @@ def test_the_newest_intent_stops_a_running_one_and_follows_it(kind, in_thread):
     assert runner.run(str(second.pk)) == "succeeded"
 
 
-def test_an_intent_that_may_not_replace_is_refused(kind):
+def test_a_request_that_may_not_supersede_is_refused(kind):
     subject, name = a_service(), kind(both_steps)
     asked(name, subject)
     with pytest.raises(OperationInProgress):
@@ -270,7 +270,7 @@ def test_a_refusal_of_the_cluster_fails_with_its_code(kind):
     assert "pods is forbidden" in operation.error["detail"]
 
 
-def test_a_failure_keeps_its_cause_and_ways_on(kind):
+def test_a_failure_keeps_its_cause_and_next_actions(kind):
     def work(run):
         with run.step("first"):
             raise OperationFailed(
@@ -286,7 +286,7 @@ def test_a_failure_keeps_its_cause_and_ways_on(kind):
     assert [s["state"] for s in operation.steps] == ["failed", "pending"]
 
 
-def test_a_fault_of_ours_gives_a_number_and_no_traceback(kind):
+def test_an_internal_error_gives_the_operation_id_and_hides_the_exception(kind):
     def work(run):
         raise RuntimeError("password=hunter2")
 
@@ -298,7 +298,7 @@ def test_a_fault_of_ours_gives_a_number_and_no_traceback(kind):
     assert "hunter2" not in str(operation.error)
 
 
-def test_the_deadline_ends_it(kind):
+def test_an_operation_fails_at_its_deadline(kind):
     def work(run):
         with run.step("first"):
             run.sleep(5)
@@ -347,7 +347,7 @@ def lose_messages() -> None:
     pubsub.client().delete(current_app.conf.task_default_queue)
 
 
-def test_the_sweeper_leaves_an_operation_to_its_message_until_a_worker_has_taken_that(kind, celery_sent):
+def test_the_sweeper_does_not_resend_an_operation_whose_message_is_still_queued(kind, celery_sent):
     lose_messages()
     operations = [asked(kind(both_steps)) for _ in range(3)]
     Operation.objects.update(created_at=Now() - timedelta(minutes=1))
@@ -481,7 +481,7 @@ def test_a_renewal_that_is_under_way_does_not_undo_a_longer_deadline(kind, setti
     assert operation.deadline_at - operation.started_at > timedelta(days=1)
 
 
-def test_old_questions_are_forgotten_and_nothing_else(kind):
+def test_only_old_preflight_operations_are_deleted(kind):
     question, real = asked(kind(both_steps)), asked(kind(both_steps), a_service())
     Operation.objects.filter(pk=question.pk).update(kind="preflight")
     Operation.objects.update(created_at=Now() - timedelta(hours=2))
@@ -538,7 +538,7 @@ def with_child(kind, work=lambda run: None, **options) -> tuple[Operation, list[
     return asked(name, a_service(), steps=[("only", "Only")]), started
 
 
-def test_an_operation_that_waits_holds_no_worker_and_goes_on_when_the_other_one_has_ended(kind):
+def test_a_waiting_operation_frees_its_worker_and_resumes_when_its_child_ends(kind):
     parent, started = with_child(kind)
     assert runner.run(str(parent.pk)) == "waiting"
     parent.refresh_from_db()
@@ -553,7 +553,7 @@ def test_an_operation_that_waits_holds_no_worker_and_goes_on_when_the_other_one_
     assert list(events) == ["step", "step", "step", "done"], "waking up is no news"
 
 
-def test_the_end_of_the_other_one_just_before_laying_down_is_not_missed(kind):
+def test_a_child_that_ends_just_before_its_parent_waits_is_not_missed(kind):
     started: list[Operation] = []
 
     def work(run):
@@ -581,7 +581,7 @@ def test_a_cancel_reaches_an_operation_that_waits_and_what_it_waits_for(kind):
     assert (started[0].state, parent.error["kept"]) == ("cancelled", "Nothing is left.")
 
 
-def test_a_newer_intent_wakes_an_operation_that_waits_so_that_it_makes_way(kind):
+def test_a_newer_request_wakes_and_supersedes_a_waiting_operation(kind):
     parent, _ = with_child(kind)
     runner.run(str(parent.pk))
     newer = actions.request(
@@ -636,7 +636,7 @@ def test_an_operation_of_somebody_whose_role_is_lowered_stops_while_it_runs(kind
     assert (operation.state, operation.error["code"]) == ("cancelled", "operation.right_lost")
 
 
-def test_a_viewer_may_ask_questions_and_what_the_portal_began_needs_nobody(kind, monkeypatch):
+def test_a_viewer_may_run_read_only_operations_and_system_operations_need_no_requester(kind, monkeypatch):
     viewer = factories.user()
     organization = factories.organization(viewer=viewer)
     name = kind(both_steps, is_question=True)
@@ -645,7 +645,7 @@ def test_a_viewer_may_ask_questions_and_what_the_portal_began_needs_nobody(kind,
     assert runner.run(str(actions.request(kind=kind(both_steps), organization=organization).pk)) == "succeeded"
 
 
-def test_a_cancel_and_its_audit_entry_are_one(kind):
+def test_a_cancellation_is_audited_exactly_once(kind):
     person = factories.user()
     operation = asked(kind(both_steps))
     actions.cancel(operation, person)

@@ -18,7 +18,7 @@ def test_a_database_url_sends_nothing_that_a_pooler_refuses() -> None:
     assert found["OPTIONS"] == {"connect_timeout": 5, "sslmode": "verify-full"}
 
 
-def test_options_of_a_persons_own_stay() -> None:
+def test_custom_options_in_the_database_url_are_kept() -> None:
     found = connections.database_settings("postgresql://db.example/shop?options=-c%20statement_timeout%3D60000")
     assert found["OPTIONS"] == {"connect_timeout": 5, "options": "-c statement_timeout=60000"}
 
@@ -35,7 +35,7 @@ def test_options_of_a_persons_own_stay() -> None:
         ("rediss://cache/0?ssl_cert_reqs=none", "rediss://cache/0?ssl_cert_reqs=none"),
     ],
 )
-def test_a_broker_url_in_the_form_that_every_client_takes(given: str, expected: str) -> None:
+def test_the_broker_url_is_normalized(given: str, expected: str) -> None:
     assert connections.broker_url(given) == expected
 
 
@@ -63,6 +63,6 @@ def test_the_public_address_is_an_origin(given: str) -> None:
         (connections.database_settings, "postgresql://db:port/x", "DATABASE_URL"),
     ],
 )
-def test_what_cannot_work_stops_the_start_and_names_the_variable(read: Any, given: str, named: str) -> None:
+def test_an_invalid_setting_stops_the_start_and_names_the_variable(read: Any, given: str, named: str) -> None:
     with pytest.raises(BadEnvironment, match=named):
         read(given)

@@ -18,7 +18,7 @@ def client(settings, tmp_path):
 
 
 @pytest.mark.parametrize("path", ["/", "/sign-in", "/o/acme/services/7", "/p/team/packages", "/index.html"])
-def test_every_page_is_the_app_s_page_with_the_strict_policy_and_never_kept(client, path):
+def test_every_route_serves_the_app_with_a_strict_csp_and_is_not_immutable(client, path):
     answer = client.get(path)
     body = b"".join(answer.streaming_content) if answer.streaming else answer.content
     assert (answer.status_code, body) == (200, b"<!doctype html><title>Anywhere</title>")
@@ -26,16 +26,16 @@ def test_every_page_is_the_app_s_page_with_the_strict_policy_and_never_kept(clie
     assert "immutable" not in answer["Cache-Control"]
 
 
-def test_a_page_asked_for_by_its_address_is_asked_for_again_each_time(client):
+def test_a_page_is_served_with_no_cache(client):
     assert client.get("/o/acme/services/7")["Cache-Control"] == "no-cache"
 
 
-def test_files_with_a_hash_in_their_name_are_kept_for_ever_and_others_are_not(client):
+def test_only_files_with_a_hash_in_their_name_are_cached_as_immutable(client):
     assert "immutable" in client.get("/assets/index-Bh6k1iK8.js")["Cache-Control"]
     assert "immutable" not in client.get("/assets/theme.js")["Cache-Control"]
 
 
-def test_a_file_that_is_not_there_is_not_the_page(client):
+def test_a_missing_file_returns_404_instead_of_the_app(client):
     assert client.get("/assets/gone-12345678.js").status_code == 404
     assert client.get("/api/nowhere").json()["code"] == "not_found"
 

@@ -155,7 +155,7 @@ async def test_event_streams_are_served_by_this_process(proxy: ReverseProxy) -> 
     assert (status, body) == (200, b"data: 1\n\n")
 
 
-async def test_the_proxy_tells_that_it_lives_without_the_web_process() -> None:
+async def test_livez_responds_without_the_web_process() -> None:
     status, _, body = await ask(ReverseProxy("http://127.0.0.1:1", streams), scope_of("/livez"))
     assert (status, json.loads(body)) == (200, {"status": "ok"})
 
@@ -181,7 +181,7 @@ def test_only_event_streams_are_streams(path: str, method: str, accept: str, exp
     assert is_stream(scope_of(path, method, {"accept": accept})) is expected
 
 
-def test_who_asks_is_added_at_the_right_of_what_was_claimed() -> None:
+def test_the_client_address_is_appended_to_x_forwarded_for() -> None:
     headers = dict(
         request_headers(scope_of("/", headers={"x-forwarded-for": "10.0.0.1", "x-real-ip": "10.0.0.1"}), False)
     )
@@ -208,6 +208,6 @@ def test_headers_named_by_connection_are_dropped() -> None:
     assert list(kept) == [(b"x-b", b"2")]
 
 
-def test_the_path_goes_on_byte_for_byte() -> None:
+def test_the_path_is_forwarded_byte_for_byte() -> None:
     scope = {"path": "/a b", "raw_path": b"/a%20b", "query_string": b"x=%2F"}
     assert str(target_of(URL("http://127.0.0.1:8001/"), scope)) == "http://127.0.0.1:8001/a%20b?x=%2F"

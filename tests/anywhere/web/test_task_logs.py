@@ -54,7 +54,7 @@ def test_the_id_shown_with_a_fault_is_on_all_its_lines(client, lines, monkeypatc
 
 
 @pytest.mark.django_db
-def test_an_id_of_a_proxy_is_kept_and_an_odd_one_is_not(client):
+def test_a_valid_request_id_from_a_proxy_is_kept_and_an_invalid_one_is_replaced(client):
     assert client.get("/healthz", headers={"X-Request-ID": "from-nginx-1"})["X-Request-ID"] == "from-nginx-1"
     for odd in ("short", "x" * 65, "a b c d e f g h", '"}{"forged'):
         assert client.get("/healthz", headers={"X-Request-ID": odd})["X-Request-ID"] != odd
@@ -81,7 +81,7 @@ def test_lines_of_an_operation_name_it_and_the_request_in_every_thread(lines, mo
     }
 
 
-def test_a_line_for_a_person_is_text_with_its_facts():
+def test_the_text_log_format_includes_context_fields_and_redacts_secrets():
     record = logging.LogRecord("x", logging.WARNING, "f", 1, "operation.lease_lost", (), None)
     record.__dict__.update(epoch=3, token_of="Bearer canarycanary")
     with log_context.facts(operation="7"):

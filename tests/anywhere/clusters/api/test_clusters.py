@@ -38,7 +38,7 @@ def a_cluster(acme: Any, name: str = "prod", **fields: Any) -> Cluster:
     return cluster
 
 
-def test_looking_at_a_kubeconfig_stores_nothing_and_shows_what_will_be_made(api):
+def test_inspecting_a_kubeconfig_stores_nothing_and_shows_what_will_be_created(api):
     answer = api.post(f"{CLUSTERS}inspect/", {"kubeconfig": text()})
     body = answer.json()
     assert (answer.status_code, Cluster.objects.count(), Credential.objects.count()) == (200, 0, 0)
@@ -50,7 +50,7 @@ def test_looking_at_a_kubeconfig_stores_nothing_and_shows_what_will_be_made(api)
     assert TOKEN not in answer.content.decode()
 
 
-def test_looking_with_a_namespace_shows_the_restricted_permissions(api):
+def test_inspecting_with_a_namespace_shows_the_restricted_permissions(api):
     body = api.post(f"{CLUSTERS}inspect/", {"kubeconfig": text(), "namespace": "shop"}).json()
     assert (body["will_create"]["mode"], body["will_create"]["namespace"]) == ("namespace", "shop")
     assert "ClusterRole" not in body["will_create"]["manifest"]
@@ -91,7 +91,7 @@ def test_hostile_kubeconfigs_are_refused_and_nothing_is_stored(api, settings, pa
 
 
 @pytest.mark.parametrize("headers", [{}, {"Idempotency-Key": "once"}])
-def test_a_refusal_is_written_down_without_the_document(api, headers):
+def test_a_refusal_is_audited_without_the_kubeconfig(api, headers):
     from anywhere.accounts.models import AuditEntry
 
     body = {"name": "prod", "kubeconfig": text({"exec": {"command": "sh"}, "token": TOKEN})}
@@ -100,7 +100,7 @@ def test_a_refusal_is_written_down_without_the_document(api, headers):
     assert entry.detail == {"code": "kubeconfig.exec_not_allowed"}
 
 
-def test_skipping_tls_needs_the_administrators_leave(api, settings):
+def test_skipping_tls_verification_needs_the_portal_setting_and_an_opt_in(api, settings):
     cluster = {"insecure-skip-tls-verify": True, "certificate-authority-data": None}
     body = {"name": "prod", "kubeconfig": text(None, cluster), "allow_insecure_tls": True}
     settings.ALLOW_INSECURE_TLS = False
@@ -122,7 +122,7 @@ def test_registering_gives_the_operation_at_once(api):
     assert TOKEN not in str(shown)
 
 
-def test_the_same_key_registers_once(api):
+def test_the_same_idempotency_key_registers_once(api):
     body = {"name": "prod", "kubeconfig": text()}
     first = api.post(CLUSTERS, body, HTTP_IDEMPOTENCY_KEY="one")
     again = api.post(CLUSTERS, body, HTTP_IDEMPOTENCY_KEY="one")
@@ -146,7 +146,7 @@ def test_bad_bodies_are_refused(api, body, code):
     assert (answer.status_code, answer.json()["code"]) == (400, code)
 
 
-def test_a_cluster_shows_three_facts_apart(api, acme):
+def test_a_cluster_shows_reachability_inventory_and_credential_separately(api, acme):
     cluster = a_cluster(
         acme,
         reachable=False,
@@ -199,7 +199,7 @@ def test_a_cluster_is_renamed_and_a_taken_name_is_refused(api, acme):
     assert api.patch(url, {"state": "failed"}).json()["code"] == "request.unknown_field"
 
 
-def test_removing_says_what_lives_there(api, acme):
+def test_removing_a_cluster_with_services_lists_them_and_requires_forget(api, acme):
     from services.models import Service
 
     cluster, package = a_cluster(acme), factories.package()
@@ -259,7 +259,7 @@ ROUTES = [
 
 
 @pytest.mark.parametrize(("method", "path"), ROUTES)
-def test_what_is_not_yours_is_not_there(acme, method, path):
+def test_a_cluster_returns_404_to_non_members_and_401_to_anonymous_users(acme, method, path):
     url = f"/api/v1/clusters/{a_cluster(acme).pk}/{path}"
     carol = factories.user()
     factories.organization("other", owner=carol)
@@ -275,7 +275,7 @@ def test_a_viewer_looks_and_changes_nothing(acme, bob, method, path):
 
 
 @pytest.mark.parametrize("path", ["", "inspect/", "practice/"])
-def test_strangers_and_viewers_register_nothing(acme, bob, path):
+def test_non_members_and_viewers_cannot_register_clusters(acme, bob, path):
     carol = factories.user()
     assert factories.client(carol).post(f"{CLUSTERS}{path}").status_code == 404
     assert factories.client(bob).post(f"{CLUSTERS}{path}").status_code == 403

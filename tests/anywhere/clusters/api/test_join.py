@@ -153,7 +153,7 @@ def test_a_token_without_the_facts_before_it_is_refused(api, fake):
     assert not Cluster.objects.exists()
 
 
-def test_whoever_asked_must_still_be_a_member(api, fake, alice, acme):
+def test_the_requester_must_still_be_a_member(api, fake, alice, acme):
     _, code = ask(api)
     Membership.objects.filter(user=alice).update(role=Role.VIEWER)
     assert post(facts(code)).status_code == 403
@@ -248,7 +248,7 @@ def test_an_agent_that_could_not_reach_the_portal_is_not_created(api, fake, sett
     assert (refused.status_code, b"ANYWHERE_GATE_URL" in refused.content) == (409, True)
 
 
-def test_the_servers_answer_to_a_stranger_counts_as_reached(api, fake):
+def test_a_401_from_the_api_server_counts_as_reachable(api, fake):
     _, code = ask(api)
     fake.fail("version", Unauthorized("Who are you?"))
     assert post(facts(code)).status_code == 200
@@ -335,7 +335,7 @@ def test_a_command_does_not_bring_a_removed_cluster_back(api, registered, carry_
     assert registered.state == "removed" and not Credential.objects.exists()
 
 
-def test_a_command_that_comes_late_leaves_what_another_run_of_it_connected(api, fake):
+def test_a_late_run_of_the_command_does_not_affect_the_connected_cluster(api, fake):
     join, code = ask(api)
     assert post(facts(code)).status_code == 200
     late = joins.find(code)
@@ -348,7 +348,7 @@ def test_a_command_that_comes_late_leaves_what_another_run_of_it_connected(api, 
 
 
 @pytest.mark.parametrize("has_agent", [True, False])
-def test_what_kubectl_created_is_named_when_the_cluster_is_not_connected(api, fake, carry_out, settings, has_agent):
+def test_leftover_objects_are_listed_when_a_join_fails(api, fake, carry_out, settings, has_agent):
     settings.GATE_URL = "https://gate.example.com"
     FAKES.clusters["https://10.96.0.1:443"] = fake
     join, code = ask(api)
@@ -366,7 +366,7 @@ def test_what_kubectl_created_is_named_when_the_cluster_is_not_connected(api, fa
     assert removed.result["left"]
 
 
-def test_nobody_is_told_to_delete_an_account_that_is_in_use(api, registered, carry_out, fake):
+def test_a_failure_does_not_advise_deleting_an_account_in_use(api, registered, carry_out, fake):
     _, code = ask(api, cluster=str(registered.pk))
     assert post(facts(code, identity=registered.identity)).status_code == 200
     assert post({"code": code, "token": TOKEN}).status_code == 200

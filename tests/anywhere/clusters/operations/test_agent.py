@@ -87,7 +87,7 @@ def test_the_agent_is_not_handed_to_an_account_of_another_registration(hidden, a
     assert operation.result["left"][0].endswith(agent.deletion_command(hidden, ""))
 
 
-def test_one_command_removes_both_by_hand_when_the_agent_is_away(hidden, alice, carry_out, fake):
+def test_removal_with_a_disconnected_agent_gives_one_manual_cleanup_command(hidden, alice, carry_out, fake):
     fake.fail("get", AgentAway("The cluster's agent is not connected."))
     operation = carry_out(actions.request_remove(hidden, alice))
     name = manifest.name_of(hidden.pk)

@@ -96,7 +96,7 @@ def test_the_token_is_renewed_and_the_inventory_read_again(cluster):
     assert refresh_due_inventories(cluster.inventory_due_at + timedelta(seconds=1)) == 1
 
 
-def test_it_is_told_to_fail_and_to_stop_failing(cluster, alice):
+def test_a_simulated_failure_is_set_and_cleared(cluster, alice):
     assert actions.configure_practice(cluster, alice, fail="quota", ready_seconds=1) == {
         "fail": "quota", "ready_seconds": 1,
     }  # fmt: skip
@@ -111,7 +111,7 @@ def test_removing_it_deletes_the_simulation(cluster, alice, carry_out, portal):
     assert refused.value.code == "practice.not_found"
 
 
-def test_without_the_simulator_nothing_is_pretended(settings, acme, alice, carry_out, tmp_path):
+def test_without_the_simulator_creating_a_practice_cluster_fails(settings, acme, alice, carry_out, tmp_path):
     settings.HOME = tmp_path
     operation = carry_out(actions.request_practice(acme, alice))
     assert operation.error["code"] == "practice.unavailable"

@@ -77,7 +77,7 @@ def test_a_token_is_renewed_once_when_it_is_due(registered, fake):
     assert renew_due_credentials(before.renew_at + timedelta(seconds=1)) == 0
 
 
-def test_a_renewal_that_fails_keeps_the_token_and_comes_again(registered, fake):
+def test_a_failed_renewal_keeps_the_token_and_is_retried(registered, fake):
     before = Credential.objects.get()
     moment = before.renew_at + timedelta(seconds=1)
     fake.fail("token_request", Unauthorized("Unauthorized"))
@@ -104,12 +104,12 @@ def test_a_cluster_that_fails_does_not_stop_the_others(registered, acme, alice, 
     assert refresh_due_inventories() == 1
 
 
-def test_a_cluster_known_to_be_away_is_left_to_the_watcher(registered, fake):
+def test_an_unreachable_cluster_is_skipped_by_the_inventory_refresh(registered, fake):
     Cluster.objects.update(reachable=False)
     assert refresh_due_inventories(registered.inventory_due_at + timedelta(seconds=1)) == 0
 
 
-def test_an_upload_whose_operation_ended_is_forgotten(fake, acme, alice):
+def test_an_uploaded_credential_is_deleted_after_its_operation_ended(fake, acme, alice):
     operation = actions.request_register(acme, alice, name="prod", kubeconfig=text())
     later = timezone.now() + timedelta(minutes=6)
     assert finish_interrupted_registrations(later) == 0
@@ -189,7 +189,7 @@ def test_an_account_that_a_new_credential_created_again_is_deleted(fake, acme, a
     assert "the-second" not in [obj["metadata"]["uid"] for obj in fake.objects.values()]
 
 
-def test_services_that_live_there_stand_in_the_way(registered, alice):
+def test_installed_services_block_removal(registered, alice):
     a_service(registered)
     with pytest.raises(ClusterHasServices) as refused:
         actions.request_remove(registered, alice)
@@ -198,7 +198,7 @@ def test_services_that_live_there_stand_in_the_way(registered, alice):
     assert registered.state == "registered"
 
 
-def test_services_are_let_go_when_that_is_requested(registered, alice, carry_out):
+def test_removing_with_forget_marks_services_as_uninstalled(registered, alice, carry_out):
     service = a_service(registered)
     assert carry_out(actions.request_remove(registered, alice, forget=True)).state == "succeeded"
     service.refresh_from_db()

@@ -40,7 +40,7 @@ def account() -> str:
     return account_name(Organization.objects.get(slug="acme").pk, SERVER)
 
 
-def test_it_makes_our_account_and_forgets_the_uploaded_credential(fake, acme, alice, carry_out):
+def test_registering_creates_a_service_account_and_deletes_the_uploaded_credential(fake, acme, alice, carry_out):
     operation = carry_out(register(acme, alice))
     assert (operation.state, operation.error) == ("succeeded", None)
     assert [step["state"] for step in operation.steps] == ["done"] * 7
@@ -83,7 +83,7 @@ def test_the_inventory_is_read_with_the_new_token(registered):
     assert access_of(registered).token.startswith("fake-token")
 
 
-def test_no_secret_is_in_the_story_or_the_audit(registered):
+def test_no_secret_is_in_the_operation_log_or_the_audit_trail(registered):
     story = str(list(OperationEvent.objects.values())) + str(
         list(Operation.objects.values("steps", "result", "memory"))
     )
@@ -163,7 +163,7 @@ def test_an_account_that_may_not_create_roles_is_used_itself(fake, acme, alice, 
     assert kinds(fake) == set()
 
 
-def test_a_credential_without_the_needed_permissions_is_refused_and_forgotten(fake, acme, alice, carry_out):
+def test_a_credential_without_the_needed_permissions_is_refused_and_deleted(fake, acme, alice, carry_out):
     fake.forbidden |= {("create", "clusterroles"), ("create", "namespaces"), ("create", "serviceaccounts")}
     fake.forbidden |= {("create", "secrets"), ("create", "deployments")}
     operation = carry_out(register(acme, alice))
@@ -200,7 +200,7 @@ def test_a_token_comes_from_a_secret_where_token_requests_are_refused(fake, acme
         (Unauthorized("Unauthorized"), "cluster.unauthorized"),
     ],
 )
-def test_a_failed_first_contact_says_why_and_forgets_the_credential(fake, acme, alice, carry_out, error, code):
+def test_a_failed_first_contact_says_why_and_deletes_the_credential(fake, acme, alice, carry_out, error, code):
     fake.fail("version", error)
     operation = carry_out(register(acme, alice))
     assert (operation.state, operation.error["code"]) == ("failed", code)
@@ -232,7 +232,7 @@ def test_a_worker_that_dies_after_keeping_the_token_is_followed_by_one_that_only
     assert [what for verb, what in fake.calls if verb == "token_request"] == tokens
 
 
-def test_a_cancel_forgets_the_credential_and_says_what_is_left(fake, acme, alice, carry_out):
+def test_cancelling_deletes_the_credential_and_lists_leftover_objects(fake, acme, alice, carry_out):
     from anywhere.operations import actions as operations
 
     operation = register(acme, alice)
@@ -314,13 +314,13 @@ def test_a_registration_keeps_its_account_when_its_credential_is_replaced(regist
     assert Credential.objects.get().service_account == name
 
 
-def test_a_failed_registration_makes_way_for_another_of_its_name(fake, acme, alice, carry_out):
+def test_the_name_of_a_failed_registration_can_be_reused(fake, acme, alice, carry_out):
     fake.fail("version", Unauthorized("Unauthorized"))
     carry_out(register(acme, alice))
     assert carry_out(register(acme, alice)).state == "succeeded"
 
 
-def test_a_failed_registration_goes_on_with_another_kubeconfig(fake, acme, alice, carry_out):
+def test_a_failed_registration_succeeds_with_another_kubeconfig(fake, acme, alice, carry_out):
     fake.fail("version", Unauthorized("Unauthorized"))
     carry_out(register(acme, alice))
     cluster = Cluster.objects.get()
@@ -356,14 +356,14 @@ def test_a_kubeconfig_of_another_cluster_is_refused(registered, alice, carry_out
     assert operation.error["code"] == "cluster.other_cluster"
 
 
-def test_a_second_request_waits_its_turn(fake, acme, alice):
+def test_a_second_request_is_refused_while_an_operation_is_in_progress(fake, acme, alice):
     register(acme, alice)
     cluster = Cluster.objects.get()
     with pytest.raises(OperationInProgress):
         actions.request_replace_credential(cluster, alice, kubeconfig=text())
 
 
-def test_the_stored_secret_opens_only_in_its_own_row(registered, fake, acme, alice, carry_out):
+def test_the_stored_secret_decrypts_only_in_its_own_row(registered, fake, acme, alice, carry_out):
     from anywhere.lib.encryption import CannotDecrypt
 
     mine = Credential.objects.get()

@@ -59,7 +59,7 @@ def test_only_our_own_cluster_role_may_be_deleted():
     assert not any("delete" in rule.verbs for rule in PLAN.rules if "namespaces" in rule.resources)
 
 
-def test_one_deletion_takes_everything_away():
+def test_owner_references_let_one_deletion_cascade_to_all_objects():
     kinds = [obj["kind"] for obj in PLAN.objects()]
     owners = [PLAN.owner_of(index) for index in range(len(kinds))]
     assert [None if owner is None else kinds[owner] for owner in owners] == [None, "Namespace", *["ClusterRole"] * 6]
@@ -98,7 +98,7 @@ def test_rules_are_cut_down_to_what_can_be_granted():
     ]
 
 
-def test_what_is_missing_is_reported_once_and_in_plain_words():
+def test_missing_permissions_are_reported_once():
     lacking = access.missing(CLUSTER_WIDE, lambda verb, group, resource: resource not in {"nodes", "storageclasses"})
     sentences = access.limits("namespace", "shop", lacking)
     assert sentences[0] == access.only_namespace("shop")

@@ -50,12 +50,12 @@ def test_limits_stand_in_for_missing_requests_and_overhead_and_gpus_count():
     assert asked == {"cpu": 1.25, "memory": GIB, "pods": 1, "gpu": 1}
 
 
-def test_what_cannot_be_read_counts_as_nothing():
+def test_invalid_quantities_count_as_zero():
     odd = {"resources": {"requests": {"cpu": "many", "memory": None}}}
     assert inventory.pod_request(pod("a", odd)) == {"cpu": 0, "memory": 0, "pods": 1, "gpu": 0}
 
 
-def test_ended_and_unplaced_pods_take_no_room():
+def test_finished_and_unscheduled_pods_do_not_count_as_requested():
     pods = [
         pod("a", container("1", "1Gi")),
         pod("a", container("1", "1Gi"), phase="Succeeded"),
@@ -76,21 +76,21 @@ def test_totals_leave_out_nodes_ordinary_pods_cannot_use():
     assert inventory.totals(shown)["allocatable"]["cpu"] == 4
 
 
-def test_without_pods_nobody_claims_to_know_what_is_asked_for():
+def test_requests_are_unknown_without_a_pod_list():
     shown = inventory.nodes([node("a")], None)
     assert shown[0]["requested"] is None
     assert inventory.totals(shown)["requested"] is None
     assert inventory.largest_pod(shown) is None
 
 
-def test_the_largest_pod_is_one_nodes_free_room_not_the_sum():
+def test_the_largest_pod_is_the_free_capacity_of_one_node_not_the_sum():
     pods = [pod("a", container("3500m", "1Gi")), pod("b", container("1", "4Gi"))]
     shown = inventory.nodes([node("a"), node("b")], pods)
     assert inventory.largest_pod(shown) == {"cpu": 3, "memory": 12 * GIB, "node": "b"}
     assert inventory.largest_pod(inventory.nodes([node("a", ready=False)], [])) is None
 
 
-def test_a_full_node_has_nothing_left_and_not_less():
+def test_free_capacity_is_never_negative():
     shown = inventory.nodes([node("a", "1", "1Gi")], [pod("a", container("2", "2Gi"))])
     assert inventory.free(shown[0])["cpu"] == 0
 
@@ -123,7 +123,7 @@ def test_load_balancers_are_judged_by_what_is_seen():
     assert inventory.load_balancer([load_balancer("a"), load_balancer("b", "1.2.3.4")])["supported"] is True
 
 
-def test_the_platform_is_told_by_version_or_nodes():
+def test_the_platform_is_detected_from_the_version_or_nodes():
     assert inventory.platform([], "v1.35.2-eks-abc") == "EKS"
     assert inventory.platform([], "v1.34.6+k3s1") == "k3s"
     assert inventory.platform([{"spec": {"providerID": "openstack:///x"}}], "v1.34.6") == "OpenStack"

@@ -34,7 +34,7 @@ def review(*rules: dict) -> dict:
     return {"status": {"resourceRules": list(rules)}}
 
 
-def test_nobody_is_asked_to_give_more_than_they_have():
+def test_planned_rules_are_limited_to_the_users_own_permissions():
     may = join_objects.permissions(
         review(
             {"verbs": ["get", "list", "watch"], "apiGroups": [""], "resources": ["pods"]},
@@ -51,5 +51,5 @@ def test_nobody_is_asked_to_give_more_than_they_have():
 
 
 @pytest.mark.parametrize("odd", [{}, {"status": None}, {"status": {"resourceRules": ["text", {"verbs": None}]}}])
-def test_an_odd_review_permits_nothing(odd):
+def test_a_malformed_rules_review_permits_nothing(odd):
     assert not join_objects.permissions(odd)("get", "", "pods")

@@ -28,7 +28,7 @@ def code_of(source: str | bytes, context: str | None = None, **options: Any) -> 
     return refused.value.code
 
 
-def test_a_token_and_its_server_are_taken() -> None:
+def test_a_token_and_its_server_are_parsed() -> None:
     record = parse(text())
     assert record.server.url == "https://10.20.30.40:6443"
     assert (record.credential, record.secret()) == ("token", {"token": TOKEN})
@@ -37,7 +37,7 @@ def test_a_token_and_its_server_are_taken() -> None:
     assert record.context.namespace == "shop"
 
 
-def test_a_client_certificate_is_taken_with_its_end() -> None:
+def test_a_client_certificate_is_parsed_with_its_expiry() -> None:
     pem, key = certificate()
     record = parse(text({"client-certificate-data": b64(pem), "client-key-data": b64(key)}))
     assert record.credential == "client-certificate"
@@ -54,7 +54,7 @@ def test_the_record_does_not_show_its_secrets() -> None:
 
 
 @pytest.mark.parametrize("version", ["v1alpha1", "v1beta1", "v1"])
-def test_k1_exec_plugins_are_refused_with_a_way_out(version: str) -> None:
+def test_k1_exec_plugins_are_refused_with_an_alternative(version: str) -> None:
     plugin = {
         "apiVersion": f"client.authentication.k8s.io/{version}",
         "command": "/bin/sh",
@@ -233,7 +233,7 @@ def test_k10_yaml_that_hides_something_is_refused(source: str) -> None:
         ("clusters: [{name: [x], cluster: {}}]", "kubeconfig.not_a_kubeconfig"),
     ],
 )
-def test_k11_odd_text_is_refused_with_a_reason(source: str | bytes, code: str) -> None:
+def test_k11_malformed_text_is_refused_with_a_reason(source: str | bytes, code: str) -> None:
     assert code_of(source) == code
 
 

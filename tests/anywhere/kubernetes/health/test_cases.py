@@ -66,7 +66,7 @@ def test_a_service_has_the_health_its_case_says(path: Path) -> None:
 
 
 @pytest.mark.parametrize("path", [path for path in OF_SERVICES if "crash" in path.stem], ids=_name)
-def test_what_the_watcher_keeps_of_crashed_pods_gives_the_same_verdict(path: Path) -> None:
+def test_trimmed_crashed_pods_give_the_same_verdict(path: Path) -> None:
     case = _load(path)
     found = service_health(case["objects"], [health_inputs.pod(one) for one in case["pods"]], now=case["now"])
     assert found.verdict == service_health(case["objects"], case["pods"], now=case["now"]).verdict
@@ -112,7 +112,9 @@ AWAY = (
         (f"Internal error occurred: {AWAY}", "cluster", "policy.webhook_away", ""),
     ],
 )
-def test_pods_that_are_not_made_are_blamed_on_who_can_mend_it(message: str, whose: str, code: str, named: str) -> None:
+def test_refused_pod_creation_is_attributed_to_the_responsible_party(
+    message: str, whose: str, code: str, named: str
+) -> None:
     found = refused_pods(message, "StatefulSet", "db")
     assert (found.whose, found.code) == (whose, code) and named in found.title
     assert not (whose == "cluster" and any(way["action"] == "change" for way in found.next))
@@ -123,9 +125,7 @@ def test_pods_that_are_not_made_are_blamed_on_who_can_mend_it(message: str, whos
     ("last_words", "whose"),
     [("psycopg2.OperationalError: connection refused", "yours"), ("panic: index out of range", "package")],
 )
-def test_a_program_that_finds_nobody_where_it_connects_to_is_not_the_packages_fault(
-    last_words: str, whose: str
-) -> None:
+def test_a_crash_from_an_unreachable_dependency_is_not_attributed_to_the_package(last_words: str, whose: str) -> None:
     ended = {"terminated": {"exitCode": 1, "reason": "Error", "message": last_words}}
     status = {
         "name": "web",
@@ -145,7 +145,7 @@ def test_a_case_is_dated_with_a_time_zone(path: Path) -> None:
 
 
 @pytest.mark.parametrize("junk", [{}, {"kind": "Pod"}, {"kind": "Pod", "status": []}, {"kind": "Job", "status": None}])
-def test_rules_survive_objects_of_an_odd_shape(junk: dict[str, Any]) -> None:
+def test_rules_tolerate_malformed_objects(junk: dict[str, Any]) -> None:
     for kind, version in (
         ("Pod", "v1"), ("Deployment", "apps/v1"), ("StatefulSet", "apps/v1"), ("DaemonSet", "apps/v1"),
         ("Job", "batch/v1"), ("CronJob", "batch/v1"), ("PersistentVolumeClaim", "v1"), ("Service", "v1"),

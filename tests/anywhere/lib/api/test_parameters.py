@@ -41,7 +41,7 @@ def client():
         ("members/?q=bob", "q", "limit"),
     ],
 )
-def test_a_filter_that_cannot_match_is_refused_with_what_is_taken(client, path, name, allowed):
+def test_an_invalid_filter_is_refused_with_the_allowed_values(client, path, name, allowed):
     answer = client.get(ACME + path)
     assert answer.status_code == 400
     assert list(answer.json()["fields"]) == [name]
@@ -58,11 +58,11 @@ def test_a_filter_that_cannot_match_is_refused_with_what_is_taken(client, path, 
         "stacks/?cluster=home&state=all",
     ],
 )
-def test_what_programs_send_is_taken(client, path):
+def test_valid_query_parameters_are_accepted(client, path):
     assert client.get(ACME + path).status_code == 200
 
 
-def test_a_cursor_is_taken_as_it_is_and_as_the_address_that_holds_it(client):
+def test_a_cursor_is_accepted_as_a_value_or_a_url(client):
     first = client.get(f"{ACME}services/", {"limit": 1}).json()
     cursor = first["next"].partition("cursor=")[2].partition("&")[0]
     by_address = client.get(f"{ACME}services/", {"limit": 1, "cursor": first["next"]}).json()
@@ -85,7 +85,7 @@ def test_an_address_without_its_last_slash_does_the_same(client):
 
 
 @pytest.mark.django_db(transaction=True)
-def test_an_odd_place_in_a_story_is_refused(client):
+def test_invalid_paging_parameters_of_operation_events_are_refused(client):
     operation = factories.operation(factories.organization("other", owner=factories.user()))
     operation.organization_id = client.get(ACME).json()["id"]
     operation.save()
@@ -98,7 +98,7 @@ def test_an_odd_place_in_a_story_is_refused(client):
             assert client.get(address, {"limit": "x"}, headers={"Accept": accept}).status_code == 400
 
 
-def test_a_story_is_read_in_pages(client):
+def test_operation_events_are_paginated(client):
     operation = factories.operation(factories.organization("other", owner=factories.user()))
     operation.organization_id = client.get(ACME).json()["id"]
     operation.save()
@@ -111,12 +111,12 @@ def test_a_story_is_read_in_pages(client):
 
 
 @pytest.mark.parametrize(("body", "field"), [({"name": 5}, "name"), ({"name": "Blue", "slug": 5}, "slug")])
-def test_a_number_is_no_name(client, body, field):
+def test_a_number_is_refused_as_a_name(client, body, field):
     answer = client.post(f"{API}organizations/", body)
     assert (answer.status_code, answer.json()["fields"]) == (400, {field: [NOT_TEXT]})
 
 
-def test_a_number_is_no_flag_and_no_label_but_released_flags_take_it():
+def test_a_number_is_refused_as_a_boolean_or_label_except_by_released_flags():
     class Body(In):
         verified = serializers.BooleanField()
         force = serializers.BooleanField()

@@ -28,12 +28,12 @@ from anywhere.lib.api.parsers import BadJson, StrictJSONParser, loads
         ("'a'", "1"),
     ],
 )
-def test_json_with_two_meanings_or_none_is_refused(text, named):
+def test_ambiguous_or_invalid_json_is_refused(text, named):
     with pytest.raises(BadJson, match=named):
         loads(text)
 
 
-def test_plain_json_is_taken_up_to_32_levels():
+def test_plain_json_is_accepted_up_to_32_levels():
     assert loads('{"a": [1, 2.5, null, true, "ä😀"]}') == {"a": [1, 2.5, None, True, "ä😀"]}
     assert loads("[" * 32 + "]" * 32)
 

@@ -48,7 +48,7 @@ def test_a_body_whose_length_is_a_number_of_thousands_of_digits_is_refused():
     assert code(APIClient().get(ORGANIZATIONS, headers={"Content-Length": "9" * 5000})) == (413, "request.too_large")
 
 
-def test_a_database_that_takes_no_writes_is_told_as_unavailable(client):
+def test_a_read_only_database_returns_503(client):
     with connection.cursor() as cursor:
         cursor.execute("SET TRANSACTION READ ONLY")
     answer = client.post(ORGANIZATIONS, {"name": "Another"})
@@ -57,7 +57,7 @@ def test_a_database_that_takes_no_writes_is_told_as_unavailable(client):
 
 
 @pytest.mark.django_db(transaction=True)
-def test_a_connection_to_the_database_that_was_cut_is_told_as_unavailable(client):
+def test_a_dropped_database_connection_returns_503(client):
     connection.connection.close()
     try:
         assert code(client.get(ORGANIZATIONS)) == (503, "portal.database_unavailable")
@@ -118,7 +118,7 @@ def test_a_cursor_does_not_fit_another_list(client, alice):
     assert code(client.get(f"{ORGANIZATIONS}acme/members/?cursor={cursor}")) == (400, "request.invalid")
 
 
-def test_an_answer_that_is_known_is_not_sent_again(client):
+def test_a_matching_etag_returns_304(client):
     first = client.get(f"{ORGANIZATIONS}acme/")
     again = client.get(f"{ORGANIZATIONS}acme/", headers={"If-None-Match": first["ETag"]})
     assert (again.status_code, again.content) == (304, b"")
@@ -146,7 +146,7 @@ def test_the_same_key_with_another_body_is_refused(client):
     assert code(post(client, {"name": "Red"})) == (422, "idempotency.key_reused")
 
 
-def test_keys_belong_to_a_person_and_an_address(client):
+def test_idempotency_keys_are_scoped_to_user_and_path(client):
     post(client, {"name": "Blue"})
     other = factories.client(factories.user())
     assert post(other, {"name": "Red"}).status_code == 201
@@ -177,7 +177,7 @@ def test_a_key_that_cannot_be_used_is_refused(client, key):
 
 
 @pytest.mark.django_db(transaction=True)
-def test_while_the_first_request_works_a_second_one_is_told_so(alice):
+def test_a_concurrent_request_with_the_same_idempotency_key_returns_409(alice):
     client = factories.client(alice)
     holds, finish = threading.Event(), threading.Event()
 

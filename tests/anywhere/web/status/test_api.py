@@ -66,7 +66,7 @@ def test_each_fault_says_what_to_do(admin, person):
     assert found["notices"]["failing"][0]["error"] == "Refused"
 
 
-def test_names_in_organizations_of_others_are_not_told(admin):
+def test_names_from_other_organizations_are_not_disclosed(admin):
     org = factories.organization("secret-plans")
     factories.cluster(org, name="secret-cluster", reachable=False, unreachable_reason="secret.example.org is away")
     factories.channel(org, name="secret-channel", failing_since=timezone.now(), last_error="secret")

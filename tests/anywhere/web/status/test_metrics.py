@@ -110,7 +110,7 @@ def test_a_waiting_operation_that_is_cancelled_is_counted_without_a_duration(cli
 
 
 @pytest.mark.django_db
-def test_without_valkey_the_rest_is_still_told(client, settings, monkeypatch):
+def test_other_metrics_are_served_when_valkey_is_down(client, settings, monkeypatch):
     monkeypatch.setattr(redis_client, "client", lambda: counters.redis.Redis(port=free_port()))
     found = scrape(client)
     assert found["anywhere_broker_up",] == 0
