@@ -18,7 +18,7 @@ SECONDS = 90  # for all endpoints; any not reached by then are skipped in this r
 LEFT_OUT = ("account_change_password", "tokens_delete", "clusters_register", "clusters_replace_credential")
 
 
-def test_a_portal_does_what_its_description_says():
+def test_a_running_portal_conforms_to_its_openapi_document():
     with running_portal() as portal:
         asked = {"email": EMAIL, "password": PASSWORD, "name": "schemathesis"}
         token = httpx.post(f"{portal.address}/api/v1/auth/tokens/", json=asked, timeout=30).json()["token"]

@@ -53,7 +53,7 @@ def test_the_second_of_two_edits_from_one_state_is_refused(place):
         ("catalog/packages/<slug:package>/versions/<str:version>/", {"release_notes": "A"}, {"release_notes": "B"}),
     ],
 )
-def test_an_etag_covers_what_its_address_changes(world, path, first, second):
+def test_an_etag_covers_the_fields_that_its_url_changes(world, path, first, second):
     client, address = factories.client(world.people["owner"]), address_of(path, world.names)
     seen = {"If-Match": client.get(address)["ETag"]}
     assert [client.patch(address, body, headers=seen).status_code for body in (first, second)] == [200, 412]
@@ -83,18 +83,18 @@ def test_it_covers_secrets_that_the_answer_does_not_show(world):
 
 
 @pytest.mark.parametrize(("tag", "status"), [("*", 200), ("no tag", 412), ('"other"', 412)])
-def test_tags_that_are_not_of_the_address(place, tag, status):
+def test_if_match_values_other_than_the_current_etag_get_the_expected_status(place, tag, status):
     client, address = place
     assert client.patch(address, {"name": "new"}, headers={"If-Match": tag}).status_code == status
 
 
-def test_a_stranger_learns_nothing(place):
+def test_a_non_member_gets_404_not_412(place):
     _, address = place
     answer = factories.client(factories.user()).patch(address, {"name": "new"}, headers={"If-Match": '"other"'})
     assert answer.status_code == 404
 
 
-def test_a_method_that_the_address_lacks_stays_405(place):
+def test_an_unsupported_method_still_gets_405(place):
     client, address = place
     assert client.put(address, {}, headers={"If-Match": '"other"'}).status_code == 405
 
@@ -121,13 +121,13 @@ def test_every_change_refuses_a_stale_etag_and_takes_the_current_one(world, path
 
 
 @pytest.mark.django_db
-def test_a_plan_does_not_look_at_the_header(world):
+def test_a_plan_ignores_if_match(world):
     address = address_of("services/<uuid:service>/plan/", world.names)
     assert factories.client(world.people["owner"]).post(address, {}, headers={"If-Match": '"0"'}).status_code != 412
 
 
 @pytest.mark.django_db
-def test_an_action_below_a_list_of_several_pages_takes_its_etag():
+def test_an_action_on_a_paginated_list_accepts_its_etag():
     person = factories.user()
     organization = factories.organization(owner=person)
     for _ in range(CursorPages.page_size + 1):

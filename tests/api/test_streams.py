@@ -9,7 +9,7 @@ from tests.support import factories
 
 
 @pytest.mark.django_db(transaction=True)
-def test_the_live_story_of_an_operation_is_told_only_to_its_organization(settings, tmp_path):
+def test_the_event_stream_of_an_operation_is_restricted_to_its_organization(settings, tmp_path):
     settings.CHART_CACHE = tmp_path
     world = build()
     path = f"/api/v1/operations/{world.names['operation']}/events/"

@@ -77,13 +77,13 @@ def test_every_address_has_a_case():
 
 
 @pytest.mark.parametrize(("path", "method"), pick(SIGNED_IN, VIEW, CHANGE, OWN, INVITED, ADMINISTRATOR))
-def test_who_is_not_signed_in_gets_401(world, path, method):
+def test_an_anonymous_request_gets_401(world, path, method):
     answer = ask(None, method, path, world.names)
     assert (answer.status_code, code_of(answer)) == (401, "auth.sign_in_needed")
 
 
 @pytest.mark.parametrize(("path", "method"), pick(VIEW, CHANGE, OWN, INVITED))
-def test_a_stranger_gets_404_whether_it_is_there_or_not(world, path, method):
+def test_a_non_member_gets_404_whether_or_not_the_resource_exists(world, path, method):
     there = ask(world.people["stranger"], method, path, world.names)
     not_there = ask(world.people["stranger"], method, path, dict.fromkeys(world.names, NOWHERE))
     named = [world.names[name] for name in re.findall(r"<\w+:(\w+)>", path)]
@@ -93,7 +93,7 @@ def test_a_stranger_gets_404_whether_it_is_there_or_not(world, path, method):
 
 
 @pytest.mark.parametrize(("path", "method"), pick(CHANGE, OWN))
-def test_too_low_a_role_gets_403_and_a_sentence(world, path, method):
+def test_an_insufficient_role_gets_403_with_an_explanation(world, path, method):
     for role in REFUSED[EVERY[path, method]]:
         answer = ask(world.people[role], method, path, world.names)
         assert (answer.status_code, code_of(answer)) == (403, "forbidden"), role
@@ -101,14 +101,14 @@ def test_too_low_a_role_gets_403_and_a_sentence(world, path, method):
 
 
 @pytest.mark.parametrize(("path", "method"), pick(VIEW, CHANGE, OWN))
-def test_a_role_that_is_enough_passes(world, path, method):
+def test_a_sufficient_role_is_allowed(world, path, method):
     for role in ALLOWED[EVERY[path, method]][:1]:
         answer = ask(world.people[role], method, path, world.names)
         assert answer.status_code not in (401, 403, 404, 405, 500), (role, getattr(answer, "content", b"")[:500])
 
 
 @pytest.mark.parametrize(("path", "method"), pick(SIGNED_IN))
-def test_who_is_signed_in_passes(world, path, method):
+def test_any_signed_in_user_is_allowed(world, path, method):
     answer = ask(world.people["stranger"], method, path, world.names)
     expected = (404,) if "<uuid:token>" in path else (200, 201, 204, 400)
     assert answer.status_code in expected, answer.content[:500]
@@ -122,7 +122,7 @@ def test_only_the_invited_person_answers_an_invitation(world, path, method):
 
 
 @pytest.mark.parametrize(("path", "method"), pick(ADMINISTRATOR))
-def test_only_an_administrator_of_the_portal_decides_for_everybody(world, path, method):
+def test_portal_wide_actions_require_an_administrator(world, path, method):
     nowhere = dict.fromkeys(world.names, "nowhere")
     for names in (world.names, nowhere):
         answer = ask(world.people["owner"], method, path, names)
@@ -131,7 +131,7 @@ def test_only_an_administrator_of_the_portal_decides_for_everybody(world, path, 
 
 
 @pytest.mark.parametrize(("path", "method"), pick(PUBLIC))
-def test_what_is_public_never_fails(world, path, method):
+def test_public_endpoints_need_no_authentication(world, path, method):
     assert ask(None, method, path, world.names).status_code in (200, 204, 400)
 
 
@@ -175,7 +175,7 @@ WRITES = [
 
 
 @pytest.mark.parametrize(("path", "method"), WRITES)
-def test_fields_nobody_asked_for_are_refused_and_not_ignored(world, path, method):
+def test_unknown_fields_are_refused(world, path, method):
     body = {"is_staff": True, "organization_id": "x", "finished_at": "2020-01-01", "created_at": "2020-01-01"}
     person = world.people[{ADMINISTRATOR: "administrator", INVITED: "invited"}.get(EVERY[path, method], "owner")]
     answer = getattr(factories.client(person), method)(address(path, world.names), body)

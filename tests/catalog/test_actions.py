@@ -87,7 +87,7 @@ def test_two_providers_publish_packages_of_one_name(provider):
     assert [row.newest for row in Package.objects.order_by("newest")] == ["1.0.0", "2.0.0"]
 
 
-def test_the_card_shows_the_newest_stable_version_whatever_came_last(provider):
+def test_the_card_shows_the_newest_stable_version_regardless_of_publishing_order(provider):
     for number in ("1.2.0", "1.10.0", "2.0.0-rc.1", "1.9.0"):
         publish_archive(provider, chart(metadata=at(number)))
     package = Package.objects.get()
@@ -115,7 +115,7 @@ def test_the_card_shows_the_newest_stable_version_whatever_came_last(provider):
         ({"package.yaml": "title: x"}, CHART, "package.invalid"),
     ],
 )
-def test_a_chart_that_is_not_right_is_refused_and_nothing_is_published(provider, files, metadata, code):
+def test_an_invalid_chart_is_refused_and_nothing_is_published(provider, files, metadata, code):
     with pytest.raises(InvalidPackage) as refused:
         publish_archive(provider, chart(files, metadata=metadata))
     assert refused.value.code == code
@@ -222,7 +222,7 @@ def test_the_bundled_charts_are_published_once_with_what_each_plan_asks_for(char
         assert bool(version.secret_paths) is (version.package.name not in ("spark-job", "model-server", "monitoring"))
 
 
-def test_a_bundled_chart_that_is_not_right_is_left_out(charts):
+def test_an_invalid_bundled_chart_is_skipped(charts):
     (charts / "valkey" / "templates" / "broken.yaml").write_text('{{ fail "no" }}')
     names = [version.package.name for version in publish_bundled(charts)]
     assert "postgresql" in names
@@ -250,7 +250,7 @@ def test_a_template_that_never_ends_is_stopped(provider):
 
 
 @pytest.mark.parametrize(("template", "is_advised"), [("a: {{ if }}", False), ("{{ .Values.a.b.c }}", True)])
-def test_a_value_is_advised_only_where_one_may_help(template, is_advised):
+def test_a_render_error_suggests_default_values_only_where_they_may_help(template, is_advised):
     with pytest.raises(InvalidPackage) as refused:
         publish_archive(factories.provider(), chart({"templates/bad.yaml": template}))
     assert ("ci/default-values.yaml" in refused.value.detail) == is_advised

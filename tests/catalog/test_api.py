@@ -45,7 +45,7 @@ def names(answer):
     return [row["name"] for row in answer.json()["results"]]
 
 
-def test_without_words_everything_is_there_by_title(client, some):
+def test_without_a_query_all_packages_are_listed_by_title(client, some):
     answer = client.get(PACKAGES)
     assert names(answer) == ["kafka", "mysql", "postgresql", "valkey"]
     assert answer.json()["facets"]["categories"] == [
@@ -96,7 +96,7 @@ def test_the_order_is_by_name_newest_or_popular_and_nothing_else(client, some):
     assert client.get(PACKAGES, {"sort": "provider__organization"}).status_code == 400
 
 
-def test_pages_of_a_search_go_on_where_they_ended(client, some):
+def test_search_results_are_paginated(client, some):
     first = client.get(PACKAGES, {"q": "sql", "limit": 1})
     second = client.get(first.json()["next"])
     assert sorted(names(first) + names(second)) == ["mysql", "postgresql"]
@@ -132,7 +132,7 @@ def test_the_form_has_schema_defaults_plans_and_secret_places(client):
     assert form["schema"]["properties"]["replicaCount"]["default"] == 2
 
 
-def test_an_icon_can_do_nothing(client, some):
+def test_an_icon_is_served_sandboxed(client, some):
     answer = client.get(f"{PACKAGES}kafka/icon/")
     assert answer["Content-Type"] == "image/svg+xml"
     assert answer["Content-Security-Policy"].endswith("sandbox")

@@ -72,7 +72,7 @@ def test_after_ones_own_and_curated_packages_come_those_installed_most(client, m
     assert popular[0] == ("second/kafka", 1)
 
 
-def test_pages_of_cards_go_on_where_they_ended_and_back(client, many):
+def test_cards_are_paginated_forward_and_back(client, many):
     whole = rows(client.get(PACKAGES, {"grouped": "true"}))
     page = client.get(PACKAGES, {"grouped": "true", "limit": 2})
     found, first = rows(page), rows(page)
@@ -109,7 +109,7 @@ def test_a_search_comes_by_relevance_and_groups_too(client, many):
     ]  # fmt: skip
 
 
-def test_own_and_curated_packages_come_before_others_that_are_called_as_the_search(client, many):
+def test_own_and_curated_packages_rank_above_exact_name_matches(client, many):
     factories.package("postgres", many["first"])
     found = client.get(PACKAGES, {"grouped": "true", "q": "postgres"})
     assert [name for name, _ in rows(found)] == ["anywhere/postgresql", "first/postgres"]
@@ -155,7 +155,7 @@ def test_a_deprecated_package_names_its_successor(client, many):
     assert (answer["badges"], answer["successor"]) == (["deprecated"], "first/alpha")
 
 
-def test_long_lists_have_what_single_packages_allow(alice, acme, many):
+def test_list_queries_and_single_package_access_agree_on_visibility(alice, acme, many):
     hidden = provider("hidden")
     given, installed = (factories.package(name, hidden, listing="organization") for name in ("given", "installed"))
     factories.package("secret", hidden, listing="organization")

@@ -80,7 +80,7 @@ def test_a_publisher_sees_the_rendered_address_and_login_before_anybody_installs
     assert (seen["title"], seen["corrections"], seen["unfit"]) == ("Web", {}, [])
 
 
-def test_the_notes_of_a_chart_name_a_login_that_no_template_makes(provider, settings):
+def test_a_login_that_no_template_creates_is_found_in_the_notes(provider, settings):
     notes = "Password: kubectl get secret {{ .Release.Name }}-first -o jsonpath='{.data.password}' | base64 -d\n"
     version = publish_archive(provider, chart({"templates/NOTES.txt": notes}))
     assert version.reach["access"]["login"]["password"] == {"secret": "{release}-first", "key": "password"}
@@ -147,7 +147,9 @@ def test_a_corrected_default_is_that_of_new_services_only(web, publisher, owner)
         ({"icon": "<svg onload=alert(1)>"}, "icon", "SVG"),
     ],
 )
-def test_what_the_chart_has_no_place_for_is_refused_at_its_place(web, publisher, corrections, place, why):
+def test_a_correction_that_does_not_fit_the_chart_is_refused_with_a_field_error(
+    web, publisher, corrections, place, why
+):
     answer = correct(publisher, **corrections)
     assert (answer.status_code, answer.json()["code"]) == (400, "package.corrections_unfit")
     assert why in answer.json()["fields"][place][0]
@@ -159,7 +161,7 @@ def test_a_login_without_a_password_is_refused(web, publisher):
     assert (answer.status_code, list(answer.json()["fields"])) == (400, ["login.password"])
 
 
-def test_corrections_go_on_for_later_versions_and_what_does_not_fit_is_named(web, provider, publisher):
+def test_corrections_carry_over_to_later_versions_and_mismatches_are_reported(web, provider, publisher):
     correct(publisher, title="Shop", fields=[{"path": "image.tag", "label": "Edition"}], defaults={"replicaCount": 3})
     later = next_version(provider, {**FILES, "values.yaml": "replicaCount: 2\n"})
     assert (later.definition["title"], later.definition["defaults"]) == ("Shop", {"replicaCount": 3})
@@ -177,7 +179,7 @@ def test_corrections_of_a_draft_leave_the_versions_before_alone(web, provider, p
     assert Package.objects.get(name="web").title == "Shop"
 
 
-def test_taking_all_corrections_back_gives_the_chart_as_it_was_published(web, publisher):
+def test_removing_all_corrections_restores_the_published_chart(web, publisher):
     before = publisher.get(WEB).json(), form_of(publisher)
     correct(publisher, title="Shop", fields=[{"path": "image.tag"}], address={"service": "{release}-web", "port": 9102})
     assert (publisher.get(WEB).json(), form_of(publisher)) != before

@@ -40,14 +40,14 @@ def offered(*names: str, **fields: Any) -> None:
         (["repo-a"], "repo-a/store"),
     ],
 )
-def test_a_name_alone_means_the_nearest_package(person: User, providers: list[str], means: str) -> None:
+def test_an_unqualified_name_resolves_to_the_nearest_package(person: User, providers: list[str], means: str) -> None:
     offered(*providers)
     assert access.get_package(person, "store").reference == means
     assert access.get_package(person, "repo-a/store").reference == "repo-a/store"
 
 
 @pytest.mark.parametrize("providers", [["team", "other", "repo-a"], ["repo-a", "repo-b"]])
-def test_a_name_that_is_not_clear_lists_what_it_may_mean(person: User, providers: list[str]) -> None:
+def test_an_ambiguous_name_lists_the_candidates(person: User, providers: list[str]) -> None:
     offered(*providers)
     answer = factories.client(person).get("/api/v1/catalog/packages/store/")
     assert (answer.status_code, answer.json()["code"]) == (409, "package.ambiguous")
@@ -63,7 +63,7 @@ def test_packages_that_a_person_cannot_see_do_not_make_a_name_unclear(person: Us
         access.get_package(person, "other/store")
 
 
-def test_every_address_of_a_package_also_goes_by_its_provider(person: User) -> None:
+def test_package_urls_also_work_under_the_provider(person: User) -> None:
     offered("team", "other")
     client = factories.client(person)
     for slug in ("team", "other"):
@@ -115,7 +115,7 @@ def test_an_ambiguous_package_is_a_conflict_with_a_field(person: User) -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-def test_packages_of_an_earlier_portal_have_all_that_cards_show() -> None:
+def test_the_migration_fills_in_the_card_fields_of_existing_packages() -> None:
     provider = factories.provider(slug="anywhere")
     newest = MigrationExecutor(connection).loader.graph.leaf_nodes()
     try:
@@ -135,7 +135,7 @@ def test_packages_of_an_earlier_portal_have_all_that_cards_show() -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-def test_what_was_declined_on_an_earlier_portal_is_known() -> None:
+def test_the_migration_records_previously_declined_packages() -> None:
     row = factories.repository(factories.organization(), is_public=True)
     for name, fields in {
         "declined": {"listing": "organization"},

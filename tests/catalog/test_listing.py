@@ -80,7 +80,7 @@ def test_an_administrator_who_publishes_needs_nobody_else(web, owner, stranger):
     assert found(stranger) == ["web"]
 
 
-def test_who_has_it_installed_keeps_seeing_it_when_it_is_no_longer_public(web, owner):
+def test_an_organization_that_installed_a_package_still_sees_it_when_it_is_no_longer_public(web, owner):
     user = factories.user()
     service = factories.service(factories.organization(member=user), package=web)
     administrator = factories.client(factories.user(is_staff=True))
@@ -89,7 +89,7 @@ def test_who_has_it_installed_keeps_seeing_it_when_it_is_no_longer_public(web, o
     assert factories.client(user).get(f"/api/v1/services/{service.pk}/").status_code == 200
 
 
-def test_what_was_listed_before_stays_listed(web, stranger):
+def test_the_migration_keeps_existing_packages_public(web, stranger):
     import_module("catalog.migrations.0004_listing").keep_listed(apps, None)
     assert Package.objects.get().listing == "public"
     assert found(stranger) == ["web"]
@@ -105,7 +105,7 @@ def test_a_missing_package_or_version_is_named(web, owner):
     assert (old.status_code, old.json()["detail"]) == (404, errors.version_not_found("web", "9.9.9", ["1.0.0"]).detail)
 
 
-def test_an_unknown_provider_is_answered_with_those_one_has():
+def test_the_error_for_an_unknown_provider_lists_the_users_providers():
     owner = factories.user("publisher@example.com")
     factories.provider(factories.organization("makers", owner=owner), "makers")
     answer = factories.client(owner).post("/api/v1/providers/makres/versions/", {}, format="json")

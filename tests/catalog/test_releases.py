@@ -91,7 +91,7 @@ def test_a_service_that_has_a_withdrawn_version_keeps_it_and_says_so(web, publis
     assert other.json()["code"] == "package.version_withdrawn"
 
 
-def test_a_package_whose_versions_are_all_withdrawn_is_found_by_who_has_it_alone(web, publisher, consumer, beta):
+def test_a_fully_withdrawn_package_is_visible_only_to_organizations_that_installed_it(web, publisher, consumer, beta):
     for version in ("1.0.0", "1.1.0", "2.0.0"):
         assert describe(publisher, version, state="withdrawn", reason="Insecure.").status_code == 200
     assert consumer.get(WEB).status_code == 404
@@ -102,7 +102,7 @@ def test_a_package_whose_versions_are_all_withdrawn_is_found_by_who_has_it_alone
     assert Package.objects.get().is_offered
 
 
-def test_who_has_a_withdrawn_version_learns_nothing_of_the_next_one_before_it_is_listed(web, publisher, consumer, beta):
+def test_users_of_a_withdrawn_version_do_not_see_the_next_one_before_it_is_listed(web, publisher, consumer, beta):
     factories.service(beta, package=web, version=web.versions.get(version="1.1.0"))
     web.versions.filter(version="2.0.0").update(state="checked", definition={**web.latest.definition, "title": "New"})
     for version in ("1.0.0", "1.1.0"):
@@ -125,7 +125,7 @@ def test_who_has_a_withdrawn_version_learns_nothing_of_the_next_one_before_it_is
         ("listed", {"state": "deprecated", "successor": "2.0.0"}, "package.successor_not_found"),
     ],
 )
-def test_a_state_that_does_not_follow_is_refused(web, publisher, before, changes, code):
+def test_an_invalid_state_transition_is_refused(web, publisher, before, changes, code):
     web.versions.filter(version="2.0.0").update(state=before)
     assert describe(publisher, "2.0.0", **changes).json()["code"] == code
 
@@ -160,7 +160,7 @@ def test_a_service_is_offered_the_version_of_its_channel(web, publisher, consume
     assert consumer.get(address).json()["channel"] is None
 
 
-def test_a_channel_does_not_point_to_what_nobody_can_install(web, publisher):
+def test_a_channel_cannot_point_to_a_withdrawn_version(web, publisher):
     describe(publisher, "2.0.0", state="withdrawn", reason="Insecure.")
     refused = publisher.post(f"{WEB}channels/", {"name": "edge", "version": "2.0.0"}, format="json")
     assert refused.json()["code"] == "package.version_not_listed"

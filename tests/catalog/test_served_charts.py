@@ -54,7 +54,7 @@ def state(number, state):
     Version.objects.filter(package__name="web", version=number).update(state=state)
 
 
-def test_everybody_gets_what_they_may_install(provider, people):
+def test_users_are_served_only_the_versions_they_may_install(provider, people):
     assert versions(people["alice"]) == {"hidden": ["1.0.0"], "web": ["2.0.0", "1.1.0", "1.0.0"]}
     assert versions(people["bob"]) == {"web": ["2.0.0", "1.1.0", "1.0.0"]}
     state("2.0.0", VersionState.CHECKED)
@@ -72,7 +72,7 @@ def test_a_version_that_is_rolled_out_in_stages_is_not_the_newest_for_helm(provi
     assert get(people["bob"], "web-2.0.0.tgz").status_code == 200
 
 
-def test_a_provider_without_anything_for_a_person_is_not_there(provider, people):
+def test_a_provider_without_visible_packages_returns_404(provider, people):
     provider.packages.update(listing=Listing.ORGANIZATION)
     assert [get(people[name]).status_code for name in people] == [200, 404]
 
@@ -85,7 +85,7 @@ def test_an_entry_names_the_archive_and_its_digest(provider, people):
 
 
 @pytest.mark.parametrize("path", ["index.yaml", "web-1.0.0.tgz"])
-def test_what_did_not_change_is_not_sent_again(provider, people, path):
+def test_a_matching_etag_returns_304(provider, people, path):
     first = get(people["bob"], path)
     again = get(people["bob"], path, **{"If-None-Match": first["ETag"]})
     assert (again.status_code, again.content) == (304, b"")
@@ -119,7 +119,7 @@ def test_a_chart_of_a_repository_comes_from_there(provider, people):
     assert source_of(package.latest)[1:4] == ("oci://registry.example.org/charts", "db", False)
 
 
-def test_a_chart_that_its_repository_replaced_is_told_by_the_digest_of_the_one_here():
+def test_a_chart_replaced_in_its_repository_is_identified_by_the_stored_digest():
     repository = factories.repository(factories.organization(), "stable")
     version = factories.package("db", repository.provider).latest
     facts = {"name": "db", "version": "1.0.0", "mark": b"1", "created_at": version.created_at}

@@ -102,7 +102,7 @@ def test_the_keys_of_an_issuer_are_asked_for_once(job, issuer):
     ],
     ids=lambda claims: next(iter(claims)),
 )
-def test_a_run_that_is_another_one_is_refused(job, issuer, claims):
+def test_a_run_with_mismatched_claims_is_refused(job, issuer, claims):
     answer = exchange(issuer.token("https://portal.example", **claims))
     assert (answer.status_code, answer.json()["code"]) == (403, "publish.run_not_trusted")
 
@@ -143,7 +143,7 @@ def test_an_issuer_that_the_portal_may_not_ask_is_refused(acme, owner, settings)
     assert (answer.status_code, "issuer" in answer.json()["fields"]) == (400, True)
 
 
-def test_a_run_of_gitlab_says_the_same_in_other_words():
+def test_gitlab_claims_are_mapped_to_a_run():
     claims = {
         "project_id": "7", "project_path": "acme/web/shop", "sha": "c0ffee", "environment": "production",
         "ci_config_ref_uri": "gitlab.example/acme/web/shop//.gitlab-ci.yml@refs/heads/main",

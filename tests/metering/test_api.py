@@ -63,7 +63,7 @@ def test_an_organization_sees_its_usage_by_service(customer, price):
     assert MONTH in found["months"]
 
 
-def test_text_stays_text_in_the_table(customer, price):
+def test_the_csv_export_escapes_formulas(customer, price):
     (row,) = rows(factories.client(customer).get(f"/api/v1/organizations/beta/usage/export/?month={MONTH}"))
     assert (row["name"], row["hours"], row["cost"], row["currency"]) == ("'=shop", "10.0", "2.00", "EUR")
 
@@ -86,7 +86,7 @@ def test_what_runs_on_a_practice_cluster_is_free(customer, price, publisher):
 
 
 @pytest.mark.parametrize("month", ["2026-13", "november", "2026-1", "9999-12"])
-def test_a_month_that_is_none_is_refused(customer, month):
+def test_an_invalid_month_is_refused(customer, month):
     answer = factories.client(customer).get(f"/api/v1/organizations/beta/usage/?month={month}")
     assert (answer.status_code, list(answer.json()["fields"])) == (400, ["month"])
 
@@ -94,7 +94,7 @@ def test_a_month_that_is_none_is_refused(customer, month):
 PRICES = "/api/v1/providers/team/packages/web/prices/"
 
 
-def test_a_price_holds_from_now_on_and_is_seen_by_customers(customer, publisher):
+def test_a_price_takes_effect_at_once_and_is_visible_to_customers(customer, publisher):
     owner, buyer = factories.client(publisher), factories.client(customer)
     answer = owner.post(PRICES, {"plan": "small", "currency": "eur", "per_hour": "0.25"}, format="json")
     assert answer.status_code == 201, answer.content
@@ -103,7 +103,7 @@ def test_a_price_holds_from_now_on_and_is_seen_by_customers(customer, publisher)
     assert buyer.post(PRICES, {"currency": "EUR"}, format="json").status_code in (403, 404)
 
 
-def test_a_price_to_come_can_be_taken_back(web, publisher):
+def test_a_future_price_can_be_deleted(web, publisher):
     owner = factories.client(publisher)
     later = (timezone.now() + timedelta(days=30)).isoformat()
     made = owner.post(PRICES, {"currency": "EUR", "per_hour": 1, "since": later}, format="json").json()
@@ -130,7 +130,7 @@ def test_a_second_price_from_the_same_moment_is_refused(web, publisher):
         ({"currency": "EUR", "since": "2026-01-01T00:00:00Z"}, "since"),
     ],
 )
-def test_a_price_that_cannot_be_is_refused_at_its_field(web, publisher, body, field):
+def test_an_invalid_price_is_refused_with_a_field_error(web, publisher, body, field):
     answer = factories.client(publisher).post(PRICES, body, format="json")
     assert (answer.status_code, list(answer.json()["fields"])) == (400, [field])
 

@@ -58,11 +58,11 @@ LONG_AGO = datetime(2026, 1, 1, tzinfo=UTC)
          {"EUR": Decimal("1.00"), "USD": Decimal("2.00")}),
     ],
 )  # fmt: skip
-def test_costs(spans, tariffs, expected):
+def test_costs_are_computed_from_spans_and_tariffs(spans, tariffs, expected):
     assert costs(spans, tariffs) == {"db": expected}
 
 
-def test_what_was_used():
+def test_usage_is_summed_in_resource_hours():
     used = [span(at(1), at(1, 3), cpu=2, memory=GIB, storage=10 * GIB), span(at(1, 3), at(1, 4), cpu=4)]
     line = bill.make_lines(used, [], at(1), at(2))["db"]
     assert (line.hours, line.cpu_hours, line.memory_hours, line.storage_hours) == (4, 10, 3, 30)

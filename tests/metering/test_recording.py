@@ -24,7 +24,7 @@ def spans():
     return list(UsageSpan.objects.order_by("start").values_list("plan", "cpu", "storage", "is_installed"))
 
 
-def test_a_span_goes_on_until_something_changes(acme):
+def test_a_span_stays_open_until_something_changes(acme):
     db = factories.service(acme, "db", plan="small", objects_seen={"requested": REQUESTED})
     start = timezone.now()
     assert record(start) == 1
@@ -59,7 +59,7 @@ def test_nothing_is_recorded_of_what_was_never_installed(acme):
     assert record(timezone.now()) == 0
 
 
-def test_kept_data_goes_on_taking_storage_until_it_is_deleted(acme):
+def test_kept_data_counts_as_storage_until_it_is_deleted(acme):
     db = factories.service(acme, "db", plan="small", objects_seen={"requested": REQUESTED})
     now = timezone.now()
     record(now)
@@ -73,7 +73,7 @@ def test_kept_data_goes_on_taking_storage_until_it_is_deleted(acme):
     assert not UsageSpan.objects.filter(end=None).exists()
 
 
-def test_kept_data_of_a_removed_cluster_takes_nothing_any_more(acme):
+def test_kept_data_of_a_removed_cluster_is_no_longer_metered(acme):
     volume = factories.volume(acme, size="8Gi")
     now = timezone.now()
     assert record(now) == 1

@@ -100,7 +100,7 @@ def until_it_ends(world: World, rollout: Rollout, end: Callable[[Operation], Non
     return rollout
 
 
-def test_an_upgrade_that_a_cluster_refuses_is_taken_back_and_counts_as_no_failure() -> None:
+def test_an_upgrade_that_a_cluster_refuses_is_rolled_back_and_not_counted_as_a_failure() -> None:
     def refuse(operation: Operation) -> None:
         fail(operation)
         operation.error["code"] = "preflight.forbidden"
@@ -134,7 +134,7 @@ def test_a_good_version_reaches_all_in_stages() -> None:
     assert world.package.latest == world.new
 
 
-def test_a_bad_version_stops_after_three_failures_and_is_taken_back() -> None:
+def test_a_bad_version_stops_after_three_failures_and_is_rolled_back() -> None:
     world = World()
     rollout = until_it_ends(world, world.start(), fail)
     assert (rollout.state, rollout.stop_reason) == ("stopped", "failures")
@@ -174,7 +174,7 @@ def test_a_service_that_breaks_while_it_is_watched_counts() -> None:
     assert Operation.objects.filter(kind="rollback").count() == 3
 
 
-def test_who_is_only_told_decides_and_is_offered_the_way_back() -> None:
+def test_without_automatic_updates_the_user_upgrades_and_is_offered_a_rollback() -> None:
     world = World(automatic=False)
     rollout = world.start(25, 100)
     world.turn(rollout, succeed)
@@ -221,7 +221,7 @@ def test_updates_wait_for_their_window() -> None:
     assert Operation.objects.filter(kind="change").count() == 1
 
 
-def test_a_paused_rollout_offers_nothing_and_goes_on_with_the_same_services() -> None:
+def test_a_paused_rollout_offers_nothing_and_resumes_with_the_same_services() -> None:
     world = World(automatic=False)
     rollout = world.start(25, 100)
     world.turn(rollout, succeed)
@@ -242,7 +242,7 @@ def test_a_paused_rollout_offers_nothing_and_goes_on_with_the_same_services() ->
     assert refused.value.code == "rollout.ended"
 
 
-def test_a_stop_takes_back_what_no_worker_has_begun() -> None:
+def test_stopping_reverts_queued_upgrades() -> None:
     world = World()
     rollout = world.start(100)
     advance(rollout.pk, world.now)
@@ -252,7 +252,7 @@ def test_a_stop_takes_back_what_no_worker_has_begun() -> None:
     assert not Service.objects.filter(version=world.new).exists()
 
 
-def test_an_upgrade_that_cannot_be_taken_back_is_watched_to_its_end() -> None:
+def test_an_upgrade_that_cannot_be_reverted_is_watched_until_it_ends() -> None:
     world = World()
     rollout = world.start(100)
     advance(rollout.pk, world.now)
@@ -297,7 +297,7 @@ def test_an_older_version_is_offered_to_nobody() -> None:
     assert refused.value.detail == offered_to_nobody("2.0.0").detail
 
 
-def test_who_follows_a_channel_is_offered_what_it_points_to() -> None:
+def test_a_service_on_a_channel_is_offered_only_the_channels_version() -> None:
     world = World(automatic=False)
     channel = releases.move_channel(
         world.package, world.publisher, "stable", world.package.versions.get(version="1.0.0")
@@ -312,7 +312,7 @@ def test_who_follows_a_channel_is_offered_what_it_points_to() -> None:
     assert Offer.objects.count() == 20
 
 
-def test_a_service_that_went_on_or_away_is_left_alone() -> None:
+def test_a_service_that_was_upgraded_further_or_uninstalled_is_skipped() -> None:
     world = World(4)
     rollout = world.start(100, max_failures=1)
     world.turn(rollout, succeed)
@@ -326,7 +326,7 @@ def test_a_service_that_went_on_or_away_is_left_alone() -> None:
     assert Service.objects.get(pk=waiting[0]).version == newer
 
 
-def test_another_service_takes_the_place_of_one_that_went_away() -> None:
+def test_an_uninstalled_service_is_replaced_by_another_in_its_stage() -> None:
     world = World(4, automatic=False)
     rollout = world.start(25, 100)
     for number in range(4):
@@ -338,7 +338,7 @@ def test_another_service_takes_the_place_of_one_that_went_away() -> None:
     assert rollout.state == "done", "nobody is left to wait for"
 
 
-def test_a_rollout_that_cannot_go_on_holds_up_no_other(monkeypatch) -> None:
+def test_an_error_in_one_rollout_does_not_block_others(monkeypatch) -> None:
     rollouts = sorted((World(1).start() for _ in range(2)), key=lambda one: one.pk)
 
     def broken(id: UUID, now: datetime) -> None:

@@ -93,7 +93,7 @@ def test_the_list_takes_as_many_queries_for_many_rollouts(publisher, consumer, d
         ({"package": "other"}, None),
     ],
 )
-def test_what_cannot_be_rolled_out_is_refused(publisher, body, field):
+def test_an_invalid_rollout_request_is_refused(publisher, body, field):
     refused = start(publisher, **body)
     assert refused.status_code in (400, 404), refused.json()
     assert field is None or field in refused.json()["fields"]

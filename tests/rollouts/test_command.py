@@ -32,7 +32,7 @@ def test_other_hours_are_refused(text: str) -> None:
         ("stopped", "person", "stopped"),
     ],
 )
-def test_the_state_in_words(state: str, reason: str, words: str) -> None:
+def test_the_state_is_formatted_as_text(state: str, reason: str, words: str) -> None:
     assert state_text({"state": state, "stop_reason": reason, "stages": [5, 25, 100], "stage": 1}) == words
 
 

@@ -28,7 +28,7 @@ def test_a_share_is_rounded_up(total: int, percent: int, number: int) -> None:
     assert size(total, percent) == number
 
 
-def test_a_larger_share_has_all_of_a_smaller_one_whatever_the_order() -> None:
+def test_a_larger_share_contains_a_smaller_one_regardless_of_order() -> None:
     rollout, services = uuid4(), [uuid4() for _ in range(200)]
     stages = [set(chosen(rollout, order, p)) for order, p in ((services, 5), (services[::-1], 25), (services, 100))]
     assert [len(stage) for stage in stages] == [10, 50, 200]
@@ -43,7 +43,9 @@ def test_another_rollout_begins_with_other_services() -> None:
 @pytest.mark.parametrize(
     ("failed", "under_way", "free"), [(0, 0, 3), (0, 2, 1), (1, 2, 0), (2, 0, 1), (3, 0, 0), (2, 4, 0)]
 )
-def test_no_more_upgrades_are_under_way_than_may_fail(failed: int, under_way: int, free: int) -> None:
+def test_concurrent_upgrades_are_limited_by_the_remaining_failure_budget(
+    failed: int, under_way: int, free: int
+) -> None:
     assert free_places(3, RolloutCounts(offered=20, failed=failed, under_way=under_way)) == free
 
 
@@ -63,7 +65,9 @@ def test_no_more_upgrades_are_under_way_than_may_fail(failed: int, under_way: in
         (RolloutCounts(offered=5, works=3, failed=2), True, True, NextStep.FINISH),
     ],
 )
-def test_the_next_step(counts: RolloutCounts, is_last: bool, is_watched: bool, step: NextStep) -> None:
+def test_the_next_step_follows_from_the_counts(
+    counts: RolloutCounts, is_last: bool, is_watched: bool, step: NextStep
+) -> None:
     assert next_step(counts, 3, is_last=is_last, is_watched=is_watched) == step
 
 
@@ -116,7 +120,9 @@ def test_the_next_step(counts: RolloutCounts, is_last: bool, is_watched: bool, s
         (UpgradeObservation(True, "succeeded", ago(20), verdict="unknown", since=ago(19)), (UpgradeOutcome.LEFT, "")),
     ],
 )
-def test_what_became_of_an_upgrade(seen: UpgradeObservation, outcome: tuple[UpgradeOutcome, str]) -> None:
+def test_the_outcome_of_an_upgrade_follows_from_its_observation(
+    seen: UpgradeObservation, outcome: tuple[UpgradeOutcome, str]
+) -> None:
     assert assess(seen, NOW, WATCH) == outcome
 
 
@@ -144,7 +150,7 @@ def test_the_window_of_updates(window: dict[str, object] | None, now: datetime, 
     assert is_open(window, now) is expected
 
 
-def test_a_service_that_is_sick_after_somebody_changed_it_says_nothing_of_the_version() -> None:
+def test_a_failure_after_a_manual_change_does_not_count_against_the_version() -> None:
     seen = UpgradeObservation(
         has_version=True, operation="succeeded", finished_at=ago(5), verdict="failed", since=ago(2)
     )

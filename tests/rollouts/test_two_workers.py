@@ -14,7 +14,7 @@ from tests.rollouts.test_advance import World
 
 
 @pytest.mark.django_db(transaction=True)
-def test_together_they_begin_no_more_upgrades_than_one() -> None:
+def test_concurrent_workers_start_no_more_upgrades_than_a_single_one() -> None:
     world = World(10)
     rollout = world.start(100)
     together = Barrier(4)

@@ -34,7 +34,7 @@ def sealed_with_the_old_key(settings):
     return service, operation, credential
 
 
-def test_the_older_key_is_needed_no_more(sealed_with_the_old_key, settings, capsys):
+def test_the_old_key_is_not_needed_after_resealing(sealed_with_the_old_key, settings, capsys):
     service, operation, credential = sealed_with_the_old_key
     settings.FIELD_KEYS = [key("n"), key("o")]
     call_command("reseal_secrets")

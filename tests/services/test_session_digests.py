@@ -42,7 +42,7 @@ def is_signed_in(cookie: str) -> bool:
 
 
 @pytest.mark.django_db
-def test_what_is_stored_is_no_cookie(page):
+def test_stored_session_keys_do_not_work_as_cookies(page):
     cookie = sign_in()
     code = page_visits.begin(page, page.service.organization.memberships.get().user, cookie)
     assert page_visits.visited_page(page.label, page_visits.enter(page.label, code)) == page

@@ -67,7 +67,7 @@ def test_logs_are_shown_only_when_the_organization_says_so(service, beta, helper
 
 
 @pytest.mark.parametrize("how", ["ended", "expired"])
-def test_nothing_is_shown_afterwards(service, beta, helper, how):
+def test_an_ended_or_expired_request_gives_the_provider_no_access(service, beta, helper, how):
     made = ask(beta, service).json()
     if how == "ended":
         assert beta.delete(f"/api/v1/support/{made['id']}/").json()["is_open"] is False
@@ -79,7 +79,7 @@ def test_nothing_is_shown_afterwards(service, beta, helper, how):
     assert ask(beta, service).status_code == 201, "it can be asked for again"
 
 
-def test_one_request_a_service(service, beta):
+def test_a_service_has_at_most_one_open_request(service, beta):
     assert ask(beta, service).status_code == 201
     assert ask(beta, service).json()["code"] == "support.open"
 
@@ -94,7 +94,7 @@ def test_other_providers_and_people_see_nothing(service, beta):
     assert client.delete(f"/api/v1/support/{made['id']}/").status_code == 404
 
 
-def test_the_provider_is_told_until_it_answers(service, beta, helper):
+def test_the_provider_is_alerted_until_it_answers(service, beta, helper):
     made = ask(beta, service).json()
     organization = service.package.provider.organization_id
     mine = [one for one in collect([], timezone.now()) if one.organization == organization]
@@ -105,7 +105,7 @@ def test_the_provider_is_told_until_it_answers(service, beta, helper):
     assert [one.is_failing for one in collect(known, timezone.now()) if one.key == mine[0].key] == [False]
 
 
-def test_a_package_of_a_repository_has_nobody_to_ask(beta, service):
+def test_a_package_from_a_repository_has_no_support(beta, service):
     repository = factories.repository(service.organization, "charts")
     other = factories.service(service.organization, package=factories.package("redis", repository.provider))
     assert ask(beta, other).json()["code"] == "support.nobody"

@@ -36,7 +36,7 @@ def test_a_listed_version_with_the_same_templates_is_taken(charts, repository, d
 
 
 @pytest.mark.parametrize("is_missing", [False, True])
-def test_a_listed_version_that_differs_or_cannot_be_fetched_is_passed_over(charts, repository, is_missing):
+def test_a_listed_version_that_differs_or_cannot_be_fetched_is_skipped(charts, repository, is_missing):
     charts.publish(chart({"templates/more.yaml": "# more"}))
     refresh(row := repository(charts.url))
     if is_missing:

@@ -43,7 +43,7 @@ def add(api, **body):
     return api.get(f"/api/v1/operations/{answer.json()['id']}/").json()
 
 
-def test_adding_one_tells_what_came_and_what_did_not(api, charts):
+def test_adding_a_repository_reports_imported_and_refused_packages(api, charts):
     charts.publish(at("1.0.0"))
     charts.publish(at("1.0.0", "odd"), version="3.56")
     operation = add(api, name="charts", url=f"{charts.url}/index.yaml")
@@ -55,7 +55,7 @@ def test_adding_one_tells_what_came_and_what_did_not(api, charts):
     assert [card["name"] for card in api.get("/api/v1/catalog/packages/").json()["results"]] == ["web"]
 
 
-def test_one_that_does_not_answer_says_why_and_can_be_corrected(api, charts):
+def test_a_failing_repository_reports_why_and_can_be_corrected(api, charts):
     charts.password = "hush-hush"
     charts.publish(at("1.0.0"))
     operation = add(api, name="charts", url=charts.url)
@@ -86,7 +86,7 @@ def test_the_chart_of_a_listed_version_is_fetched_on_demand(api, charts):
     assert [version["version"] for version in shown["versions"]] == ["1.1.0", "1.0.0"]
 
 
-def test_names_that_are_taken(api, acme, charts):
+def test_a_taken_provider_name_is_prefixed_and_a_duplicate_repository_is_refused(api, acme, charts):
     charts.publish(at("1.0.0"))
     factories.provider(slug="charts")
     add(api, name="charts", url=charts.url)
@@ -113,7 +113,7 @@ def test_only_administrators_add_repositories_for_everybody(api, owner, charts):
     assert theirs.get("/api/v1/catalog/packages/").json()["results"] == []
 
 
-def test_only_administrators_say_whose_charts_everybody_finds(api, owner, charts):
+def test_only_administrators_change_the_url_of_a_public_repository(api, owner, charts):
     charts.publish(at("1.0.0"))
     owner.is_staff = True
     owner.save()
@@ -127,7 +127,7 @@ def test_only_administrators_say_whose_charts_everybody_finds(api, owner, charts
 
 
 @pytest.mark.parametrize("change", ["url", "mirror", "auth_host"])
-def test_a_password_goes_to_no_other_address_than_it_was_given_for(api, charts, registry, change):
+def test_changing_the_host_requires_the_password_again(api, charts, registry, change):
     charts.password = "hush-hush"
     charts.publish(at("1.0.0"))
     add(api, name="charts", url=charts.url, user="me", password="hush-hush")
@@ -139,7 +139,7 @@ def test_a_password_goes_to_no_other_address_than_it_was_given_for(api, charts, 
     assert api.patch(address, {**elsewhere, "password": "another"}).status_code == 200
 
 
-def test_removing_one_takes_its_packages_along(api, charts):
+def test_removing_a_repository_removes_its_packages(api, charts):
     charts.publish(at("1.0.0"))
     add(api, name="charts", url=charts.url)
     assert api.delete(f"/api/v1/repositories/{Repository.objects.get().pk}/").status_code == 204
@@ -157,7 +157,7 @@ def test_nobody_publishes_under_the_name_of_a_repository_or_sees_who_installed_i
         assert api.get(address + place).status_code == 404, place
 
 
-def test_another_repository_of_the_same_name_offers_no_upgrades_of_what_the_first_one_left(api, charts):
+def test_a_different_repository_of_the_same_name_does_not_upgrade_packages_of_the_removed_one(api, charts):
     def add_and_fetch(url, version):
         add(api, name="charts", url=url)
         row = Repository.objects.get()
@@ -192,7 +192,7 @@ def test_another_repository_of_the_same_name_offers_no_upgrades_of_what_the_firs
         ({"name": "Not A Name"}, "name"),
     ],
 )
-def test_what_is_not_right_is_refused_by_field(api, body, field):
+def test_invalid_input_is_refused_with_a_field_error(api, body, field):
     refused = api.post(ADDRESS, {"name": "charts", "url": "https://charts.example.org", **body})
     assert refused.status_code == 400
     assert list(refused.json()["fields"]) == [field]

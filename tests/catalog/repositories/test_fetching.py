@@ -94,7 +94,7 @@ def test_a_path_relative_to_a_signed_address_keeps_its_signature(charts, reposit
     assert charts.requests[-1].path == "/store/web-1.0.0.tgz?signature=abc"
 
 
-def test_who_keeps_a_repository_corrects_its_packages_for_all_versions_to_come(charts, repository):
+def test_corrections_by_a_repository_owner_apply_to_future_versions(charts, repository):
     charts.publish(at("1.0.0"))
     row = repository(charts.url)
     refresh(row)

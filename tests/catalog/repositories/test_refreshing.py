@@ -27,7 +27,7 @@ def refresh(row: Repository, **options: bool) -> refreshing.Report:
     return refreshing.refresh(row, **options)
 
 
-def test_packages_come_with_what_their_newest_version_says(charts, repository):
+def test_packages_get_the_metadata_of_their_newest_version(charts, repository):
     charts.publish(at("1.0.0"))
     charts.publish(at("1.2.0"), description="The newest.", keywords=["http"], appVersion="9")
     charts.publish(at("2.0.0-beta.1"))
@@ -47,7 +47,7 @@ def test_packages_come_with_what_their_newest_version_says(charts, repository):
     assert row.report["packages"] == 2 and row.error is None and row.due_at > timezone.now()
 
 
-def test_what_did_not_change_is_not_read_again(charts, repository):
+def test_an_unchanged_index_is_not_read_again(charts, repository):
     charts.publish(at("1.0.0"))
     row = repository(charts.url)
     refresh(row)
@@ -94,7 +94,7 @@ def test_the_old_state_stays_when_more_than_half_vanishes_until_that_is_accepted
 
 
 @pytest.mark.parametrize("is_public", [True, False])
-def test_what_an_administrator_decided_of_a_package_outlives_its_next_version(charts, repository, is_public):
+def test_an_administrators_listing_decision_survives_a_new_version(charts, repository, is_public):
     charts.publish(at("1.0.0"))
     row = repository(charts.url, is_public=is_public)
     refresh(row)
@@ -171,7 +171,7 @@ def test_a_version_twice_in_the_index_is_taken_once(charts, repository):
     ],
     ids=lambda odd: ascii(*odd.values()),
 )
-def test_an_odd_entry_keeps_no_other_from_coming(charts, repository, odd):
+def test_a_malformed_entry_does_not_block_the_others(charts, repository, odd):
     charts.publish(at("1.0.0"), **odd)
     charts.publish(at("1.0.0", "other"))
     charts.files["/index.yaml"] = json.dumps({"apiVersion": "v1", "entries": charts.entries}).encode()
@@ -179,7 +179,7 @@ def test_an_odd_entry_keeps_no_other_from_coming(charts, repository, odd):
     assert all(row.created_at.year >= 2026 for row in ListedVersion.objects.all())
 
 
-def test_a_repository_that_the_portal_fails_at_says_so_and_holds_up_no_other(charts, repository):
+def test_an_internal_error_in_one_repository_is_recorded_and_does_not_block_others(charts, repository):
     charts.publish(at("1.0.0"))
     first = repository(charts.url, "first", validators=["a row that is not right"])
     second = repository(charts.url, "second")
@@ -190,7 +190,7 @@ def test_a_repository_that_the_portal_fails_at_says_so_and_holds_up_no_other(cha
     assert Package.objects.get().provider_id == second.provider_id
 
 
-def test_another_digest_of_a_version_is_counted(charts, repository):
+def test_a_changed_digest_is_counted(charts, repository):
     charts.publish(at("1.0.0"))
     row = repository(charts.url)
     refresh(row)
@@ -210,7 +210,7 @@ def test_another_digest_of_a_version_is_counted(charts, repository):
         ({"redirects": {"/index.yaml": "ftp://example.org/"}}, "address.not_a_url"),
     ],
 )
-def test_a_repository_that_fails_keeps_its_packages_and_is_asked_less_often(charts, repository, change, code):
+def test_a_failing_repository_keeps_its_packages_and_is_refreshed_with_backoff(charts, repository, change, code):
     charts.publish(at("1.0.0"))
     row = repository(charts.url)
     refresh(row)
@@ -277,7 +277,7 @@ def test_an_entry_that_was_never_offered_is_not_counted_when_it_vanishes(charts,
 
 
 @pytest.mark.parametrize("change", [{"url": "https://charts.example.org/new"}, {"credentials": {"password": "new"}}])
-def test_what_the_old_address_or_credentials_gave_is_not_taken(charts, repository, change):
+def test_a_refresh_is_discarded_when_the_url_or_credentials_changed_meanwhile(charts, repository, change):
     charts.publish(at("1.0.0"))
     began = repository(charts.url)
     row = Repository.objects.get()

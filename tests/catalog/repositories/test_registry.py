@@ -23,7 +23,7 @@ def address(registry, path: str) -> str:
     return registry.url.replace("http://", "oci://") + f"/{path}"
 
 
-def test_the_charts_below_a_path_come_with_what_their_newest_says(registry, repository):
+def test_charts_under_a_path_get_the_metadata_of_their_newest_version(registry, repository):
     for version in ("1.0.0", "1.1.0", "1.2.0+b1"):
         registry.push("team/web", at(version))
     registry.push("team/deep/other", at("0.1.0", "other"))
@@ -46,7 +46,7 @@ def test_the_charts_below_a_path_come_with_what_their_newest_says(registry, repo
     assert ListedVersion.objects.get(name="web", version="1.0.0").digest != web.versions.get(version="1.0.0").digest
 
 
-def test_one_chart_and_names_that_the_registry_does_not_tell(registry, repository):
+def test_a_registry_without_a_listing_needs_explicit_chart_names(registry, repository):
     registry.lists = False
     registry.push("team/web", at("1.0.0"))
     assert refresh(repository(address(registry, "team/web"), "one", plain_http=True)).packages == 1

@@ -52,7 +52,7 @@ def test_a_plain_chart_is_read():
         (entry("web/x", b"x", pax_headers={"SCHILY.xattr.user.a": "b"}), "archive.header"),
     ],
 )
-def test_an_entry_that_is_no_plain_file_in_the_chart_is_refused(extra, code):
+def test_an_entry_that_is_not_a_regular_file_inside_the_chart_is_refused(extra, code):
     with pytest.raises(ArchiveRefused) as refused:
         scan(tar([GOOD, extra]))
     assert refused.value.code == code
@@ -71,7 +71,7 @@ def test_bombs_are_refused():
         assert refused.value.code == code
 
 
-def test_charts_in_charts_in_charts_have_an_end():
+def test_deeply_nested_subcharts_are_refused():
     data = chart(name="web")
     for _ in range(3):
         data = chart({"charts/web.tgz": data})
@@ -94,7 +94,7 @@ def test_charts_in_charts_in_charts_have_an_end():
     ],
     ids=["empty", "no-gzip", "cut", "no-tar", "trailing", "two-members", "no-chart", "large"],
 )
-def test_what_is_no_chart_archive_is_refused(data, code):
+def test_an_invalid_chart_archive_is_refused(data, code):
     with pytest.raises(ArchiveRefused) as refused:
         scan(data)
     assert refused.value.code == code

@@ -27,12 +27,12 @@ SQL = {"name": "sql", "service": "db", "port": 5432, "scope": "inside", "protoco
         ),
     ],
 )
-def test_what_does_not_fit_is_reported(parts, named):
+def test_inconsistent_client_definitions_are_reported(parts, named):
     found = definition.inconsistencies(parts, {"on": False}, {}, [])
     assert len(found) == (1 if named else 0) and all(name in found[0] for name in named)
 
 
 @pytest.mark.parametrize(("argument", "is_fine"), [("{username}", True), ("{password}", False), ("x={uri}", False)])
-def test_no_secret_stands_among_the_arguments(argument, is_fine):
+def test_secrets_are_refused_in_client_arguments(argument, is_fine):
     found = validation.problems(package_schema(), {"clients": [{**PSQL, "arguments": [argument]}]})
     assert any(problem.path.startswith("clients") for problem in found) != is_fine

@@ -24,7 +24,7 @@ def wrong(**definition: Any) -> list[str]:
     return inconsistencies({"nodes": NODES, **definition}, VALUES, SCHEMA, [])
 
 
-def test_a_package_that_fits_is_right():
+def test_a_consistent_definition_has_no_problems():
     scaling = [{
         "component": "node", "path": "replicas", "confirm": "confirmed", "when": {"path": "on", "equals": True},
         "beforeIn": [command(pods="leaving"), command(pods="each", component="node")],
@@ -55,12 +55,12 @@ def test_a_package_that_fits_is_right():
     ({"guards": [{"path": "size", "when": {"path": "nowhere", "equals": 1}}]}, "guards nowhere"),
     ({"procedures": [{"showIf": {"path": "nowhere", "equals": 1}, "steps": []}]}, "procedures nowhere"),
 ])  # fmt: skip
-def test_what_does_not_fit_is_named(definition, named):
+def test_inconsistencies_in_a_definition_are_named(definition, named):
     (sentence,) = wrong(**definition)
     assert all(one in sentence for one in named.split())
 
 
-def test_only_the_pods_of_the_component_that_changes_come_and_go():
+def test_a_command_cannot_target_leaving_pods_of_another_component():
     scaling = [
         {"component": "node", "path": "replicas", "beforeIn": [command(pods="leaving", component="boss")]},
         {"component": "boss", "path": "replicas"},

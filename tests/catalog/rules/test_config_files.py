@@ -19,7 +19,7 @@ from catalog.rules.config_files import entries, is_config_file
         ("a = <yours>\nb = $(cat c)\nd = %(e)s\nf = pa$$word", {"f": "pa$$word"}),
     ],
 )
-def test_entries(text: str, found: dict[str, str]):
+def test_entries_are_parsed_from_a_configuration_file(text: str, found: dict[str, str]):
     assert entries(text) == found
 
 

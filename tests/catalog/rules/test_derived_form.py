@@ -42,7 +42,7 @@ def form_of(text: str, **more: Any) -> tuple[dict[str, dict[str, Any]], dict[str
     return {".".join(keys): node for keys, node in properties(schema) if "x-form" in node}, schema
 
 
-def test_a_person_is_asked_for_the_few_things_that_matter_in_the_words_of_the_chart():
+def test_the_form_has_the_essential_values_with_descriptions_from_the_chart():
     form, schema = form_of(VALUES, subcharts={"db"})
     assert {path: node["title"] for path, node in form.items()} == {
         "auth.rootPassword": "Root password",

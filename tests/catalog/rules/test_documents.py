@@ -49,7 +49,7 @@ def test_plain_yaml_gives_its_data(text, data):
     ],
     ids=lambda value: str(value[:20]),
 )
-def test_yaml_with_a_trap_is_refused(text, code):
+def test_unsafe_yaml_is_refused(text, code):
     with pytest.raises(ArchiveRefused) as refused:
         load(text)
     assert refused.value.code == code

@@ -38,7 +38,7 @@ def workload(**environment: Any) -> Object:
     }
 
 
-def test_a_database_with_a_headless_service_a_metrics_port_and_a_password_of_its_replicas():
+def test_headless_services_metrics_ports_and_replication_passwords_are_skipped():
     found = find_access(
         [
             service("db-hl", ("tcp", 5432), clusterIP="None"),
@@ -63,7 +63,7 @@ NOTES = """\
 """
 
 
-def test_the_notes_name_a_login_that_no_template_makes():
+def test_a_login_that_no_template_creates_is_found_in_the_notes():
     found = find_access([service("shop", ("http", 80), ("https", 443))], notes=NOTES)
     assert (found.port, found.type) == (80, "http")
     assert found.login == {"username": {"value": "admin"}, "password": {"secret": "shop", "key": "shop-password"}}
@@ -77,12 +77,12 @@ def test_the_password_of_a_subchart_is_not_that_of_the_service():
     assert (found.service, found.type, found.login) == ("blog", "http", {})
 
 
-def test_a_chart_that_only_bundles_others_is_reached_by_theirs():
+def test_an_umbrella_chart_uses_the_service_and_login_of_its_subcharts():
     found = find_access([], [service("metrics-grafana", ("service", 80)), secret("metrics-grafana", "admin-password")])
     assert (found.service, found.login["username"]) == ("metrics-grafana", {"value": "admin"})
 
 
-def test_the_first_of_a_list_of_passwords():
+def test_the_first_of_a_list_of_passwords_is_used():
     notes = "kubectl get secret k-users -o jsonpath='{.data.client-passwords}' | base64 -d | cut -d , -f 1"
     found = find_access([service("k", ("tcp-client", 9092))], notes=notes)
     assert found.login["password"] == {"secret": "k-users", "key": "client-passwords", "part": "first"}
@@ -141,6 +141,6 @@ def test_a_secret_counts_before_a_configuration_file():
         [workload(SMTP_PASSWORD=("mail", "password"), SMTP_USER="ada")],
     ],
 )
-def test_nothing_is_invented(objects: list[Object]):
+def test_no_type_or_login_is_guessed_without_evidence(objects: list[Object]):
     found = find_access(objects)
     assert (found.type, found.login) == ("", {})

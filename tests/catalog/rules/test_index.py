@@ -22,7 +22,7 @@ def of(*versions_of_web: dict, **others: list[dict]) -> dict:
     return {"apiVersion": "v1", "entries": {"web": list(versions_of_web), **others}, "generated": "2026"}
 
 
-def test_entries_are_as_a_whole_parse_gives_them():
+def test_entries_match_those_of_a_full_parse():
     long = {**WEB, "description": "a: b\n\n- not an entry\n" + "word " * 60, "dependencies": [{"version": "9"}]}
     found = read(of(long, {**WEB, "version": "1.1.0"}, data=[WEB], none=[]))
     assert [(entry.name, entry.read()["version"]) for entry in found] == [
@@ -54,7 +54,7 @@ entries:
     ]
 
 
-def test_the_mark_stays_when_only_the_time_is_written_anew():
+def test_the_fingerprint_of_an_entry_ignores_its_creation_time():
     first, later, changed = (
         read(of({**WEB, "created": f"2026-01-0{day}", "digest": digest * 64}))[0].mark
         for day, digest in ((1, "a"), (2, "a"), (2, "b"))
@@ -63,7 +63,7 @@ def test_the_mark_stays_when_only_the_time_is_written_anew():
 
 
 @pytest.mark.parametrize("text", ["entries: {web: []}", '{"entries": {}}', "entries:\n - a", "a: b", "<html>", ""])
-def test_another_layout_is_unusual(text):
+def test_an_unexpected_layout_raises_an_error(text):
     with pytest.raises(index.UnexpectedLayout):
         read(text)
 
@@ -93,12 +93,12 @@ def test_an_entry_that_cannot_be_read_is_listed_as_such():
         ({"version": None}, "version"),
     ],
 )
-def test_what_is_offered(change, refusal):
+def test_unusable_entries_get_a_refusal_reason(change, refusal):
     assert listed.read("web", {**WEB, **change}).refusal == refusal
     assert listed.read("Web App", WEB).refusal == "name"
 
 
-def test_versions_sort_as_text_as_they_do_by_rule():
+def test_sort_keys_order_prereleases_before_stable_versions_each_by_semver():
     known = [
         "0.9.0",
         "1.0.0-alpha",

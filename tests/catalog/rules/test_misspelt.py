@@ -20,5 +20,5 @@ DEFAULTS = {"replicaCount": 1, "service": {"port": 80, "type": "ClusterIP"}, "en
         ({"service": "replicaCount", "replicaCount": {"a": 1}}, []),
     ],
 )
-def test_what_was_probably_meant_is_told(given, told):
+def test_misspelt_values_get_a_suggestion(given, told):
     assert misspelt(SCHEMA, DEFAULTS, given) == told

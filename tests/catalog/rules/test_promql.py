@@ -38,7 +38,7 @@ def test_bundled_expressions_are_taken_also_in_a_shared_namespace():
         "count_over_time(up[1h:1m])",
     ],
 )  # fmt: skip
-def test_whatever_may_read_another_namespace_is_refused(expression):
+def test_an_expression_that_may_read_another_namespace_is_refused(expression):
     with pytest.raises(promql.ExpressionRefused):
         promql.check(expression, "shop")
 
@@ -85,7 +85,7 @@ def test_an_expression_without_a_namespace_gets_one_in_every_selector(written, c
 
 
 @pytest.mark.parametrize("written", ['up{namespace="bank"}', "info(up)", "up # {", "up{a='}'}"])
-def test_what_is_confined_never_reads_another_namespace(written):
+def test_a_confined_expression_never_reads_another_namespace(written):
     try:
         made = promql.confine(written, "shop")
         promql.check(made, "shop")

@@ -33,7 +33,7 @@ def test_the_newest_is_the_newest_stable_one_when_there_is_one():
 
 
 @pytest.mark.parametrize("text", ["1", "1.0", "01.0.0", "1.0.0-", "latest", "1.0.0/..", "1.0.0 ", "1.0.0-" + "a" * 60])
-def test_what_is_no_version_is_told(text):
+def test_invalid_versions_are_recognized(text):
     assert not is_version(text)
 
 
@@ -59,7 +59,7 @@ def test_requests_are_added_up_over_replicas_init_containers_and_volumes():
 
 
 @pytest.mark.parametrize(("replicas", "minimum", "pods"), [(None, 3, 3), (None, None, 1), (5, 3, 5), (0, 3, 0)])
-def test_of_what_load_scales_the_least_counts(replicas, minimum, pods):
+def test_an_autoscaled_workload_counts_with_its_minimum_replicas(replicas, minimum, pods):
     spec = {"template": {"spec": {"containers": [container(1)]}}} | ({} if replicas is None else {"replicas": replicas})
     scaled = {"scaleTargetRef": {"kind": "Deployment", "name": "worker"}, "minReplicas": minimum}
     objects = [
@@ -85,7 +85,7 @@ def test_of_what_load_scales_the_least_counts(replicas, minimum, pods):
         "```<script>\n```",
     ],
 )
-def test_a_readme_can_only_be_read(hostile):
+def test_a_readme_is_stripped_of_active_content(hostile):
     html = readme.html(hostile)
     for word in ("<script", "<img", "<iframe", "<style", 'href="javascript', 'href="data', 'href="http:', "<a onclick"):
         assert word not in html
@@ -123,11 +123,11 @@ def test_a_readme_keeps_tables_code_and_safe_links():
         "<svg>" + "x" * 70_000 + "</svg>",
     ],
 )
-def test_an_icon_that_does_anything_is_not_used(svg):
+def test_an_icon_with_active_content_is_dropped(svg):
     assert icon.safe(svg) == ""
 
 
-def test_an_icon_that_is_a_drawing_is_used_and_a_letter_stands_in():
+def test_a_plain_svg_icon_is_kept_and_the_fallback_letter_is_escaped():
     drawing = '<svg xmlns="http://www.w3.org/2000/svg"><path d="M0 0" fill="url(#g)"/><use href="#g"/></svg>'
     assert icon.safe(drawing) == drawing
     assert ">&lt;</text>" in icon.letter("<b>")
@@ -139,7 +139,7 @@ def test_the_same_files_give_the_same_archive():
     assert len(digest(pack("web", files))) == 64
 
 
-def test_a_chart_that_says_nothing_gets_a_form_and_a_definition_from_its_values():
+def test_a_plain_chart_gets_a_form_and_a_definition_from_its_values():
     values = {"replicaCount": 1, "image": {"tag": "1"}, "auth": {"password": ""}, "nodeSelector": {}, "tolerations": []}
     schema = derived_form.with_form(derived_form.schema_of(values), values, likely_secret_paths(values))
     password = schema["properties"]["auth"]["properties"]["password"]

@@ -48,7 +48,7 @@ def test_a_member_comes_after_those_it_is_bound_to_else_in_the_order_of_the_file
         ),
     ],
 )
-def test_bindings_that_cannot_be_are_refused_and_name_the_members(members, named):
+def test_invalid_bindings_are_refused_and_name_the_members(members, named):
     with pytest.raises(ArchiveRefused, match=named):
         rules.install_order(members)
 
@@ -80,7 +80,7 @@ def two(name):
         ({"surprise": 1}, "surprise"),
     ],
 )
-def test_a_file_that_is_not_right_is_refused_and_says_where(changes, words):
+def test_an_invalid_stack_file_is_refused_with_the_location(changes, words):
     with pytest.raises(ArchiveRefused) as refused:
         read(stack(**changes))
     assert refused.value.code == "stack.invalid"
@@ -88,7 +88,7 @@ def test_a_file_that_is_not_right_is_refused_and_says_where(changes, words):
 
 
 @pytest.mark.parametrize("data", [b"- a", b"a: &a [*a]", b"\xff", b""])
-def test_what_is_no_yaml_map_is_refused(data):
+def test_a_file_that_is_not_a_yaml_mapping_is_refused(data):
     with pytest.raises(ArchiveRefused):
         rules.read(data, "pair.yaml", stack_schema())
 
@@ -124,7 +124,7 @@ def test_a_value_to_bind_with_may_be_only_in_the_schema():
     rules.check(STACK, {**FACTS, "app": PackageFacts(("small",), False, {}, schema)})
 
 
-def test_a_member_that_may_be_left_out_takes_the_bindings_to_it_along():
+def test_omitting_an_optional_member_removes_the_bindings_to_it():
     kept = rules.members_without(STACK["members"], ["second"])
     assert names(kept) == ["first", "app"]
     assert [binding["member"] for binding in kept[1]["bindings"]] == ["first"]
@@ -149,7 +149,7 @@ def test_the_names_of_secrets_are_put_at_the_paths_of_the_bindings():
 
 
 @pytest.mark.parametrize("path", sorted((settings.ROOT / "helm-charts/stacks").glob("*.yaml")), ids=lambda p: p.stem)
-def test_the_stacks_that_come_with_the_portal_are_right(path):
+def test_the_bundled_stacks_are_valid(path):
     parsed = rules.read(path.read_bytes(), path.name, stack_schema())
     assert [plan["name"] for plan in parsed["plans"]] == ["small", "standard", "large"]
     assert yaml.safe_load(path.read_text())["members"][-1]["bindings"], "the last one is bound to the others"

@@ -29,7 +29,7 @@ VALUES = {
         ({"name": {"first": "a"}, "limit": {"cpu": [1]}}, [("limit.cpu", "a number"), ("name", "text")]),
     ],
 )
-def test_values_of_another_kind_are_told_and_taken(given, told):
+def test_values_of_another_type_are_accepted_with_a_warning(given, told):
     schema = schema_of(VALUES)
     assert sorted(type_warnings(schema, given)) == told
     assert problems(schema, given) == []

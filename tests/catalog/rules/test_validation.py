@@ -103,7 +103,7 @@ def test_the_description_of_a_value_in_the_schema_is_its_message(values, path, d
     assert (problem.path, problem.code) == (path, "pattern") and described in problem.message
 
 
-def test_the_words_themselves_are_no_value():
+def test_the_description_of_a_pattern_is_not_itself_a_valid_value():
     assert problems({"properties": {"name": worded("^[a-z]+$", "a name")}}, {"name": "a name"})
 
 
@@ -141,7 +141,7 @@ def test_problems_become_the_fields_of_a_problem_document():
         {"properties": {"a": {"pattern": "("}}},
     ],
 )
-def test_a_schema_that_leads_outside_or_is_broken_is_refused(schema):
+def test_a_schema_that_has_external_references_or_is_invalid_is_refused(schema):
     with pytest.raises(InvalidSchema):
         check_schema(schema)
 

@@ -81,7 +81,7 @@ def test_a_difference_laid_over_the_defaults_gives_the_values_again(defaults, wa
 
 
 @given(st.lists(st.text(min_size=1).filter(lambda key: not key.endswith("\\")), min_size=1, max_size=4))
-def test_a_path_and_its_keys_go_both_ways(keys):
+def test_a_path_and_its_keys_round_trip(keys):
     plain = [key for key in keys if "\\" not in key] or ["a.b"]
     assert keys_of(path_of(plain)) == plain
 
@@ -95,7 +95,7 @@ def test_secrets_are_taken_out_and_put_back():
 
 
 @pytest.mark.parametrize("kept", [{"$secret": True}, "••••", None, ""])
-def test_a_masked_or_empty_secret_means_the_kept_one(kept):
+def test_a_masked_or_empty_secret_keeps_the_stored_value(kept):
     assert split_secrets({"auth": {"password": kept}, "a": 1}, ["auth.password"]) == ({"a": 1}, {})
 
 
@@ -125,7 +125,7 @@ def test_a_value_is_found_and_put_by_its_path():
         ([{"path": "a.b", "above": 1}, {"path": "a.b", "equals": 3}], 2, False),
     ],
 )
-def test_a_rule_is_in_force_while_its_value_is_so(when: dict | list | None, value: object, expected: bool) -> None:
+def test_a_rule_applies_only_while_its_condition_holds(when: dict | list | None, value: object, expected: bool) -> None:
     assert holds({"when": when}, {"a": {"b": value}}) is expected
 
 

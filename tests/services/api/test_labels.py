@@ -61,7 +61,7 @@ def test_the_same_labels_again_are_no_change(client, acme):
         ({f"l{number}": "" for number in range(21)}, "at most 20"),
     ],
 )
-def test_labels_that_cannot_be_used_are_refused(client, acme, labels, words):
+def test_invalid_labels_are_refused(client, acme, labels, words):
     answer = label(client, factories.service(acme), labels)
     assert (answer.status_code, answer.json()["code"]) == (400, "service.bad_labels")
     assert words in answer.json()["fields"]["labels"][0]

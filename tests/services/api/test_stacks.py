@@ -61,7 +61,7 @@ def test_a_stack_shows_its_services_in_order_and_the_worst_of_them(client, acme)
     assert client.get(STACKS, {"state": "uninstalled"}).json()["results"] == []
 
 
-def test_a_list_of_stacks_costs_as_many_questions_as_one(client, acme, django_assert_max_num_queries):
+def test_listing_many_stacks_takes_as_many_queries_as_one(client, acme, django_assert_max_num_queries):
     factories.stack(acme)
     client.get(STACKS)
     with django_assert_max_num_queries(10) as few:
@@ -108,7 +108,7 @@ def test_an_install_is_one_operation_with_a_step_for_each_member(client, acme, o
     assert client.get("/api/v1/organizations/acme/services/").json()["results"] == []
 
 
-def test_the_same_click_twice_is_one_stack(client, acme, offered):
+def test_a_repeated_idempotency_key_creates_one_stack(client, acme, offered):
     factories.cluster(acme, "prod")
     body = {"stack": "pair", "name": "data", "cluster": "prod"}
     answers = [client.post(STACKS, body, headers={"Idempotency-Key": "a" * 32}) for _ in range(2)]
@@ -127,14 +127,14 @@ def test_the_same_click_twice_is_one_stack(client, acme, offered):
         ("stacks/", {"stack": "pair", "name": "a" * 50}, "service.bad_name"),
     ],
 )
-def test_what_cannot_be_installed_is_refused_with_what_to_do(client, acme, offered, address, body, code):
+def test_an_invalid_install_request_is_refused_and_creates_no_stack(client, acme, offered, address, body, code):
     factories.cluster(acme, "prod")
     answer = client.post(f"/api/v1/organizations/acme/{address}", {"name": "data", "cluster": "prod", **body})
     assert (answer.status_code < 500, answer.json()["code"]) == (True, code)
     assert Stack.objects.count() == 0
 
 
-def test_names_are_checked_for_all_members_as_one_types(client, acme, offered):
+def test_the_name_check_covers_all_members(client, acme, offered):
     cluster = factories.cluster(acme, "prod")
     factories.service(acme, "data-second", cluster=cluster, namespace="data")
 
@@ -209,7 +209,7 @@ def test_home_names_a_failed_stack_once_and_not_its_failed_member_beside_it(clie
     ]  # fmt: skip
 
 
-def test_a_change_of_a_stack_goes_by_the_state_that_was_seen(client, acme):
+def test_a_change_of_a_stack_honors_if_match(client, acme):
     row = factories.stack(acme, "data", package=factories.stack_package("pair"))
     address = f"/api/v1/stacks/{row.pk}/"
     seen = client.get(address)
@@ -240,7 +240,7 @@ def test_the_plan_of_a_stacks_change_asks_about_each_member_and_changes_none(cli
 
 
 @pytest.mark.parametrize(("verb", "body"), [("uninstall", {"delete_data": True, "confirm": "data"}), ("retry", {})])
-def test_a_retry_and_an_uninstall_of_a_stack_go_by_the_state_that_was_seen(client, acme, verb, body):
+def test_a_retry_and_an_uninstall_of_a_stack_honor_if_match(client, acme, verb, body):
     row = factories.stack(acme, "data", package=factories.stack_package("pair"))
     address = f"/api/v1/stacks/{row.pk}/"
     stale = client.get(address).headers["ETag"]
@@ -252,7 +252,7 @@ def test_a_retry_and_an_uninstall_of_a_stack_go_by_the_state_that_was_seen(clien
     assert client.post(f"{address}{verb}/", body, headers={"If-Match": f'"{changed["generation"]}"'}).status_code == 202
 
 
-def test_a_list_has_the_generation_that_actions_on_its_rows_go_by(client, acme):
+def test_service_summaries_include_the_generation(client, acme):
     factories.stack(acme, "data", package=factories.stack_package("pair"))
     Service.objects.update(generation=7)
     rows = client.get("/api/v1/organizations/acme/services/summaries/").json()["results"]

@@ -110,7 +110,7 @@ def test_an_alert_opens_after_its_time_names_what_to_do_and_resolves(world):
     assert world.alerts() == {"cache: cache-0 does not answer (0)": "resolved"}
 
 
-def test_nothing_fires_that_did_not_hold_all_the_time(world):
+def test_an_intermittent_condition_does_not_fire(world):
     world.wait(minutes=3)
     for _ in range(4):
         world.prometheus.series["cache_up"] = DOWN
@@ -148,7 +148,7 @@ def test_an_alert_without_data_ends_when_the_service_is_seen_healthy(world):
     assert Alert.objects.get().state == "resolved"
 
 
-def test_while_prometheus_is_away_nothing_changes_and_its_return_is_no_storm(world):
+def test_a_prometheus_outage_keeps_alerts_open_and_recovery_causes_no_alert_storm(world):
     world.wait(minutes=3)
     world.prometheus.series["kubelet"] = [({}, 10.0)]
     world.wait(minutes=3)
@@ -203,7 +203,7 @@ def test_a_rule_that_prometheus_refuses_keeps_no_other_from_firing(world):
     assert "many-to-many" in RuleRound.objects.get().refused[str(world.service.pk)]["CacheDown"]
 
 
-def test_rules_about_numbers_that_a_service_does_not_offer_are_not_asked(world):
+def test_rules_on_disabled_metrics_are_not_queried(world):
     Service.objects.update(values={"metrics": {"enabled": False}})
     world.wait()
     assert "cache_up" not in world.prometheus.queries[-1] and "kubelet" in world.prometheus.queries[-1]
@@ -239,7 +239,7 @@ def test_a_cluster_without_monitoring_is_asked_nothing_and_its_alerts_end(world)
     assert not world.prometheus.queries and Alert.objects.get().state == "resolved"
 
 
-def test_a_missing_right_is_told(world):
+def test_a_missing_permission_is_reported(world):
     world.prometheus.away = Forbidden("no")
     world.wait()
     assert RuleRound.objects.get().problem == NO_RIGHT

@@ -19,7 +19,7 @@ from tests.support.fakes import FAKES, FakeCluster, FakeHelm, FakeKubernetes
 pytestmark = pytest.mark.django_db
 
 
-def test_what_is_no_secret_is_told_under_its_key():
+def test_only_non_secret_binding_keys_are_shown():
     data = {
         "host": "db.shop.svc", "read-host": "db-read.shop.svc", "username": "app", "password": "canary-1",
         "uri": "postgresql://app:canary-1@db", "token": "canary-2", "secret-access-key": "canary-3",
@@ -43,7 +43,7 @@ def test_an_earlier_version_of_a_package_has_the_clients_of_the_newest():
     assert service_details.clients(service) == []
 
 
-def test_snippets_for_the_own_machine_leave_the_address_open():
+def test_local_snippets_keep_host_and_port_as_placeholders():
     service = factories.service(factories.organization(), "db")
     service.binding = {"facts": {"host": "db.shop.svc", "port": "1", "username": "app"}, "endpoints": []}
     texts = {
@@ -98,9 +98,7 @@ CONNECT = {"address": {"service": "{release}-shop", "port": 8443, "protocol": "h
 
 
 @pytest.mark.parametrize("definition", [{"derived": True, "endpoints": []}, {"binding": {"secret": "{fullname}-db"}}])
-def test_what_the_publisher_corrected_is_shown_and_revealed_also_for_a_service_from_before(
-    definition, settings, monkeypatch
-):
+def test_a_corrected_address_and_login_also_apply_to_existing_services(definition, settings, monkeypatch):
     cluster = FakeCluster()
     gateways = Gateways(FakeKubernetes(cluster), FakeHelm(cluster))
     service = factories.service(factories.organization(), "first", package=factories.package("shop"))

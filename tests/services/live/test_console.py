@@ -86,7 +86,7 @@ async def entries() -> list[tuple[str, str]]:
     return [(row.action, row.detail.get("why", "")) async for row in rows]
 
 
-async def test_what_is_typed_is_answered_and_only_the_place_is_written_down(service, bearer, install):
+async def test_input_is_answered_and_the_audit_trail_records_only_metadata(service, bearer, install):
     await sync_to_async(install)(1)
     async with opened(service, bearer, "cols=100&rows=30") as browser:
         await browser.read("practice$ ")
@@ -105,7 +105,7 @@ async def test_what_is_typed_is_answered_and_only_the_place_is_written_down(serv
     assert set(detail) == {"console", "pod", "container", "seconds", "why"}
 
 
-async def test_other_pages_and_people_stay_out(service, bearer, token):
+async def test_foreign_origins_and_unauthorized_users_are_refused(service, bearer, token):
     session = Client()
     owner = await sync_to_async(lambda: service.organization.memberships.get().user)()
     await sync_to_async(session.force_login)(owner)
@@ -136,7 +136,7 @@ async def test_other_pages_and_people_stay_out(service, bearer, token):
     assert await entries() == [("organization.allow_consoles", "")] * 2
 
 
-async def test_permissions_that_end_and_idle_people_close_it(service, bearer, install, monkeypatch, settings):
+async def test_a_console_closes_on_lost_permissions_or_idle_timeout(service, bearer, install, monkeypatch, settings):
     monkeypatch.setattr(live, "SIGN_SECONDS", 0.5)
     await sync_to_async(install)(1)
     async with opened(service, bearer) as browser:
@@ -154,7 +154,7 @@ async def test_permissions_that_end_and_idle_people_close_it(service, bearer, in
     assert [why for _, why in await entries() if why] == ["refused", "idle"]
 
 
-async def test_a_person_has_a_number_of_consoles_and_lost_ones_are_closed(service, bearer, install, settings):
+async def test_consoles_are_limited_per_user_and_lost_ones_are_closed(service, bearer, install, settings):
     settings.CONSOLES_PER_PERSON = 1
     await sync_to_async(install)(1)
     person = await sync_to_async(lambda: service.organization.memberships.get().user)()
@@ -166,7 +166,7 @@ async def test_a_person_has_a_number_of_consoles_and_lost_ones_are_closed(servic
     assert (await entries())[-1] == ("service.close_console", "lost")
 
 
-async def test_what_cannot_be_opened_says_why(service, bearer, install: Callable[..., None]):
+async def test_an_unknown_console_or_pod_is_refused_with_a_reason(service, bearer, install: Callable[..., None]):
     await sync_to_async(install)(1)
     for query, code in (("console=psql", "console.not_found"), ("pod=other-0", "console.unavailable")):
         async with opened(service, bearer, query) as browser:
@@ -178,7 +178,7 @@ async def test_what_cannot_be_opened_says_why(service, bearer, install: Callable
         assert (await browser.end())["exit_code"] == 0
 
 
-async def test_without_a_terminal_it_closes_when_nothing_goes_either_way(service, bearer, install, settings):
+async def test_a_console_without_a_terminal_closes_when_idle(service, bearer, install, settings):
     settings.CONSOLE_IDLE_MINUTES = 0.5 / 60
     await sync_to_async(install)(1)
     async with opened(service, bearer, "tty=false") as browser:

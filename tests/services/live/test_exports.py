@@ -45,7 +45,7 @@ def test_a_given_password_is_left_out_and_found_in_its_secret(service):
     assert "not-to-be-seen" not in repr(found)
 
 
-def test_a_password_that_the_chart_makes_by_chance_stays_as_it_is(service):
+def test_a_randomly_generated_password_is_marked_as_ignored(service):
     found = describe(service)
     assert (found.left_out, found.ignored) == ([], [Ignored("", "Secret", "shop", ("/data/password",))])
 
@@ -74,7 +74,7 @@ def test_helm_runs_once_where_the_cluster_says_what_was_applied(service, setting
     assert offline.calls == [("template", "shop")] and ("template", "shop") not in cluster.calls
 
 
-def test_a_chart_without_secrets_or_chance_is_not_rendered(service, monkeypatch):
+def test_a_chart_without_secrets_or_random_values_is_not_rendered(service, monkeypatch):
     monkeypatch.setattr(exports, "may_differ_each_time", lambda chart: False)
     monkeypatch.setattr(exports, "_render", None)
     assert (describe(service).left_out, describe(service).ignored) == ([], [])

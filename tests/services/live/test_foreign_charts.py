@@ -123,7 +123,7 @@ def test_preflight_names_a_kubernetes_that_the_chart_does_not_allow(service, pub
 
 
 @pytest.mark.parametrize("expression", [f"({ACCOUNT}).metadata.name", f'dig "metadata" "name" "" ({ACCOUNT})'])
-def test_an_install_waits_for_the_right_of_a_lookup(service, practice, publish, limited, expression):
+def test_an_install_waits_for_the_permission_that_a_lookup_needs(service, practice, publish, limited, expression):
     limited()
     version = publish({"templates/a.yaml": f"{CONFIG_MAP}{{{{ {expression} | quote }}}}"})
     (finding,) = findings(service, version)

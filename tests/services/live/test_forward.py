@@ -84,7 +84,7 @@ async def entries() -> list[tuple[str, dict[str, Any]]]:
     return [(row.action, row.detail) async for row in rows]
 
 
-async def test_bytes_go_both_ways_and_one_entry_counts_them(web, token):
+async def test_bytes_are_forwarded_both_ways_and_counted_in_one_audit_entry(web, token):
     asked = b"GET / HTTP/1.1\r\nHost: web\r\n\r\n"
     for _ in range(2):
         async with opened(web, token, f"endpoint=http&session={SESSION}") as program:
@@ -106,7 +106,7 @@ async def test_bytes_go_both_ways_and_one_entry_counts_them(web, token):
     )
 
 
-async def test_only_those_who_see_the_credentials_may(web, token, monkeypatch):
+async def test_forwarding_requires_permission_to_see_credentials(web, token, monkeypatch):
     await web.organization.memberships.aupdate(role=Role.VIEWER)
     async with opened(web, token) as program:
         assert (await program.end())[1]["problem"]["code"] == "forbidden"
@@ -145,7 +145,7 @@ async def test_a_connection_outlives_an_outage_of_the_database(web, token, monke
         assert b"practice cluster" in (await program.end())[0]
 
 
-async def test_a_person_has_a_number_of_connections(web, token, settings):
+async def test_connections_are_limited_per_user(web, token, settings):
     settings.FORWARDS_PER_PERSON = 1
     async with opened(web, token):
         while not await PortForward.objects.aexists():
@@ -156,7 +156,7 @@ async def test_a_person_has_a_number_of_connections(web, token, settings):
         assert b"practice cluster" in (await third.end())[0]
 
 
-async def test_what_leads_nowhere_says_why(web, token, practice):
+async def test_an_unknown_endpoint_or_missing_pod_is_refused_with_a_reason(web, token, practice):
     async with opened(web, token, "endpoint=other") as program:
         problem = (await program.end())[1]["problem"]
         assert problem["code"] == "forward.not_found" and "http" in problem["detail"]
@@ -167,7 +167,7 @@ async def test_what_leads_nowhere_says_why(web, token, practice):
         assert (await program.end())[1]["problem"]["code"] == "service.no_ready_pod"
 
 
-async def test_a_machine_that_fell_asleep_holds_nothing_open(monkeypatch):
+async def test_a_client_that_stops_sending_heartbeats_is_disconnected(monkeypatch):
     monkeypatch.setattr(forward_socket, "SILENT_SECONDS", 0.3)
     program = Program()
     client = forward_socket.SocketClient(program.sent.get, program.answers.put)

@@ -36,7 +36,7 @@ class Node:
         return [chunk async for chunk in until_stalled(self.chunks(), self.has_newer_line, STALL)]
 
 
-async def test_a_busy_log_that_is_silent_behind_its_node_is_given_up():
+async def test_a_busy_log_that_stalls_at_its_node_is_closed():
     node = Node([MUCH, SILENCE, LITTLE], True)
     with pytest.raises(Stalled):
         await node.read()
@@ -51,7 +51,7 @@ async def test_a_busy_log_that_is_silent_behind_its_node_is_given_up():
         pytest.param(Node([MUCH, SILENCE, MUCH], True, answers_after=12 * STALL), 1, id="the network pauses"),
     ],
 )
-async def test_other_silences_keep_the_request(node, probes):
+async def test_other_pauses_keep_the_request_open(node, probes):
     assert await node.read() == [part for part in node.parts if part]
     assert node.probes == probes
 

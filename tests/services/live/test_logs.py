@@ -139,7 +139,7 @@ async def test_a_stream_that_does_not_follow_ends_when_the_cluster_is_unreachabl
     assert reader.events == ["problem", "end"] and reader.problems[0]["code"] == "cluster.unreachable"
 
 
-async def test_a_crashing_container_comes_first_with_its_last_words(service, token, practice, install):
+async def test_a_crashing_container_comes_first_with_its_last_output(service, token, practice, install):
     await sync_to_async(install)(1)
     reader = Reader(service, token)
     await sync_to_async(install)(1, image="web:crash")
@@ -152,7 +152,7 @@ async def test_a_crashing_container_comes_first_with_its_last_words(service, tok
     await reader.cut()
 
 
-async def test_a_page_a_filter_and_a_file(service, token, install):
+async def test_logs_can_be_paged_filtered_and_downloaded(service, token, install):
     await sync_to_async(install)()
 
     async def page(query: str) -> Any:
@@ -185,7 +185,7 @@ async def test_a_page_a_filter_and_a_file(service, token, install):
     [("since=yesterday", "since"), ("limit=0", "limit"), ("after=x", "after"), ("level=bad", "level")],
 )
 @pytest.mark.parametrize("accept", ["application/json", "text/event-stream"])
-async def test_what_cannot_be_meant_is_refused(service, token, query, field, accept):
+async def test_invalid_query_parameters_are_refused(service, token, query, field, accept):
     answer = await Reader(service, token, query).ask(accept)
     assert (answer.status_code, list(json.loads(answer.content)["fields"])) == (400, [field])
 
@@ -201,7 +201,9 @@ async def test_one_person_has_ten_streams_at_most(service, token):
         await reader.cut()
 
 
-async def test_fifty_containers_are_read_at_once_and_the_others_say_so(service, token, practice, install):
+async def test_at_most_fifty_containers_are_read_and_the_others_are_marked_as_not_read(
+    service, token, practice, install
+):
     await sync_to_async(practice.configure)(log_rate=1)
     await sync_to_async(install)(53)
     reader = Reader(service, token)

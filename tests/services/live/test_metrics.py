@@ -105,7 +105,7 @@ def test_only_the_wanted_panels_are_shown(there):
     assert [panel["id"] for panel in read(service(there), "memory")["panels"]] == ["memory"]
 
 
-def test_without_monitoring_there_is_what_is_used_now(there):
+def test_without_monitoring_only_current_usage_is_shown(there):
     found = read(service(there, is_practice=False))
     assert (found["state"], found["panels"], found["source"]) == ("not_installed", [], "")
     assert "Install it" in found["detail"]
@@ -157,7 +157,7 @@ def test_without_monitoring_a_container_tells_how_full_its_volume_is(there, answ
     assert found["now"]["volumes"] == [{"name": "data-db-0", "used": used, "capacity": capacity}]
 
 
-def test_what_is_used_now_is_read_once_for_all_ranges_and_panels(there, settings, monkeypatch):
+def test_current_usage_is_read_once_for_all_ranges_and_panels(there, settings, monkeypatch):
     settings.CACHES = {"default": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}}
     made, _ = with_volume(there, df(2_000_000))
     first = read(made)["now"]
@@ -165,7 +165,7 @@ def test_what_is_used_now_is_read_once_for_all_ranges_and_panels(there, settings
     assert read(made, "cpu")["now"] == first
 
 
-def test_a_volume_is_measured_once_for_all_who_look(there, settings):
+def test_a_volume_measurement_is_cached_across_requests(there, settings):
     settings.CACHES = {"default": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}}
     made, ran = with_volume(there, df(2_000_000))
     assert read(made)["now"] == read(made, "cpu")["now"] and len(ran) == 1
@@ -205,7 +205,7 @@ def test_the_cluster_itself_tells_what_is_used(there):
         (None, metrics.prometheus_gone("prometheus", "monitoring")),
     ],
 )
-def test_a_prometheus_that_cannot_be_asked_is_a_state_with_what_to_do(there, error, message):
+def test_an_unreachable_prometheus_is_reported_with_advice(there, error, message):
     def refuse(path, query):
         raise error
 
@@ -216,7 +216,7 @@ def test_a_prometheus_that_cannot_be_asked_is_a_state_with_what_to_do(there, err
     assert message in found["detail"] and found["now"]["restarts"] == 3
 
 
-def test_a_cluster_that_does_not_answer_is_a_state(there):
+def test_an_unreachable_cluster_is_reported_as_a_state(there):
     made = service(there)
     there.reachable = False
     found = read(made)
@@ -259,7 +259,7 @@ def test_a_real_prometheus_is_asked_once_and_each_query_alone_when_it_refuses(th
     assert found["panels"][0]["series"][0]["label"] == "db-0" and not any(one["problem"] for one in found["panels"])
 
 
-def test_single_queries_do_not_wait_for_what_is_used_now(there, monkeypatch):
+def test_queries_do_not_wait_for_current_usage(there, monkeypatch):
     asked, read_usage = threading.Event(), metrics.read_usage
     prometheus(there, lambda path, query: asked.set() or one_series(path, query))
 
@@ -271,7 +271,7 @@ def test_single_queries_do_not_wait_for_what_is_used_now(there, monkeypatch):
     assert read(service(there))["state"] == "simulated"
 
 
-def test_no_values_are_no_data(there):
+def test_empty_results_are_reported_as_no_data(there):
     prometheus(there, lambda path, query: matrix())
     made, now = service(there), time.time()
     found = [metrics.read_metrics(made, now - span, now) for span in (HOUR, 24 * HOUR, 30 * 24 * HOUR)]
@@ -370,7 +370,7 @@ def test_operations_and_changes_of_health_are_marks(there):
         ("range=1h&from=2026-01-31T12:00:00Z", "either"),
     ],
 )  # fmt: skip
-def test_a_range_that_is_none_is_refused_with_the_reason(there, query, message):
+def test_an_invalid_range_is_refused_with_the_reason(there, query, message):
     made = service(there)
     owner = factories.user()
     made.organization.memberships.create(user=owner, role=10)
@@ -378,7 +378,7 @@ def test_a_range_that_is_none_is_refused_with_the_reason(there, query, message):
     assert answer.status_code == 400 and message in answer.json()["detail"]
 
 
-def test_the_address_answers_as_described(there):
+def test_the_response_matches_its_serializer(there):
     prometheus(there, one_series)
     made = service(there)
     owner = factories.user()

@@ -44,7 +44,7 @@ def place(settings):
     del fakes.FAKES.clusters[SERVER]
 
 
-def test_a_cluster_without_monitoring_names_what_looks_like_one(place):
+def test_a_cluster_without_monitoring_lists_prometheus_candidates(place):
     labels = {"operated-prometheus": "true", "app": "prometheus"}
     ports = [{"name": "reloader", "port": 8080}, {"name": "http-web", "port": 9090}]
     meta = {"name": "prometheus-operated", "namespace": "watch", "labels": labels}
@@ -53,13 +53,13 @@ def test_a_cluster_without_monitoring_names_what_looks_like_one(place):
     assert (found["state"], found["found"], found["endpoint"]) == ("not_installed", [OPERATED], None)
 
 
-def test_an_account_that_was_made_before_is_told_to_be_replaced(place):
+def test_an_account_without_proxy_permission_is_reported(place):
     place.there.forbidden.add(("get", "services/proxy"))
     _, found = place.ask()
     assert found["state"] == "no_rights" and NO_PERMISSIONS in found["detail"]
 
 
-def test_one_of_an_unusual_name_needs_a_right_of_its_own(place):
+def test_a_prometheus_with_a_custom_name_needs_its_own_permission(place):
     place.there.forbidden.add(("get", "services/proxy"))
     endpoint = {"namespace": "shop", "service": "numbers", "port": 9090}
     _, refused = place.ask("post", {"endpoint": endpoint})
@@ -89,14 +89,14 @@ def test_it_is_installed_by_one_request_and_only_once(place):
     assert place.ask()[1]["state"] == "ready"
 
 
-def test_who_has_one_namespace_cannot_install_what_reads_all(place):
+def test_a_namespace_restricted_connection_cannot_install_monitoring(place):
     factories.package("monitoring", factories.provider(slug="anywhere"))
     place.cluster.access_mode, place.cluster.namespace = "namespace", "monitoring"
     place.cluster.save()
     assert place.ask("post", {})[0] == 409 and not Service.objects.exists()
 
 
-def test_a_prometheus_that_is_there_is_checked_before_it_is_taken(place):
+def test_an_existing_prometheus_is_checked_before_it_is_used(place):
     status, refused = place.ask("post", {"endpoint": OPERATED})
     assert status == 409 and "prometheus-operated:9090" in refused["detail"]
     place.there.services["watch", "http:prometheus-operated:9090"] = lambda path, query: ["a web page"]
@@ -112,7 +112,7 @@ def test_a_prometheus_that_is_there_is_checked_before_it_is_taken(place):
 
 
 @pytest.mark.parametrize("wrong", [{"service": "a/../b"}, {"namespace": "../x"}, {"port": 0}, {"service": "a:1"}])
-def test_an_endpoint_that_is_no_name_is_refused(place, wrong):
+def test_an_invalid_endpoint_is_refused(place, wrong):
     assert place.ask("post", {"endpoint": OPERATED | wrong})[0] == 400
     assert not [call for call in place.there.calls if call[0] == "ask_service"]
 

@@ -187,7 +187,7 @@ async def entered(gate: Gate, **query: str) -> tuple[str, str, Client]:
     return label, answer.cookies[COOKIE].value, browser
 
 
-async def test_a_visit_without_a_cookie_leads_over_the_portal_to_where_one_wanted_to_go(gate):
+async def test_a_visit_without_a_cookie_redirects_through_the_portal_to_the_original_url(gate):
     label = (await opened(gate.service))[0]
     refused = await gate.ask(label, "/lab/tree?a=1&b=%2F", headers=NAVIGATION)
     to_portal = urlsplit(refused.headers["Location"])
@@ -301,7 +301,7 @@ async def test_the_cookie_of_one_page_opens_no_other(gate):
 
 
 @pytest.mark.parametrize("what", ["sign out", "membership", "viewer", "uninstall"])
-async def test_a_visit_ends_with_what_allowed_it(gate, what, monkeypatch):
+async def test_a_visit_ends_when_its_authorization_ends(gate, what, monkeypatch):
     monkeypatch.setattr(visits, "ASK_AGAIN_SECONDS", 0.1)
     monkeypatch.setattr(pages, "CHECK_SECONDS", 0.1)
     label, cookie, browser = await entered(gate)
@@ -363,7 +363,7 @@ async def test_wrong_cookies_leave_nothing_behind(gate):
         (RuntimeError("Session is closed"), PlatformFault.title),
     ],
 )
-async def test_what_cannot_be_opened_says_why_and_leads_back(gate, error, words):
+async def test_an_error_page_gives_the_reason_and_links_to_the_service(gate, error, words):
     label, cookie, _ = await entered(gate)
     gate.ports["error"] = error
     answer = await asyncio.wait_for(gate.ask(label, cookie=cookie, headers=NAVIGATION), 5)
@@ -400,7 +400,7 @@ async def test_the_service_s_own_credential_is_added(gate, monkeypatch):
     assert dict((await answer.json())["headers"])["Authorization"] == "token s3cret"
 
 
-async def test_a_store_is_asked_with_its_key_for_listings_and_files_alone(gate, monkeypatch):
+async def test_an_object_store_gets_signed_requests_only_for_listings_and_files(gate, monkeypatch):
     version = gate.service.version
     version.definition["pages"] = [{"name": "web-80", "title": "Files", "endpoint": "ui", "kind": "s3"}]
     await sync_to_async(version.save)()
@@ -428,7 +428,7 @@ async def test_a_store_is_asked_with_its_key_for_listings_and_files_alone(gate, 
     assert foreign.status == 403
 
 
-def test_the_portal_lets_in_who_may(made, settings):
+def test_the_portal_admits_only_authorized_users(made, settings):
     settings.PAGES_URL = "http://apps.localhost:8002"
     label, answer, browser = _open(made)
     assert answer["Location"].startswith(f"http://{label}.apps.localhost:8002/.anywhere/enter?code=")
@@ -446,7 +446,7 @@ def test_the_portal_lets_in_who_may(made, settings):
         assert (refusal.status_code, words in refusal.content.decode()) == (409, True)
 
 
-async def test_after_a_failure_the_cluster_is_looked_for_anew(gate, monkeypatch):
+async def test_the_cluster_address_is_resolved_again_after_a_failure(gate, monkeypatch):
     looked: list[ClusterStream] = []
 
     async def look_up(stream: ClusterStream) -> None:

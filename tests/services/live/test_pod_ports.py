@@ -61,7 +61,7 @@ async def test_the_first_ready_pod_answers_on_its_own_port(find):
     assert await find(*slices) == PodAddress(f"{NAMESPACE}/pods/b", 3000)
 
 
-async def test_a_pod_that_has_gone_and_one_of_somebody_else_are_passed_over(find):
+async def test_deleted_and_foreign_pods_are_skipped(find):
     slices = slice_of(endpoint("gone"), endpoint("other"), endpoint("web-0"))
     assert (await find(slices)).path == f"{NAMESPACE}/pods/web-0"
     with pytest.raises(NoReadyPod):

@@ -58,7 +58,7 @@ def assert_deployed_once(world: World, service: Service, operation: Operation, *
     assert not Operation.objects.filter(subject_id=service.pk, state__in=["running", "verifying", "queued"]).exists()
 
 
-def test_an_install_applies_and_says_so(world):
+def test_an_install_applies_the_release_and_records_the_result(world):
     service, operation = world.install()
     assert work(operation) == "succeeded"
     operation.refresh_from_db()
@@ -158,7 +158,7 @@ def test_an_install_that_died_in_its_first_hook_begins_again_so_that_the_hook_ru
     assert_deployed_once(world, service, operation)
 
 
-def test_an_install_that_died_after_its_hooks_is_gone_on_with(world):
+def test_an_install_that_died_after_its_hooks_is_resumed(world):
     service, operation = world.install()
     world.cell.hooks.append(HOOK)
     world.cell.rendered = [{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db-binding"}}]
@@ -185,7 +185,7 @@ def test_a_pending_upgrade_of_a_dead_worker_is_recovered_by_the_next_operation_t
 
 
 @pytest.mark.parametrize("words", ["Install complete", "anywhere 00000000-0000-4000-8000-000000000000 1", "anywhere x"])
-def test_a_strangers_pending_revision_is_waited_for(world, words):
+def test_a_foreign_pending_revision_is_waited_for(world, words):
     operation = world.change(world.installed(), values={"replicas": 2})
     stranger = world.cell.begin("db", words)
     for _ in range(4):
@@ -199,7 +199,7 @@ def test_a_strangers_pending_revision_is_waited_for(world, words):
 
 
 @pytest.mark.parametrize("hours", [1, -1])
-def test_a_strangers_revision_is_waited_for_equally_long_when_the_clock_is_set(world, monkeypatch, hours):
+def test_the_wait_for_a_foreign_revision_is_unaffected_by_clock_changes(world, monkeypatch, hours):
     class Set(datetime):
         @classmethod
         def now(cls, tz=None):
@@ -218,7 +218,7 @@ def test_a_strangers_revision_is_waited_for_equally_long_when_the_clock_is_set(w
     assert finish(operation).error["code"] == "release.busy"
 
 
-def test_a_strangers_revision_that_never_ends_is_asked_about_and_a_retry_takes_it_over(world):
+def test_a_stuck_foreign_revision_fails_the_operation_and_a_retry_takes_it_over(world):
     service = world.installed()
     world.cell.begin("db", "Upgrade", updated="2020-01-01T00:00:00Z")
     ended = finish(world.change(service, values={"replicas": 2}))
@@ -272,7 +272,7 @@ def test_a_write_that_was_not_done_is_sent_again(world):
     assert_deployed_once(world, service, operation)
 
 
-def test_an_outcome_that_stays_unknown_is_a_failure_in_the_end(world):
+def test_an_outcome_that_stays_unknown_eventually_fails(world):
     _, operation = world.install()
     for _ in range(10):
         world.cell.fail("install_or_upgrade", HelmFailed("killed", code="helm.killed", outcome_unknown=True))
@@ -280,7 +280,7 @@ def test_an_outcome_that_stays_unknown_is_a_failure_in_the_end(world):
     assert (ended.state, ended.error["code"], ended.attempt) == ("failed", "helm.killed", 4)
 
 
-def test_a_release_taken_by_somebody_a_moment_before_is_waited_for(world):
+def test_a_release_that_just_became_busy_is_waited_for(world):
     service, operation = world.install()
     world.cell.fail("install_or_upgrade", ReleaseBusy("another operation is in progress"))
     assert work(operation) == "verifying"
@@ -293,7 +293,7 @@ def finish_after_pause(operation: Operation) -> str:
     return work(operation)
 
 
-def test_a_cluster_that_is_cut_off_before_any_call_is_tried_again_until_it_is_back(world):
+def test_an_install_is_retried_when_the_cluster_becomes_unreachable_at_any_call(world):
     for number in range(1, calls_of_an_install(world) + 1):
         service, operation = world.install(f"db-{number}")
 
@@ -359,7 +359,7 @@ def test_a_cancel_before_any_call_says_what_was_left_and_a_retry_finishes(world)
         assert_deployed_once(world, service, operation, revisions=revisions)
 
 
-def test_a_cancel_while_it_is_put_back_ends_it_at_once(world):
+def test_a_cancel_between_attempts_takes_effect_at_once(world):
     _, operation = world.install()
     world.cell.reachable = False
     assert work(operation) == "verifying"
@@ -367,7 +367,7 @@ def test_a_cancel_while_it_is_put_back_ends_it_at_once(world):
     assert work(operation) == "cancelled", "nobody has to wait for the next attempt"
 
 
-def test_a_newer_intent_at_any_call_takes_over_and_its_values_win(world):
+def test_a_newer_request_at_any_call_supersedes_the_install_and_its_values_win(world):
     for number in range(1, calls_of_an_install(world) + 1):
         service, operation = world.install(f"db-{number}")
         newer: list[Operation] = []
@@ -434,7 +434,7 @@ def test_a_change_a_scale_and_a_rollback_are_revisions_of_their_own(world):
     ]  # fmt: skip
 
 
-def test_what_the_package_does_not_allow_is_refused_before_anything_begins(world):
+def test_a_change_that_the_package_forbids_is_refused_before_any_operation_starts(world):
     service = world.installed(values={"replicas": 3, "size": "2Gi"})
     calls = len(world.cell.calls)
     with pytest.raises(CannotScale, match="Data would be lost"):
@@ -448,7 +448,7 @@ def test_what_the_package_does_not_allow_is_refused_before_anything_begins(world
 
 
 @pytest.mark.parametrize("error", [QuotaExceeded("exceeded quota: tight"), Invalid("spec is wrong")])
-def test_what_the_cluster_refuses_fails_with_its_words_and_keeps_what_ran(world, error):
+def test_a_change_that_the_cluster_refuses_fails_with_its_message_and_keeps_the_release(world, error):
     service = world.installed()
     world.cell.fail("install_or_upgrade", error)
     ended = finish(world.change(service, values={"replicas": 2}))
@@ -467,7 +467,7 @@ def test_a_chart_that_is_lost_fails_the_operation_and_not_the_worker(world, sett
     assert "install_or_upgrade" not in world.cell.verbs()
 
 
-def test_a_change_that_does_not_settle_is_a_failed_revision_to_go_back_from(world):
+def test_a_change_that_does_not_settle_is_a_failed_revision_that_can_be_rolled_back(world):
     service = world.installed()
     world.cell.becomes_ready = False
     world.cell.logs["db", "db-0"] = ["no such file"]
@@ -483,7 +483,7 @@ def test_a_change_that_does_not_settle_is_a_failed_revision_to_go_back_from(worl
     assert world.cell.applied[-1]["replicas"] == 1
 
 
-def test_a_change_cancelled_after_it_was_applied_is_a_revision_to_go_back_from(world):
+def test_a_change_cancelled_after_it_was_applied_can_be_rolled_back(world):
     service = world.installed()
     world.cell.becomes_ready = False
     operation = world.change(service, values={"image": "store:1.1"})
@@ -516,7 +516,7 @@ def failed_upgrade(world):
     return service
 
 
-def test_from_a_version_that_never_ran_there_is_a_way_back(world):
+def test_an_upgrade_that_never_ran_can_be_rolled_back(world):
     service = failed_upgrade(world)
     plan = finish(service_requests.request_plan(service, world.owner, {"values": {"image": "store:1"}})).result
     assert plan["refusals"] == []
@@ -524,14 +524,14 @@ def test_from_a_version_that_never_ran_there_is_a_way_back(world):
     assert world.cell.applied[-1].get("image") in (None, "store:1")
 
 
-def test_from_a_version_that_runs_there_is_none(world):
+def test_a_downgrade_guard_refuses_to_roll_back_a_running_version(world):
     service = world.installed()
     assert finish(world.change(service, values={"image": "store:1.1"})).state == "succeeded"
     with pytest.raises(ChangeRefused, match=r"store:1\.1 → store:1\. The files are newer"):
         service_requests.request_rollback(service, world.owner, 1)
 
 
-def test_a_version_that_came_to_run_late_counts_as_one_that_runs(world):
+def test_a_version_that_became_healthy_late_counts_as_running(world):
     service = failed_upgrade(world)
     Service.objects.filter(pk=service.pk).update(verdict="healthy", health_since=timezone.now())
     service.refresh_from_db()
@@ -548,7 +548,7 @@ def test_a_version_that_ran_before_a_later_step_failed_counts_as_one_that_runs(w
         service_requests.request_rollback(service, world.owner, 1)
 
 
-def test_a_version_that_came_to_run_late_counts_also_when_a_later_change_fails(world):
+def test_a_version_that_became_healthy_late_counts_as_running_after_a_later_change_fails(world):
     service = failed_upgrade(world)
     seen = {"kind": "health", "reason": "healthy", "at": timezone.now()}
     Sighting.objects.create(service=service, **seen)
@@ -560,7 +560,7 @@ def test_a_version_that_came_to_run_late_counts_also_when_a_later_change_fails(w
         service_requests.request_rollback(service, world.owner, 1)
 
 
-def test_a_change_that_is_not_ready_in_time_offers_the_way_back(world):
+def test_a_change_that_is_not_ready_in_time_offers_a_rollback(world):
     service = world.installed()
     world.cell.becomes_ready = False
     ended = finish(world.change(service, values={"replicas": 2}))
@@ -603,7 +603,7 @@ def test_the_namespace_that_a_cluster_is_restricted_to_is_used_without_being_rea
     assert_deployed_once(world, service, operation)
 
 
-def test_a_cluster_that_was_registered_just_now_is_taken_at_its_word(world):
+def test_forbidden_is_not_retried_on_a_newly_connected_cluster(world):
     Cluster.objects.update(reachable_since=Credential.objects.get().created_at)
     _, operation = world.install()
     world.cell.fail("install_or_upgrade", Forbidden("gadgets is forbidden"))
@@ -611,7 +611,7 @@ def test_a_cluster_that_was_registered_just_now_is_taken_at_its_word(world):
     assert (ended.state, ended.error["code"], ended.attempt) == ("failed", "cluster.forbidden", 1)
 
 
-def test_a_cluster_that_goes_on_forbidding_is_taken_at_its_word(world):
+def test_a_persistent_forbidden_fails_the_operation(world):
     Cluster.objects.update(reachable_since=timezone.now() - timedelta(hours=1))
     _, operation = world.install()
     world.cell.fail("install_or_upgrade", Forbidden("statefulsets is forbidden"))

@@ -64,7 +64,7 @@ def test_what_belongs_to_another_release_is_not_adopted(world):
     assert len(world.cell.requests) == 1, "nothing was applied"
 
 
-def test_a_finished_job_that_cannot_change_is_made_anew_when_asked(world):
+def test_a_finished_immutable_job_is_recreated_on_request(world):
     service = world.installed()
     uid = world.cell.put({**JOB, "status": {}})["metadata"]["uid"]
     also_renders(world, JOB)
@@ -118,7 +118,7 @@ def test_a_failed_hook_is_shown_with_its_last_output_and_can_be_left_out(world, 
     assert world.cell.requests[-1].no_hooks is True
 
 
-def test_a_hook_that_does_not_end_in_time_is_offered_more(world, monkeypatch):
+def test_a_hook_timeout_offers_a_longer_timeout(world, monkeypatch):
     _, operation = world.install()
     failing_hook(world, monkeypatch, "failed post-install: context deadline exceeded")
     assert ways(finish(operation))[:2] == ["hook_timeout", "skip_hooks"]
@@ -155,7 +155,7 @@ def test_a_hook_whose_image_is_not_there_ends_the_wait_with_the_reason(world, mo
 @pytest.mark.parametrize(
     ("of_service", "of_package", "seconds"), [(None, {}, 1800), (None, {"timeoutSeconds": 60}, 60), (90, {}, 90)]
 )
-def test_how_long_a_hook_may_run_is_set_by_the_service_its_package_or_us(world, of_service, of_package, seconds):
+def test_the_hook_timeout_comes_from_the_service_its_package_or_the_default(world, of_service, of_package, seconds):
     world.version.definition = {**world.version.definition, "hooks": of_package}
     world.version.save(update_fields=["definition"])
     also_renders(world, HOOK)
@@ -179,7 +179,7 @@ def scaled_by(world, manager, number, subresource="scale"):
     live["metadata"]["managedFields"] = [{"manager": manager, "subresource": subresource, "fieldsV1": fields}]
 
 
-def test_an_autoscalers_number_survives_a_change(world):
+def test_an_autoscalers_replica_count_survives_a_change(world):
     service = world.installed()
     world.cell.put(HPA)
     scaled_by(world, "kube-controller-manager", 4)
@@ -188,7 +188,7 @@ def test_an_autoscalers_number_survives_a_change(world):
     assert world.cell.requests[-1].unset_replicas == {("StatefulSet", "db")}
 
 
-def test_an_autoscaler_that_comes_with_the_change_begins_at_the_number_there_is(world):
+def test_an_added_autoscaler_starts_at_the_current_replica_count(world):
     service = world.installed(values={"replicas": 3})
     scaled_by(world, "helm", 3, subresource="")
     also_renders(world, HPA)
@@ -198,7 +198,7 @@ def test_an_autoscaler_that_comes_with_the_change_begins_at_the_number_there_is(
     assert any("StatefulSet" in what for what in applied), "held under our own name before Helm lets go"
 
 
-def test_an_autoscaler_that_leaves_with_the_change_decides_no_more(world):
+def test_removing_an_autoscaler_restores_the_configured_replica_count(world):
     render = world.cell.render
     also_renders(world, HPA)
     service = world.installed()
@@ -208,7 +208,7 @@ def test_an_autoscaler_that_leaves_with_the_change_decides_no_more(world):
     assert replicas(world) == 2
 
 
-def test_a_number_set_from_outside_stays_until_somebody_asks_for_another(world):
+def test_an_externally_set_replica_count_stays_until_the_value_changes(world):
     service = world.installed(values={"replicas": 2})
     scaled_by(world, "kubectl", 4)
     assert work(world.change(service, values={"replicas": 2, "image": "store:1.1"})) == "succeeded"

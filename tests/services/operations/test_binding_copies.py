@@ -91,7 +91,7 @@ def test_the_copy_follows_what_no_operation_changed(world, files):
     assert password(world, "db") == encoded("by hand")
 
 
-def test_the_copy_goes_when_its_last_user_is_bound_to_another_or_uninstalled(world, files):
+def test_the_copy_is_deleted_when_its_last_user_is_rebound_or_uninstalled(world, files):
     world.installed("others", values={"auth": {"password": "other"}})
     db = world.installed("db", values=bound())
     beside, operation = service_requests.request_install(
@@ -161,7 +161,7 @@ def test_a_change_that_is_refused_keeps_the_copy_that_the_service_runs_with(worl
     assert password(world, "db") == encoded("by hand")
 
 
-def test_preflight_says_what_is_copied_and_who_is_kept_out(world, files):
+def test_preflight_reports_copied_blocked_and_missing_bindings(world, files):
     def asked(name: str) -> dict[str, Any]:
         question = service_requests.request_preflight(
             world.organization, world.owner, version=world.version, plan=None, values=bound(name), name="db",

@@ -45,7 +45,7 @@ def test_a_scaled_service_keeps_its_size_when_another_value_changes(world, merge
     assert (world.cell.applied[-1]["replicas"], world.cell.applied[-1]["image"]) == (3, "store:1.1")
 
 
-def test_a_size_changes_when_a_value_names_it_and_is_then_a_value_as_others(world):
+def test_an_explicit_value_overrides_a_scaled_size_and_becomes_an_ordinary_value(world):
     service = world.installed()
     finish(service_requests.request_scale(service, world.owner, None, 2))
     finish(world.change(service, values={"replicas": 4}))
@@ -54,7 +54,7 @@ def test_a_size_changes_when_a_value_names_it_and_is_then_a_value_as_others(worl
     assert world.cell.applied[-1]["replicas"] == 1, "a change replaces all values that are no size set by Scale"
 
 
-def test_a_rollback_brings_the_size_of_then_back_as_one_set_by_scale(world):
+def test_a_rollback_restores_a_size_as_set_by_scale(world):
     service = world.installed()
     finish(service_requests.request_scale(service, world.owner, None, 3))
     finish(world.change(service, values={"replicas": 5}))
@@ -164,7 +164,7 @@ def test_a_change_to_a_service_that_somebody_changed_is_refused_with_what_change
 @pytest.mark.parametrize(
     ("header", "status"), [(None, 202), ("*", 202), ('"1"', 202), ('"x", W/"1.ab"', 202), ('"x"', 412)]
 )
-def test_only_a_state_that_is_named_is_asked_for(world, header, status):
+def test_if_match_is_checked_only_when_it_names_a_state(world, header, status):
     service = world.installed()
     extra = {} if header is None else {"HTTP_IF_MATCH": header}
     answer = factories.client(world.owner).post(f"/api/v1/services/{service.pk}/retry/", {}, format="json", **extra)
@@ -204,7 +204,7 @@ def test_a_change_that_was_applied_and_does_not_work_offers_the_last_working_rev
     assert (shown["state"], shown["applied"]) == ("failed", True)
 
 
-def test_a_change_that_was_not_applied_is_not_told_as_applied(world):
+def test_an_unapplied_change_is_not_reported_as_applied(world):
     service = world.installed()
     operation = patch(world, service, values={"image": "store:1.1"})
     patch(world, service, values={"size": "2Gi"})
@@ -212,7 +212,7 @@ def test_a_change_that_was_not_applied_is_not_told_as_applied(world):
     assert (shown["state"], shown["applied"]) == ("superseded", False)
 
 
-def test_a_replaced_request_names_the_newer_one_and_advises_nothing_against_it(world):
+def test_a_superseded_operation_names_the_newer_one_and_only_offers_to_follow_it(world):
     service = world.installed()
     waits = patch(world, service, values={"image": "store:1.1"})
     newer = service_requests.request_scale(service, world.owner, None, 3)
@@ -230,7 +230,7 @@ def without_storage(world: World, *, lasts: bool = True) -> None:
     world.cluster.save(update_fields=["inventory"])
 
 
-def test_a_value_of_an_install_that_was_refused_is_mended_whatever_guards_it(world):
+def test_guards_do_not_block_correcting_a_refused_install(world):
     without_storage(world)
     service, install = world.install(values={"size": "9Gi", "image": "store:7", "replicas": 4})
     assert finish(install).error["code"] == "preflight.no_storage"
@@ -242,7 +242,7 @@ def test_a_value_of_an_install_that_was_refused_is_mended_whatever_guards_it(wor
         patch(world, service, values={"size": "1Gi"})
 
 
-def test_nodes_that_never_came_go_again_from_what_is_asked_for(world):
+def test_a_failed_scale_out_can_be_reduced_despite_the_guard(world):
     service = world.installed()
     without_storage(world)
     assert finish(service_requests.request_scale(service, world.owner, None, 4)).state == "failed"
@@ -253,7 +253,7 @@ def test_nodes_that_never_came_go_again_from_what_is_asked_for(world):
         service_requests.request_scale(service, world.owner, None, 1)
 
 
-def test_what_may_still_be_applied_binds_as_if_it_were(world):
+def test_guards_also_apply_against_a_pending_change(world):
     service = world.installed()
     patch(world, service, values={"size": "8Gi"})
     with pytest.raises(ChangeRefused):

@@ -81,7 +81,7 @@ def test_a_late_change_is_the_current_revision(world):
     assert list(rows) == [(1, "superseded"), (2, "current")]
 
 
-def test_what_was_cancelled_while_it_was_waited_for_is_finished_too(world):
+def test_an_install_cancelled_while_waiting_for_readiness_is_also_finished(world):
     service, operation = world.install()
     world.cell.becomes_ready = False
     note = world.cell.called
@@ -107,7 +107,7 @@ def test_a_change_that_was_refused_before_it_was_applied_stays_failed(world):
     assert finish_late(service) is None
 
 
-def test_a_person_who_was_faster_wins_and_what_does_not_work_after_all_is_left_alone(world):
+def test_a_manual_retry_takes_precedence_and_a_service_that_is_not_ready_is_not_finished(world):
     service, operation = world.install()
     too_slow(world, operation)
     seen_healthy(service)

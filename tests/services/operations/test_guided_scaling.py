@@ -182,7 +182,7 @@ def titles(operation: Operation) -> list[tuple[str, str]]:
     return [(step["title"], step["state"]) for step in operation.steps]
 
 
-def test_nodes_leave_one_by_one_each_through_all_the_steps(ring):
+def test_pods_are_removed_one_by_one_each_through_all_steps(ring):
     service = installed(ring, 3)
     operation = scale(ring, service, 1)
     assert work(operation) == "succeeded"
@@ -230,7 +230,7 @@ def test_the_volumes_that_go_with_nodes_are_named_before_the_change(ring):
     assert len(ring.cell.claims()) == 3 and ring.cell.words() == []
 
 
-def test_nodes_leave_together_when_the_package_lets_them(world):
+def test_pods_are_removed_together_when_the_package_allows_it(world):
     world.version = publish_ring(world, "")
     service = installed(world, 3)
     assert work(scale(world, service, 1)) == "succeeded"
@@ -241,7 +241,7 @@ def test_nodes_leave_together_when_the_package_lets_them(world):
     assert world.cell.claims() == ["data-ring-0"]
 
 
-def test_nodes_join_one_by_one_and_the_rest_follows(ring):
+def test_pods_join_one_by_one_each_followed_by_its_commands(ring):
     service = installed(ring, 1)
     operation = scale(ring, service, 3)
     assert work(operation) == "succeeded"
@@ -287,7 +287,7 @@ def die() -> None:
 
 
 @pytest.mark.parametrize(("before", "after"), [(3, 1), (1, 3)])
-def test_a_worker_killed_at_every_third_call_goes_on_where_it_was(ring, before, after):
+def test_a_worker_killed_at_every_third_call_resumes_where_it_stopped(ring, before, after):
     for number in range(1, calls_of_scaling(ring, before, after) + 1, 3):
         name = f"ring-{number}x"
         service = ring.installed(name, values={"replicas": before})
@@ -331,7 +331,7 @@ def test_a_worker_killed_while_helm_applies_a_round_is_replaced(ring):
     assert ring.cell.claims() == ["data-ring-0", "data-ring-1"]
 
 
-def test_a_failed_command_fails_with_its_last_words_and_takes_nothing_away(ring):
+def test_a_failed_command_reports_its_last_output_and_removes_nothing(ring):
     service = installed(ring, 3)
     output = [(STDERR, "2 replicas of orders have no place\n"), (STDOUT, "looking for room\n")]
     ring.cell.answers["move"] = SimulatedResult(4, 0, output)
@@ -352,7 +352,7 @@ def test_a_failed_command_fails_with_its_last_words_and_takes_nothing_away(ring)
     assert ring.cell.claims() == ["data-ring-0", "data-ring-1"]
 
 
-def test_what_a_failed_operation_left_to_do_is_done_by_the_next_one(ring):
+def test_the_next_operation_runs_the_remaining_steps_of_a_failed_one(ring):
     service = installed(ring, 3)
     ring.cell.answers["forget"] = SimulatedResult(1, 0, [(STDERR, "not now\n")])
     assert work(scale(ring, service, 2)) == "failed"
@@ -366,7 +366,7 @@ def test_what_a_failed_operation_left_to_do_is_done_by_the_next_one(ring):
     assert [words for words in ring.cell.words() if "forget" in words] == ["ring-0: forget ring-2"]
 
 
-def test_commands_after_joining_that_failed_are_made_up_for(ring):
+def test_a_retry_reruns_failed_commands_after_a_scale_out(ring):
     service = installed(ring, 1)
     ring.cell.answers["clean"] = SimulatedResult(1)
     assert work(scale(ring, service, 2)) == "failed"
@@ -376,7 +376,7 @@ def test_commands_after_joining_that_failed_are_made_up_for(ring):
     assert ring.cell.words() == ["ring-0: clean ring-0"]
 
 
-def test_a_node_that_never_worked_is_taken_away_without_its_commands(ring):
+def test_a_pod_that_never_ran_is_removed_without_its_commands(ring):
     service = installed(ring, 2)
     ring.cell.pending = {"ring-2"}
     ring.cell.answers["spread"] = SimulatedResult(1)
@@ -417,7 +417,7 @@ def test_a_cancel_between_steps_says_what_is_left(ring):
     assert ring.cell.applied == []
 
 
-def test_a_cluster_that_forbids_commands_is_told_before_anything_is_touched(ring):
+def test_forbidden_exec_is_reported_before_anything_changes(ring):
     service = installed(ring, 3)
     ring.cell.forbidden.add(("create", "pods/exec"))
     operation = scale(ring, service, 2)

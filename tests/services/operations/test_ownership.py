@@ -182,7 +182,7 @@ def test_the_kept_data_of_one_organization_is_not_found_by_another(world, others
     assert world.installed().is_installed
 
 
-def test_the_release_of_an_earlier_portal_is_told_by_the_operations_that_made_it(world, others):
+def test_ownership_of_an_unmarked_release_follows_the_operations_that_created_it(world, others):
     """Two services had ended up sharing one release: it stays with the service that created it."""
     service = world.installed()
     thief = factories.service(
@@ -205,7 +205,7 @@ def test_the_release_of_an_earlier_portal_is_told_by_the_operations_that_made_it
     assert (service.release, kept[-1].owner) == ("marked", str(service.pk))
 
 
-def test_a_release_that_nobody_marked_is_its_own_only_with_the_chart_of_its_package(world):
+def test_an_unmarked_release_is_owned_only_if_its_chart_matches_the_package(world):
     service = world.installed()
     kept = world.cell.releases["db", "db"]
     Service.objects.update(release="unmarked", binding={"secret": "db-binding"})
@@ -397,7 +397,7 @@ def test_a_volume_that_a_service_uses_again_is_not_listed(world):
     assert listed == [1, 0, 1, 0]
 
 
-def test_what_an_earlier_portal_applied_while_this_one_came_is_uninstalled(world):
+def test_a_release_applied_by_an_old_worker_during_a_portal_upgrade_is_uninstalled(world):
     service = world.installed()
     release = world.cell.releases["db", "db"]
     release[:] = [replace(release[0], owner="")]

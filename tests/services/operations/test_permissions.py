@@ -95,7 +95,7 @@ def test_it_waits_until_the_limit_whatever_the_time_of_day(world, lacking, hours
     assert ended.error["next"][0]["manifest"] == MANIFEST
 
 
-def test_permissions_that_are_there_and_not_enough_are_not_waited_for_again(world, lacking):
+def test_granted_but_insufficient_permissions_fail_without_waiting_again(world, lacking):
     _, operation = world.install()
     assert work(operation) == "waiting"
     world.cell.forbidden.clear()

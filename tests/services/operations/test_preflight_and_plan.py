@@ -77,7 +77,7 @@ def test_a_plan_against_a_guard_is_refused_without_asking_the_cluster(world):
     assert len(world.cell.calls) == since
 
 
-def test_a_plan_that_the_chart_does_not_take_is_refused_in_its_words(world, monkeypatch):
+def test_a_plan_that_the_chart_rejects_is_refused_with_the_charts_message(world, monkeypatch):
     service = world.installed()
 
     def refuse(request):
@@ -232,7 +232,7 @@ def published(**notes: str) -> dict[str, Any]:
     return {"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": meta, "spec": spec}
 
 
-def test_a_host_name_an_issuer_and_a_certificate_are_looked_for(world: World, monkeypatch) -> None:
+def test_preflight_checks_the_host_name_the_issuer_and_the_certificate(world: World, monkeypatch) -> None:
     service, whole = world.installed(), world.cell.render
     ingress = published()
     monkeypatch.setattr(world.cell, "render", lambda request: [*whole(request), ingress])
@@ -325,7 +325,7 @@ def test_a_storage_class_made_a_moment_ago_counts(world):
     assert [one["name"] for one in world.cluster.inventory["storage_classes"]] == ["quick"]
 
 
-def test_a_misspelt_value_is_told(world):
+def test_a_misspelt_value_is_reported(world):
     asked = service_requests.request_preflight(
         world.organization, world.owner, version=world.version, plan=None, values={"replica": 2}, name="db",
         namespace="db", clusters=[world.cluster],
@@ -334,7 +334,7 @@ def test_a_misspelt_value_is_told(world):
     assert (answer["verdict"], [one["code"] for one in answer["findings"]]) == ("risk", ["preflight.values_unknown"])
 
 
-def test_values_that_helm_could_not_keep_do_not_fit(world):
+def test_values_too_large_for_a_helm_release_fail_preflight(world):
     noise = random.Random(1).randbytes(900 * 1024).hex()
     asked = service_requests.request_preflight(
         world.organization, world.owner, version=world.version, plan=None, values={"image": noise}, name="db",

@@ -74,7 +74,7 @@ def test_a_worker_killed_in_a_command_is_replaced_and_only_that_command_runs_aga
     assert len(world.cell.ran) == 4 and ran[0] == ran[1]
 
 
-def test_a_command_that_fails_says_its_last_words_and_stops_there(world, service):
+def test_a_failed_command_reports_its_last_output_and_stops_the_procedure(world, service):
     world.cell.answers["repair"] = SimulatedResult(2, 0, [(STDERR, "disk is full\n")])
     operation = service_requests.request_procedure(service, world.owner, "repair")
     assert work(operation) == "failed"
@@ -85,7 +85,7 @@ def test_a_command_that_fails_says_its_last_words_and_stops_there(world, service
     assert [words for words in world.cell.words()] == ["ring-0: repair ring-0 2"]
 
 
-def test_a_single_step_that_fails_kept_nothing_and_home_says_why(world, service):
+def test_a_failed_single_step_keeps_nothing_and_its_error_is_in_the_events(world, service):
     Service.objects.filter(pk=service.pk).update(values={**service.values, "backup": True})
     service.refresh_from_db()
     world.cell.answers["copy"] = SimulatedResult(1, 0, [(STDERR, "there is no store\n")])
@@ -98,7 +98,7 @@ def test_a_single_step_that_fails_kept_nothing_and_home_says_why(world, service)
     assert operation.error["detail"].endswith("there is no store")
 
 
-def test_what_one_pod_did_is_kept_when_the_next_one_fails(world, service):
+def test_the_work_of_one_pod_is_kept_when_the_next_one_fails(world, service):
     steps = [{"title": "Copy", "pods": "each", "command": ["copy", "{pod}"]}]
     world.version.definition["procedures"][0]["steps"] = steps
     world.version.save(update_fields=["definition"])
@@ -136,7 +136,7 @@ def test_only_what_the_values_allow_is_offered_and_run(world, service):
     assert (accepted.status_code, accepted.json()["kind"]) == (202, "procedure")
 
 
-def test_a_procedure_takes_no_other_operations_place(world, service):
+def test_a_procedure_is_refused_during_another_operation(world, service):
     scale(world, service, 3)
     with pytest.raises(OperationInProgress):
         service_requests.request_procedure(service, world.owner, "repair")
@@ -188,7 +188,7 @@ def test_many_silent_nodes_take_no_longer_than_a_few(world, service, monkeypatch
     assert world.cell.ran == []
 
 
-def test_what_a_node_says_is_masked(world, service):
+def test_secrets_in_pod_output_are_masked(world, service):
     service.refresh_from_db()
     password = service.secrets["auth.password"]
     world.cell.answers["role"] = SimulatedResult(output=[(STDOUT, f"{password}\n")])

@@ -175,7 +175,7 @@ def test_a_package_that_is_gone_is_named(world, pair):
     assert Stack.objects.count() == 0
 
 
-def test_the_longest_name_is_one_that_the_longest_member_can_be_called_after(world, pair):
+def test_the_longest_stack_name_leaves_room_for_the_member_suffix(world, pair):
     row, _ = install(world, pair, "a" * 46)
     assert max(len(s.name) for s in row.services.all()) == 53
 
@@ -209,7 +209,7 @@ def with_requests(world: World, cores: str) -> None:
     world.cell.render = render
 
 
-def test_members_that_fit_one_by_one_and_not_together_are_not_begun(world, pair):
+def test_members_that_fit_individually_but_not_together_are_not_installed(world, pair):
     with_requests(world, "3")
     row, operation = install(world, pair)
     ended = work_all(operation)
@@ -223,7 +223,7 @@ def test_members_that_fit_one_by_one_and_not_together_are_not_begun(world, pair)
     assert releases(world) == ALL_DEPLOYED
 
 
-def test_the_question_asked_before_answers_for_all_members_together(world, pair):
+def test_preflight_covers_all_members_together(world, pair):
     with_requests(world, "3")
     wanted = stack_requests.StackChoice(pair, "small", "x", "x", {})
     ask = {"wanted": wanted, "clusters": [world.cluster]}
@@ -335,7 +335,7 @@ def work_all_though_killed(operation: Operation) -> Operation:
 
 
 @pytest.mark.parametrize("between", ["start_operation", "set_step_operation", "step"])
-def test_a_worker_killed_between_two_members_goes_on_where_it_was(world, pair, between, monkeypatch):
+def test_a_worker_killed_between_two_members_resumes_where_it_stopped(world, pair, between, monkeypatch):
     from anywhere.operations.run import Run
 
     calls = {"left": 2}
@@ -371,7 +371,7 @@ def until_member(operation: Operation, member: str) -> Operation:
     raise AssertionError("it was not begun")
 
 
-def test_a_stop_ends_the_member_that_is_begun_and_says_what_is_left(world, pair):
+def test_a_cancel_ends_the_current_member_and_reports_what_is_left(world, pair):
     row, operation = install(world, pair)
     child = until_member(operation, "second")
     operations.cancel(operation)
@@ -384,7 +384,7 @@ def test_a_stop_ends_the_member_that_is_begun_and_says_what_is_left(world, pair)
     assert releases(world) == ALL_DEPLOYED
 
 
-def test_a_stop_in_the_middle_of_a_member_waits_for_its_end(world, pair):
+def test_a_cancel_in_the_middle_of_a_member_lets_it_finish(world, pair):
     row, operation = install(world, pair)
     child = until_member(operation, "first")
     world.cell.plan(6, lambda: operations.cancel(operation))
@@ -395,7 +395,7 @@ def test_a_stop_in_the_middle_of_a_member_waits_for_its_end(world, pair):
     assert stack_requests.Stack.objects.get(pk=row.pk).state == "present"
 
 
-def test_the_cause_of_a_failed_member_is_the_stack_s_and_the_others_stay(world, pair):
+def test_a_failed_member_fails_the_stack_with_its_cause_and_the_others_stay(world, pair):
     row, operation = install(world, pair)
     until_member(operation, "second")
     world.cell.fail("install_or_upgrade", Invalid("spec.replicas: Invalid value"))
@@ -415,7 +415,7 @@ def test_the_cause_of_a_failed_member_is_the_stack_s_and_the_others_stay(world, 
     assert [c.kind for c in Operation.objects.filter(parent=again).order_by("created_at")] == ["retry", "install"]
 
 
-def test_a_retry_waits_for_what_a_person_already_does_with_the_member(world, pair):
+def test_a_retry_waits_for_an_operation_already_running_on_a_member(world, pair):
     row, operation = install(world, pair)
     until_member(operation, "second")
     world.cell.fail("install_or_upgrade", Forbidden("no"))
@@ -429,7 +429,7 @@ def test_a_retry_waits_for_what_a_person_already_does_with_the_member(world, pai
     assert str(own.pk) in [step["operation"] for step in again.steps]
 
 
-def test_a_change_a_person_asks_for_meanwhile_is_followed_to_its_end(world, pair):
+def test_a_change_that_supersedes_a_members_install_is_waited_for(world, pair):
     row, operation = install(world, pair)
     child = until_member(operation, "first")
     changed = service_requests.request_change(service_of(row, "first"), world.owner, {"values": {"replicas": 2}})
@@ -502,7 +502,7 @@ def test_a_stack_that_never_fitted_leaves_nothing(world, pair):
     assert (ended.state, Service.objects.filter(stack=row).count(), releases(world)) == ("succeeded", 0, {})
 
 
-def test_an_uninstall_takes_the_place_of_an_install_that_goes_on(world, pair):
+def test_an_uninstall_supersedes_a_running_install(world, pair):
     row, operation = install(world, pair)
     until_member(operation, "second")
     ended = work_all(uninstall(world, row))
@@ -541,7 +541,7 @@ def test_a_worker_killed_at_any_call_of_an_uninstall_ends_with_nothing_left(worl
         assert releases(world) == {}
 
 
-def test_a_member_that_others_are_bound_to_is_not_uninstalled_by_itself_without_saying_so_twice(world, pair):
+def test_uninstalling_a_member_that_others_are_bound_to_needs_confirmation(world, pair):
     row = installed(world, pair)
     first = service_of(row, "first")
     with pytest.raises(errors.ServiceInUse) as refused:
@@ -639,7 +639,7 @@ def test_a_change_of_a_stack_and_its_worker_never_wait_for_each_other(world, pai
     assert got == [operation]
 
 
-def test_a_member_that_works_late_lets_the_stack_go_on(world, pair):
+def test_the_stack_resumes_when_a_member_becomes_healthy_late(world, pair):
     row, operation = install(world, pair)
     world.cell.becomes_ready = False
     for _ in range(20):

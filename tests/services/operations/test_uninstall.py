@@ -116,7 +116,7 @@ def test_the_data_counts_as_deleted_only_when_its_volumes_are_gone(world):
 
 
 @pytest.mark.parametrize("delete", [False, True])
-def test_a_worker_killed_at_any_call_of_an_uninstall_keeps_the_promise_about_the_data(world, delete):
+def test_a_worker_killed_at_any_call_of_an_uninstall_keeps_or_deletes_the_data_as_requested(world, delete):
     service = with_volume(world, "measured")
     before = len(world.cell.calls)
     work(service_requests.request_uninstall(service, world.owner, delete_data=delete, confirm="measured"))
@@ -137,7 +137,7 @@ def test_a_worker_killed_at_any_call_of_an_uninstall_keeps_the_promise_about_the
         assert world.cell.releases.get((name, name), []) == []
 
 
-def test_a_helm_killed_while_it_uninstalls_is_gone_on_with_at_once(world):
+def test_an_uninstall_resumes_at_once_after_helm_is_killed(world):
     operation = service_requests.request_uninstall(with_volume(world), world.owner, delete_data=False, confirm="")
     world.cell.dies_applying = True
     work_until_killed(operation)
@@ -146,7 +146,7 @@ def test_a_helm_killed_while_it_uninstalls_is_gone_on_with_at_once(world):
     assert claims(world) == ["data-db-0"]
 
 
-def test_an_uninstall_cancelled_half_way_can_be_taken_back_by_a_retry(world):
+def test_a_retry_restores_a_service_whose_uninstall_was_cancelled_half_way(world):
     service = with_volume(world)
     operation = service_requests.request_uninstall(service, world.owner, delete_data=False, confirm="")
     world.cell.dies_applying = True
@@ -159,7 +159,7 @@ def test_an_uninstall_cancelled_half_way_can_be_taken_back_by_a_retry(world):
     assert claims(world) == ["data-db-0"]
 
 
-def test_an_uninstall_takes_the_place_of_an_install_that_runs(world):
+def test_an_uninstall_supersedes_a_running_install(world):
     service, install = world.install()
     asked: list[Operation] = []
 

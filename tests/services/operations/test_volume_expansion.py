@@ -37,7 +37,7 @@ def size_of_template(world: World) -> str:
     return str(stored["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"])
 
 
-def test_a_larger_size_grows_the_claims_and_makes_the_set_anew(world):
+def test_a_larger_size_expands_the_claims_and_recreates_the_stateful_set(world):
     service = world.installed()
     grown(world)
     assert finish(world.change(service, values={"size": "2Gi"})).state == "succeeded"
@@ -89,7 +89,7 @@ def test_after_a_growth_that_was_refused_the_service_can_be_changed_again(world)
     assert world.cell.applied[-1]["replicas"] == 3
 
 
-def test_a_growth_that_helm_had_begun_to_apply_does_not_go_back(world):
+def test_an_expansion_that_helm_began_to_apply_cannot_be_reverted(world):
     service = world.installed()
     grown(world)
     world.cell.fail("install_or_upgrade", Invalid("not like this"))
@@ -104,7 +104,7 @@ def test_a_smaller_size_is_refused_before_anything_begins(world):
         world.change(service, values={"size": "1Gi"})
 
 
-def test_a_cancel_while_the_set_is_made_anew_leaves_no_pods_without_their_set(world):
+def test_a_cancel_while_the_stateful_set_is_recreated_leaves_no_orphaned_pods(world):
     service = world.installed()
     grown(world)
     operation = world.change(service, values={"size": "2Gi"})
@@ -134,7 +134,7 @@ def test_a_helm_that_fails_after_volumes_grew_leaves_the_set_there(world):
     assert world.cell.objects["apps/v1", "StatefulSet", "db", "db"]["spec"]["replicas"] == 1
 
 
-def test_the_set_is_made_anew_only_when_the_old_one_is_gone(world, monkeypatch):
+def test_the_stateful_set_is_recreated_only_after_the_old_one_is_gone(world, monkeypatch):
     service = world.installed()
     grown(world)
     old = world.cell.objects["apps/v1", "StatefulSet", "db", "db"]

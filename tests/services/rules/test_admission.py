@@ -110,7 +110,7 @@ def test_a_quota_on_limits_asks_for_limits_not_for_room() -> None:
     ],
     ids=["what it names comes with the release", "its controller may", "the webhook cannot be asked"],
 )
-def test_a_refusal_that_the_apply_will_not_meet_is_no_finding(refusal: DryRunResult) -> None:
+def test_a_dry_run_refusal_that_would_not_affect_the_apply_is_not_reported(refusal: DryRunResult) -> None:
     assert findings([refusal]) == []
 
 
@@ -118,7 +118,7 @@ def test_a_refusal_that_the_apply_will_not_meet_is_no_finding(refusal: DryRunRes
     ("release", "found"),
     [("db", []), ("shop", [("error", "Secret db-auth of shop")]), ("", [("warning", "Secret db-auth")])],
 )
-def test_objects_that_are_there_belong_to_the_release_another_one_or_nobody(release: str, found: list[Any]) -> None:
+def test_existing_objects_are_classified_by_their_owning_release(release: str, found: list[Any]) -> None:
     notes = {"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": "team"} if release else {}
     obj = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db-auth", "annotations": notes}}
     reported = foreign([DryRunResult(Question(obj), "secrets", obj, is_there=True)], "db", "team")

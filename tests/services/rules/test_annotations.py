@@ -21,7 +21,7 @@ LABELS = {"pod": "cache-0", "odd": "{{ $value }}<b>"}
         ("{{ with query \"up\" }}{{ end }} {{ $labels.pod", "{{ with query \"up\" }}{{ end }} {{ $labels.pod"),
     ],
 )  # fmt: skip
-def test_annotations(template, text):
+def test_annotation_templates_are_rendered(template, text):
     assert render(template, LABELS, 0.9525) == text
 
 
@@ -33,7 +33,7 @@ def test_annotations(template, text):
         (float("inf"), "+Inf"),
     ],
 )  # fmt: skip
-def test_numbers(value, text):
+def test_numbers_are_formatted(value, text):
     assert number(value) == text
 
 
@@ -45,5 +45,5 @@ def test_numbers(value, text):
         ("humanizeDuration", 59.5, "59.5s"), ("humanizeDuration", 0, "0s"),
     ],
 )  # fmt: skip
-def test_formats(function, value, text):
+def test_template_functions_format_the_value(function, value, text):
     assert render(f"{{{{ $value | {function} }}}}", {}, value) == text

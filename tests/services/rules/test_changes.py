@@ -44,7 +44,7 @@ def test_more_and_fewer_replicas():
     assert (fewer.effect, fewer.severity) == ("Removes 2 pods", "restart")
 
 
-def test_what_the_cluster_refuses_says_why():
+def test_a_refused_change_includes_the_clusters_reason():
     change = changes.changed(stateful_set(), stateful_set(image="db:2"), "n", refused="the field is immutable")
     assert change.effect.endswith("the field is immutable")
     assert change.as_dict()["object"] == {"kind": "StatefulSet", "name": "db", "namespace": "n"}
@@ -73,7 +73,7 @@ def test_secrets_are_masked_but_their_change_shows():
     assert "c2VjcmV0" not in changes.created(secret("c2VjcmV0"), "n").diff
 
 
-def test_objects_that_come_and_go():
+def test_created_and_deleted_objects_have_their_effects():
     assert "3 pods" in changes.created(stateful_set(), "n").effect
     assert changes.deleted(stateful_set(), "n").severity == "restart"
     assert changes.deleted(stateful_set() | {"kind": "Job"}, "n").severity == "none"

@@ -31,7 +31,7 @@ def test_packages_that_declare_nothing_show_every_port():
     assert [(p["name"], p["port"], p["service"]) for p in points] == [("main", 80, "db")]
 
 
-def test_addresses_outside():
+def test_load_balancers_and_ingresses_give_external_endpoints():
     balancer = service("db", "LoadBalancer", status={"loadBalancer": {"ingress": [{"ip": "10.0.0.9"}]}})
     ingress = {"kind": "Ingress", "metadata": {"name": "i"},
                "spec": {"tls": [{"hosts": ["a.test"]}], "rules": [{"host": "a.test"}, {"host": "b.test"}]}}  # fmt: skip
@@ -40,7 +40,7 @@ def test_addresses_outside():
     assert outside == [("10.0.0.9", 80), ("a.test", 443), ("b.test", 80)]
 
 
-def test_an_ingress_for_any_host_answers_at_the_address_it_was_given_once():
+def test_an_ingress_without_a_host_lists_its_assigned_address_once():
     anyhost = {"kind": "Ingress", "metadata": {"name": "i"}, "spec": {"rules": [{}, {}]}}
     assert connection.addresses([anyhost]) == []
     given = {**anyhost, "status": {"loadBalancer": {"ingress": [{"ip": "10.0.0.1"}]}}}
@@ -78,7 +78,7 @@ def test_only_web_pages_outside_the_cluster_have_a_url(point, url):
     assert connection.url({"scope": "outside", **point}) == url
 
 
-def test_what_is_seen_now_takes_the_place_of_addresses_seen_at_install():
+def test_current_addresses_replace_those_seen_at_install():
     before = service("db", "LoadBalancer", status={"loadBalancer": {"ingress": [{"ip": "10.0.0.9"}]}})
     now = service("db", "LoadBalancer", status={"loadBalancer": {"ingress": [{"hostname": "lb.test"}]}})
     ported = service("db-0", "NodePort", spec={"ports": [{"name": "out", "port": 9094, "nodePort": 31000}]})

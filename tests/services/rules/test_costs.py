@@ -16,7 +16,7 @@ COSTS = [
 ]
 
 
-def test_each_value_counts_as_often_as_there_are_nodes():
+def test_each_amount_is_multiplied_by_its_replica_count():
     values = {"replicas": 3, "resources": {"cpu": 1, "memory": "4Gi"}, "size": "100Gi", "boss": {"cpu": "250m"}}
     assert requested_amounts({"costs": COSTS}, values) == [
         {"unit": "cpu", "each": "1", "times": 3}, {"unit": "memory", "each": "4 GiB", "times": 3},
@@ -24,13 +24,13 @@ def test_each_value_counts_as_often_as_there_are_nodes():
     ]  # fmt: skip
 
 
-def test_the_same_counts_together_and_nothing_is_left_out():
+def test_equal_amounts_are_merged_and_empty_ones_are_omitted():
     values = {"replicas": 1, "resources": {"cpu": "500m", "memory": ""}, "size": "0", "boss": {"cpu": 0.5}, "gpus": 0}
     assert requested_amounts({"costs": COSTS}, values) == [{"unit": "cpu", "each": "0.5", "times": 3}]
 
 
 @pytest.mark.parametrize("odd", ["much", None, {"a": 1}, [1], "-1"])
-def test_what_is_no_amount_is_left_out(odd):
+def test_invalid_amounts_are_omitted(odd):
     assert requested_amounts({"costs": COSTS}, {"replicas": 2, "size": odd}) == []
     assert requested_amounts({"costs": COSTS}, {"replicas": odd, "size": "1Gi"}) == []
 
@@ -42,7 +42,7 @@ def test_what_is_no_amount_is_left_out(odd):
     ({"load": False, "models": None}, []),
     ({"load": False, "models": ["a", "b"]}, [("0.5", 4)]),
 ])  # fmt: skip
-def test_each_item_of_a_list_counts_with_what_it_says_itself(values, found):
+def test_each_list_item_counts_with_its_own_overrides(values, found):
     shared = {"unit": "cpu", "per": "models", "own": "cpu", "path": "resources.cpu"}
     replicated = {"path": "replicas", "above": 0}
     definition = {"costs": [

@@ -26,7 +26,7 @@ def test_a_version_in_which_objects_are_stored_may_not_vanish():
     assert "v1 of gadgets.example.com" in definitions.loss(live, ["v1"])
 
 
-def test_who_else_uses_the_kind_is_told():
+def test_other_namespaces_that_use_the_kind_are_reported():
     assert definitions.resource_of(definition("v1", "v2")) == "example.com/v2/gadgets"
     message = definitions.others(definition("v1"), [f"n{number}" for number in range(7)])
     assert message.endswith("it is used in n0, n1, n2, n3, n4 and 2 more.")

@@ -27,5 +27,5 @@ def stateful_set(volumes=(), templates=(), kind="StatefulSet", folder="/tmp", **
         (stateful_set(**{"helm.sh/hook": "test"}), []),
     ],
 )
-def test_what_keeps_no_data(obj, lost):
+def test_workloads_without_persistent_volumes_are_detected(obj, lost):
     assert without_volumes([obj]) == lost

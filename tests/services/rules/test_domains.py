@@ -11,7 +11,7 @@ PATHS = {
 }  # fmt: skip
 
 
-def test_an_issuer_a_secret_and_an_end_of_sharing():
+def test_patches_set_an_issuer_a_secret_or_a_gateway_and_end_sharing():
     own = {"ingress": {"annotations": {"a/b": "c"}, "path": "/x"}, "replicas": 2}
     issued = patched(own, domains.patch(PATHS, "notes", {"host": "a.test", "issuer": "le", "issuer_kind": "Issuer"}))
     assert issued == {
@@ -39,7 +39,7 @@ def test_an_issuer_a_secret_and_an_end_of_sharing():
     assert domains.shared(PATHS, ended)["host"] == ""
 
 
-def test_the_records_lead_to_what_the_ingress_was_given():
+def test_dns_records_point_to_the_addresses_of_the_ingress():
     point = {"host": "a.test", "leads_to": ["203.0.113.7", "2001:db8::1", "lb.example"]}
     found = domains.records("a.test", [point, {"host": "b.test", "leads_to": ["203.0.113.9"]}])
     assert [(one["type"], one["value"]) for one in found] == [
@@ -48,7 +48,7 @@ def test_the_records_lead_to_what_the_ingress_was_given():
     assert domains.records("a.test", [{"host": "a.test"}]) == []
 
 
-def test_people_are_told_before_they_share_what_asks_nobody_to_sign_in() -> None:
+def test_sharing_a_service_without_authentication_gives_a_warning() -> None:
     values = {"ingress": {"enabled": True, "host": "spark.example.org"}}
     paths = {"host": "ingress.host", "enabled": "ingress.enabled"}
     [finding] = domains.findings({"domain": {**paths, "signIn": "none"}}, values)

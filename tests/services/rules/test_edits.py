@@ -31,14 +31,14 @@ def test_a_merge_patch_changes_what_it_names(values, patch, expected):
     assert repr(values) == before, "what is patched is left as it was"
 
 
-def test_a_path_is_named_by_itself_and_removed_also_with_the_map_around_it():
+def test_a_path_is_named_only_directly_but_is_removed_with_its_parent():
     assert is_named({"a": {"b": None}}, "a.b") and is_removed({"a": {"b": None}}, "a.b")
     assert not is_named({"a": None}, "a.b") and is_removed({"a": None}, "a.b")
     assert not is_named({"a": {"c": 1}}, "a.b") and not is_removed({"a": {"c": 1}}, "a.b")
     assert is_removed(None, "a.b") and not is_named(None, "a.b")
 
 
-def test_an_edit_is_told_by_fields_with_defaults_and_masks():
+def test_an_edit_is_reported_by_field_with_defaults_and_masked_secrets():
     chart = {"replicas": 1, "log": {"level": "info"}, "zone": "a"}
     before = Intent(
         "1.0.0", "small", {"replicas": 3, "log": {"level": "debug"}}, {**chart, "replicas": 3}, {"p": "old", "q": "x"}

@@ -127,7 +127,7 @@ def test_a_shell_can_set_the_variable_of_terraform():
     assert 'variable "orders_db_secret_values"' in made.text and "[var.orders_db_secret_values, " in made.text
 
 
-def test_no_tool_gets_a_secret_and_each_names_where_it_is():
+def test_exports_reference_secrets_without_containing_them():
     left_out = [LeftOut("auth.password", "pg", "password"), LeftOut('odd."key\n'), LeftOut("users")]
     for tool in TOOLS:
         made = export(release(left_out=left_out), tool)

@@ -11,7 +11,7 @@ USED = 'max(kubelet_volume_stats_used_bytes{{namespace="shop", persistentvolumec
 
 
 @pytest.mark.parametrize("claims", ["data-acme-orders-[0-9]+", "acme-orders-.*", "data-acme-orders-(a|b)"])
-def test_a_word_before_the_release_does_not_make_it_the_service_of_another(claims):
+def test_a_prefixed_release_name_is_refused_only_if_another_service_has_it(claims):
     fence.check(USED.format(claims), "shop", "orders", ["cache"])
     with pytest.raises(promql.ExpressionRefused, match="acme-orders"):
         fence.check(USED.format(claims), "shop", "orders", ["cache", "acme-orders"])

@@ -59,12 +59,12 @@ def selector(key, operator, *values):
         ({"hostname": "b.test"}, "preflight.gateway_without_host"),
     ],
 )  # fmt: skip
-def test_a_listener_has_to_take_the_namespace_and_the_domain(listener, code):
+def test_a_listener_must_allow_the_namespace_and_the_domain(listener, code):
     found = gateways.refusal(gateway(**listener), LAB, "a.test")
     assert (found and found.code) == code
 
 
-def test_its_own_namespace_is_taken_without_a_word():
+def test_a_gateway_allows_only_its_own_namespace_by_default():
     assert gateways.offer([gateway(namespace="lab", allowedRoutes={})], LAB)[0]["name"] == "lab/web"
     assert gateways.offer([gateway(allowedRoutes={})], LAB) == []
 

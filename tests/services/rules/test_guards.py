@@ -34,11 +34,11 @@ def refused(rule: str, before: object, after: object) -> bool:
         ("no-skip-major", "4.3.1", "3.9.0", True),
     ],
 )
-def test_a_guard_decides(rule, before, after, expected):
+def test_each_guard_rule_allows_or_refuses_a_change(rule, before, after, expected):
     assert refused(rule, before, after) is expected
 
 
-def test_a_value_that_was_never_there_is_free():
+def test_a_previously_unset_value_is_not_guarded():
     assert refusals([{"path": "a.b", "rule": "no-change"}], {}, {"a": {"b": 1}}) == []
 
 
@@ -46,12 +46,12 @@ def test_taking_a_guarded_value_away_is_refused():
     assert refusals([{"path": "a.b", "rule": "no-change"}], {"a": {"b": 1}}, {"a": {}})
 
 
-def test_one_reason_a_value_is_given():
+def test_only_one_refusal_is_given_per_value():
     guards = [{"path": "v", "rule": "same-major"}, {"path": "v", "rule": "no-downgrade"}]
     assert [r.code for r in refusals(guards, {"v": "18.6"}, {"v": "17.1"})] == ["guard.same-major"]
 
 
-def test_a_version_that_never_ran_leaves_the_way_back_open_and_is_no_step_on_the_way():
+def test_version_guards_compare_with_the_last_version_that_ran():
     guards = [{"path": "v", "rule": "no-downgrade"}, {"path": "v", "rule": "no-skip-major"}]
     assert refusals(guards, {"v": "5.0"}, {"v": "4.1"}, {"v": "4.1"}) == []
     assert refusals(guards, {"v": "5.0"}, {"v": "4.0"}, {"v": "4.1"})[0].code == "guard.no-downgrade"
@@ -59,7 +59,7 @@ def test_a_version_that_never_ran_leaves_the_way_back_open_and_is_no_step_on_the
     assert refusals(guards, {"v": "5.0"}, {"v": "3.0"}, {}) == [], "nothing has run yet"
 
 
-def test_what_is_no_version_goes_by_what_was_asked_for_last():
+def test_other_guards_compare_with_the_last_requested_value():
     guards = [{"path": "replicas", "rule": "no-decrease"}]
     assert refusals(guards, {"replicas": 3}, {"replicas": 1}, {"replicas": 1})
 

@@ -30,7 +30,7 @@ def test_lines_are_counted_wherever_the_bytes_are_cut():
     assert wanted[0] and not wanted[-1], "nothing after the span matters"
 
 
-def test_what_was_not_read_of_one_log_is_not_known_of_all():
+def test_minutes_missing_from_one_log_are_unknown_in_the_total():
     made = counts()
     for minute, is_cut in ((0, False), (2, True)):
         log = CountedLog(made)

@@ -56,7 +56,7 @@ def test_times_have_one_form(written, time):
     assert [(one.time, one.text) for one in read(f"{written} x\n")] == [(time, "x")]
 
 
-def test_words_of_the_node_in_place_of_a_log_are_no_line():
+def test_a_kubelet_error_in_place_of_a_log_is_not_a_line():
     log = Log(SOURCE)
     assert log.feed(b"unable to retrieve container logs for containerd://2755f8\n") == [] and log.is_removed
 
@@ -75,7 +75,7 @@ def test_a_long_line_ends_with_what_was_left_out():
     assert read(f"{at(1)} {'x' * LONGEST}\n")[0].text == "x" * LONGEST
 
 
-def test_what_is_no_utf_8_is_marked():
+def test_invalid_utf_8_is_replaced():
     assert read(at(1).encode() + b" caf\xe9 \xff\xfe ok\n")[0].text == "caf� �� ok"
 
 
@@ -188,7 +188,7 @@ TIMES = (1, 2, 2, 2, 4, 3, 5)  # three with one timestamp, two out of order, as 
 
 
 @pytest.mark.parametrize("known", range(1, len(TIMES) + 1))
-def test_a_log_is_read_on_without_gap_or_repeat(known):
+def test_a_log_resumes_without_gaps_or_duplicates(known):
     data = [f"{at(second)} {number}\n" for number, second in enumerate(TIMES)]
     log = Log(SOURCE)
     log.feed("".join(data[:known]).encode())
@@ -203,7 +203,7 @@ def test_a_log_is_read_on_without_gap_or_repeat(known):
 
 
 @pytest.mark.parametrize("ended", ["", "2026-01-31T12:00:02"], ids=["status says running", "status says ended"])
-def test_a_run_that_was_sent_in_place_of_the_one_before_is_not_repeated(ended):
+def test_lines_of_a_new_run_sent_for_the_previous_one_are_not_duplicated(ended):
     first, second = Log(SOURCE), Log(SOURCE._replace(run="ba9876543210"))
     found = first.feed(f"{at(1)} starting\n{at(2.1)} failed\n".encode())
     first.begin(ended)
@@ -227,7 +227,7 @@ def test_lines_that_the_node_dropped_are_a_gap():
     assert log.has_gap
 
 
-def test_lines_are_asked_for_from_before_the_last_one():
+def test_a_log_resumes_from_just_before_its_last_line():
     assert Position(at(2), 1, at(2)).moment.isoformat() == "2026-01-31T12:00:01.999000+00:00"
 
 
@@ -236,7 +236,7 @@ def test_lines_are_asked_for_from_before_the_last_one():
     ["", "x", "1.", "1.0123456789ab", f"1.0123456789ab-{'9' * 23}-1-", f"1.0123456789AB-{'1' * 23}-1-", "١", "-1",
      "1.0123456789ab-00010101000000000000000-1-"],
 )  # fmt: skip
-def test_what_is_no_cursor(text):
+def test_an_invalid_cursor_is_rejected(text):
     assert parse_cursor(text) is None
 
 

@@ -21,6 +21,6 @@ def test_the_limit_of_the_named_container_is_put_in():
     parse(found)
 
 
-def test_nothing_is_put_where_there_is_no_limit_or_the_past_is_asked():
+def test_an_expression_is_unchanged_without_a_limit_or_with_a_range_or_offset():
     for text in (f'max({METRIC}{{container="none"}})', f"max_over_time({METRIC}{{}}[5m])", f"{METRIC}{{}} offset 5m"):
         assert fill_in(text, [OTHER]) == text

@@ -32,16 +32,16 @@ def test_a_suggestion_is_free():
 
 
 @pytest.mark.parametrize("name", ["n", "y", "on", "off", "no", "yes", "true", "false", "null"])
-def test_words_that_yaml_does_not_take_for_text_are_no_names(name):
+def test_yaml_keywords_are_invalid_names(name):
     assert name in names.problem_with_name(name)
     assert name in names.problem_with_namespace(name)
 
 
 @pytest.mark.parametrize("namespace", ["123", "1e3", "0x1f", "0o17"])
-def test_numbers_are_no_namespaces(namespace):
+def test_numbers_are_invalid_namespaces(namespace):
     assert namespace in names.problem_with_namespace(namespace)
 
 
 @pytest.mark.parametrize("namespace", ["nn", "on-1", "1a", "yes2", "e1"])
-def test_what_yaml_takes_for_text_is_one(namespace):
+def test_yaml_strings_are_valid_namespaces(namespace):
     assert names.problem_with_namespace(namespace) is None

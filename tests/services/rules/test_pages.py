@@ -35,7 +35,7 @@ def test_a_package_names_its_pages_where_their_endpoints_are_there():
         ("webhook", 9443, "tcp", False), ("http", 80, "udp", False),
     ],
 )  # fmt: skip
-def test_without_names_each_port_of_http_has_one(name, port, protocol, has_page):
+def test_without_declared_pages_each_http_port_gets_one(name, port, protocol, has_page):
     assert [(page.port, page.is_found) for page in pages({}, {}, [point(name, port, protocol)])] == (
         [(port, True)] if has_page else []
     )

@@ -53,7 +53,7 @@ def codes(objects: list[Any], seen: Facts, **requires: Any) -> list[str]:
     return [f.code for f in assess(objects, seen, requires)]
 
 
-def test_what_has_room_fits():
+def test_a_workload_with_enough_capacity_has_no_findings():
     found = assess([workload(volumeClaimTemplates=[claim()])], facts(), {"kubernetes": ">=1.29.0-0"})
     assert (found, verdict(found)) == ([], "fits")
 
@@ -75,7 +75,7 @@ def test_many_pods_that_fit_one_by_one_but_not_together():
     assert codes([workload(replicas=4, memory="12Gi")], facts()) == ["preflight.no_room"]
 
 
-def test_of_what_load_scales_the_least_has_to_fit():
+def test_the_minimum_replicas_of_an_autoscaler_must_fit():
     scaled = {"scaleTargetRef": {"kind": "Deployment", "name": "db"}, "minReplicas": 4}
     autoscaler = {"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler", "metadata": {"name": "db"}}
     objects = [workload(kind="Deployment", memory="12Gi"), {**autoscaler, "spec": scaled}]
@@ -104,25 +104,25 @@ def test_an_init_container_counts_only_when_it_asks_for_more():
     assert demands.from_objects([workload(pod=small)]).totals["memory"] == 256 * 2**20
 
 
-def test_a_storage_class_that_is_not_there():
+def test_a_missing_storage_class_is_reported():
     [finding] = assess([workload(volumeClaimTemplates=[claim(storage_class="gold")])], facts(), {})
     assert (finding.code, finding.field) == ("preflight.storage_class_missing", "storageClass")
     assert "standard" in finding.detail
 
 
-def test_no_default_storage_class():
+def test_a_missing_default_storage_class_is_reported():
     none = inventory(storage_classes=[{"name": "slow", "is_default": False}])
     assert codes([workload(volumeClaimTemplates=[claim()])], facts(inventory=none)) == [
         "preflight.no_default_storage_class"
     ]
 
 
-def test_no_storage_at_all():
+def test_a_cluster_without_storage_classes_is_reported():
     none = inventory(storage_classes=[])
     assert codes([workload(volumeClaimTemplates=[claim()])], facts(inventory=none)) == ["preflight.no_storage"]
 
 
-def test_an_old_cluster():
+def test_an_unsupported_kubernetes_version_is_reported():
     assert codes([], facts(inventory=inventory(version="1.27.4-eks")), kubernetes=">=1.29.0-0") == ["preflight.version"]
     assert codes([], facts(inventory=inventory(version="v1.29.0+k3s1")), kubernetes=">=1.29.0-0") == []
 
@@ -160,22 +160,22 @@ def test_a_quota_that_has_room_for_one_pod_and_not_for_two(hard):
     assert "preflight.quota" not in codes(objects, replace(seen, quotas=[quota(("BestEffort",), **hard)]))
 
 
-def test_a_quota_with_room():
+def test_a_sufficient_quota_has_no_findings():
     seen = facts(quotas=[quota(pods="1", **{"requests.memory": "256Mi"})], answers=answers([workload()]))
     assert codes([workload()], seen) == []
 
 
-def test_what_is_there_already_counts_in_what_is_used():
+def test_existing_objects_are_not_counted_against_the_quota_again():
     kept = [replace(one, is_there=True) for one in answers([workload(volumeClaimTemplates=[claim()])])]
     assert codes([workload()], facts(quotas=[quota(persistentvolumeclaims="0")], answers=kept)) == []
 
 
-def test_a_change_is_not_held_against_the_room_it_has_already():
+def test_an_upgrade_is_not_refused_for_the_quota_and_name_it_already_uses():
     seen = facts(quotas=[quota(pods="0")], name_taken_by="itself", answers=answers([workload()]))
     assert assess([workload()], seen, {}, upgrade=True) == []
 
 
-def test_names_namespaces_and_permissions():
+def test_name_namespace_and_permission_problems_are_reported():
     assert codes([], facts(name_taken_by="A release db is there.")) == ["preflight.name_taken"]
     assert codes([], facts(namespace_terminating=True)) == ["preflight.namespace_terminating"]
     assert codes([], facts(only_namespace="team", namespace_exists=False)) == ["preflight.namespace_not_allowed"]
@@ -195,7 +195,7 @@ def test_a_kind_comes_with_the_release_or_is_missing():
     assert codes([definition, custom], unknown) == []
 
 
-def test_an_ingress_class():
+def test_a_missing_ingress_class_is_reported():
     ingress = {"kind": "Ingress", "apiVersion": "networking.k8s.io/v1", "metadata": {"name": "i"}}
     named = ingress | {"spec": {"ingressClassName": "other"}}
     assert codes([named], facts()) == ["preflight.ingress_class_missing"]
@@ -205,13 +205,13 @@ def test_an_ingress_class():
     assert codes([named], facts(inventory=inventory(ingress_classes=None))) == [], "they may not be read"
 
 
-def test_a_load_balancer_where_none_get_addresses():
+def test_missing_load_balancer_support_is_reported():
     service = {"kind": "Service", "apiVersion": "v1", "metadata": {"name": "s"}, "spec": {"type": "LoadBalancer"}}
     seen = facts(inventory=inventory(load_balancer={"supported": False, "evidence": "web has waited 3 days"}))
     assert codes([service], seen) == ["preflight.no_load_balancer"]
 
 
-def test_a_cluster_never_seen_is_a_risk():
+def test_a_cluster_without_an_inventory_is_a_risk():
     found = assess([workload()], facts(inventory=None), {})
     assert verdict(found) == "risk"
 

@@ -15,7 +15,7 @@ def actions(code: str, message: str) -> list[str]:
     return [action["action"] for action in explain(code, "title", message).actions]
 
 
-def test_an_object_of_nobody_can_be_adopted_and_one_of_another_release_cannot() -> None:
+def test_an_unowned_object_can_be_adopted_and_one_of_another_release_cannot() -> None:
     nobodys = THERE + 'label validation error: missing key "app.kubernetes.io/managed-by": must be set to "Helm"'
     assert actions("release.owned_by_other", nobodys) == ["adopt"]
     others = THERE + (
@@ -25,7 +25,7 @@ def test_an_object_of_nobody_can_be_adopted_and_one_of_another_release_cannot() 
     assert "shop-web" in explain("release.owned_by_other", "", others).detail
 
 
-def test_a_finished_job_can_be_made_anew_and_a_set_cannot() -> None:
+def test_a_finished_job_can_be_recreated_and_a_stateful_set_cannot() -> None:
     message = 'Job.batch "web-init" is invalid: spec.template: Invalid value: {"a": "b"}: field is immutable'
     refusal = explain("cluster.immutable_field", "", message)
     assert "Job web-init" in refusal.title
@@ -34,7 +34,7 @@ def test_a_finished_job_can_be_made_anew_and_a_set_cannot() -> None:
     assert actions("cluster.immutable_field", message) == []
 
 
-def test_a_missing_right_comes_with_the_command_that_gives_it() -> None:
+def test_a_missing_permission_comes_with_the_command_that_grants_it() -> None:
     message = (
         'gadgets.example.com is forbidden: User "system:serviceaccount:portal:acme" cannot create resource "gadgets" '
         'in API group "example.com" in the namespace "shop"'
@@ -45,6 +45,6 @@ def test_a_missing_right_comes_with_the_command_that_gives_it() -> None:
     assert "--serviceaccount=portal:acme" in ask["detail"]
 
 
-def test_words_that_are_not_known_are_passed_on() -> None:
+def test_an_unrecognized_message_is_passed_through() -> None:
     refusal = explain("cluster.immutable_field", "Refused", "some words")
     assert (refusal.title, refusal.detail, refusal.actions) == ("Refused", "some words", ())

@@ -11,7 +11,7 @@ def secret(password, **more):
     return {"kind": "Secret", "metadata": {"name": "db", **more}, "stringData": {"password": password, "user": "app"}}
 
 
-def test_a_password_made_anew_shows_no_change():
+def test_a_regenerated_password_shows_no_change():
     live = {"kind": "Secret", "metadata": {"name": "db"}, "data": {"password": "b2xk", "user": "YXBw"}}
     assert changes.diff(live, regenerated.with_live_values(secret("a"), secret("b"), live)) == ""
     assert regenerated.paths(secret("a"), secret("b")) == ["data.password"]
@@ -23,7 +23,7 @@ def test_other_changes_of_the_same_object_show():
     assert kept["data"] == {"password": "b2xk", "user": base64.b64encode(b"app").decode()}
 
 
-def test_a_sum_over_a_certificate_and_a_part_of_a_list_are_kept():
+def test_regenerated_checksums_and_list_items_keep_their_live_values():
     def web(sum_, key, image="web:2"):
         notes = {"annotations": {"checksum/tls": sum_}}
         return {"kind": "Deployment", "metadata": notes, "spec": {"containers": [{"image": image, "env": [key]}]}}

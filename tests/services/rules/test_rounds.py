@@ -31,7 +31,7 @@ def words(one: Round) -> list[list[str]]:
     return [[*(task.pods or [f"{task.on} of {task.workload}"]), *task.command] for task in (*one.first, *one.then)]
 
 
-def test_all_leave_at_once_last_first():
+def test_pods_are_removed_in_one_round_highest_ordinal_first():
     (one,) = plan(3, 1)
     assert (one.leaving, one.joining, one.before, one.after) == (("db-2", "db-1"), (), 3, 1)
     assert words(one) == [
@@ -42,7 +42,7 @@ def test_all_leave_at_once_last_first():
     assert one.then[0].argv_for("db-0")[2] == "${pod} {other}", "a shell's own words stay"
 
 
-def test_each_means_those_that_stay_once_the_others_have_left():
+def test_each_targets_the_pods_that_exist_when_the_command_runs():
     tell = [{"title": "Tell {pod}", "pods": "each", "command": ["tell"]}]
     (less,) = plan(3, 1, beforeIn=tell, afterIn=tell)
     assert [task.pods for task in less.first] == [("db-0",), ("db-1",), ("db-2",)]
@@ -51,7 +51,7 @@ def test_each_means_those_that_stay_once_the_others_have_left():
     assert [task.pods for task in more.then] == [("db-0",), ("db-1",), ("db-2",)]
 
 
-def test_one_at_a_time_is_a_round_for_each():
+def test_one_at_a_time_plans_one_round_per_pod():
     found = plan(4, 2, oneAtATime=True, confirm="scaleIn.confirmed")
     assert [(one.leaving, one.numbers) for one in found] == [
         (("db-3",), {"replicas": 3, "scaleIn.confirmed": True}),
@@ -63,7 +63,7 @@ def test_one_at_a_time_is_a_round_for_each():
     assert len(names) == len(set(names)) and max(map(len, names)) <= 40
 
 
-def test_the_last_round_that_adds_needs_no_apply_of_its_own():
+def test_the_last_scale_out_round_needs_no_apply_of_its_own():
     first, last = plan(1, 3, oneAtATime=True, confirm="scaleIn.confirmed")
     assert (first.late, last.late) == (False, True)
     assert (first.numbers, last.numbers) == ({"replicas": 2}, {"replicas": 3}), "nothing to confirm"
@@ -79,7 +79,7 @@ def test_a_number_that_stays_or_may_change_freely_needs_no_round(before, after, 
     assert plan(before, after, **more) == []
 
 
-def test_numbers_of_a_set_may_begin_elsewhere_and_volumes_go_when_the_package_says_so():
+def test_the_start_ordinal_is_respected_and_claims_are_deleted_only_if_declared():
     live = LiveWorkload("StatefulSet", 3, (), first_ordinal=5, claims=("data", "log"))
     (one,) = plan(3, 2, live, deleteClaims=True)
     assert one.leaving == ("db-7",)
@@ -88,7 +88,7 @@ def test_numbers_of_a_set_may_begin_elsewhere_and_volumes_go_when_the_package_sa
     assert plan(3, 2, live)[0].claims == ()
 
 
-def test_a_deployment_gives_its_newest_pods():
+def test_a_deployment_removes_its_newest_pods():
     pods = [
         {"metadata": {"name": name, "creationTimestamp": at}}
         for name, at in [("db-x", "3"), ("db-a", "1"), ("db-k", "2")]
@@ -100,7 +100,7 @@ def test_a_deployment_gives_its_newest_pods():
     assert more.joining == () and words(more) == [["db-a", "clean"]]
 
 
-def test_who_shrinks_goes_first_and_the_others_keep_their_number_meanwhile():
+def test_components_scale_in_first_while_the_others_keep_their_replica_count():
     entries = [{**ENTRY, "component": c, "path": f"{c}.replicas", "workload": f"{{fullname}}-{c}"} for c in ("a", "b")]
     now = {f"db-{c}": LiveWorkload("StatefulSet", 2, (f"db-{c}-0", f"db-{c}-1")) for c in ("a", "b")}
     found = rounds.plan({"scaling": entries}, entries, "db", "shop", now, {"db-a": 3, "db-b": 1})
@@ -121,7 +121,7 @@ def test_a_command_for_another_component_runs_in_its_pods():
     assert (task.workload, task.container, task.pods, task.others) == ("db-boss", "main", (), ())
 
 
-def test_a_round_is_kept_as_data_and_comes_back():
+def test_a_round_survives_serialization():
     for one in [*plan(3, 1, oneAtATime=True, confirm="c", deleteClaims=True), *plan(1, 3)]:
         assert Round.of(one.as_dict()) == one
 
@@ -132,7 +132,7 @@ def left(one: Round, states: dict[str, str], replicas: int, wanted: int = 9) -> 
     return rounds.unfinished_rounds([one], states, now, {"db": wanted})
 
 
-def test_what_was_applied_and_not_followed_up_is_left_over():
+def test_unfinished_steps_after_an_apply_are_carried_over():
     (one,) = plan(3, 2, LiveWorkload("StatefulSet", 3, (), claims=("data",)), deleteClaims=True)
     moved = {"r1-b-0-0": "done"}
     assert left(one, {**moved, "r1-apply": "pending"}, 3) == []
@@ -146,14 +146,14 @@ def test_what_was_applied_and_not_followed_up_is_left_over():
 
 
 @pytest.mark.parametrize("state", ["running", "failed", "cancelled", "skipped"])
-def test_an_apply_whose_end_nobody_wrote_counts_when_the_number_is_there(state):
+def test_an_apply_without_a_recorded_result_counts_when_the_replica_count_matches(state):
     (one,) = plan(3, 2)
     assert left(one, {"r1-b-0-0": "done", "r1-apply": state}, 3) == []
     assert len(left(one, {"r1-b-0-0": "done", "r1-apply": state}, 2)) == 1
     assert left(one, {"r1-b-0-0": "failed", "r1-apply": state}, 2) == [], "nobody moved its data"
 
 
-def test_what_follows_a_joining_is_left_over_only_while_it_is_wanted():
+def test_steps_after_a_scale_out_are_carried_over_only_while_the_size_is_still_wanted():
     (one,) = plan(1, 2)
     assert len(left(one, {"apply": "done"}, 2, wanted=2)) == 1
     assert left(one, {"apply": "done"}, 2, wanted=1) == []

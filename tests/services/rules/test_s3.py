@@ -33,7 +33,7 @@ def test_a_request_is_signed_as_botocore_signs_it(path: str, query: dict[str, st
     assert s3.signed("GET", "store", target, binding, now)["authorization"] == theirs.headers["Authorization"]
 
 
-def test_a_folder_shows_names_as_text_and_leads_on() -> None:
+def test_a_folder_listing_escapes_names_and_links_to_subfolders_and_the_next_page() -> None:
     text = folder_text("objects", "data", "in/", s3.listing(LISTED))
     assert 'key=in%2F%3Cb%3E.txt">&lt;b&gt;.txt</a><td>1.5 KiB<td>2026-01-02 03:04' in text
     assert 'prefix=in%2Fold%2F">old/</a>' in text and "more=a%2Bb" in text
@@ -43,7 +43,7 @@ def test_a_folder_shows_names_as_text_and_leads_on() -> None:
 @pytest.mark.parametrize(
     "answer", [b"", b"\xff", b"<html/>", LISTED[:-5], LISTED.replace(b"1536", b"many"), b"<!DOCTYPE a []>" + LISTED]
 )
-def test_other_answers_are_no_listing(answer: bytes) -> None:
+def test_a_response_that_is_not_a_listing_is_rejected(answer: bytes) -> None:
     with pytest.raises(ValueError, match="."):
         s3.listing(answer)
     assert s3.error_code(answer) == ""

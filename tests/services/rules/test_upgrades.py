@@ -20,7 +20,7 @@ def test_a_version_lies_in_a_range(version, wanted, answer):
     assert is_in_range(version, wanted) is answer
 
 
-def test_a_range_that_is_none_is_an_error():
+def test_an_invalid_range_is_an_error():
     with pytest.raises(ValueError, match="newest"):
         is_in_range("4", "newest")
 
@@ -38,7 +38,7 @@ WAYS = [
 ]
 
 
-def test_the_first_way_that_matches_is_taken():
+def test_the_first_matching_upgrade_rule_applies():
     (refusal,) = upgrades.refusals(WAYS, {"serverVersion": "4.1"}, {"serverVersion": "6.0"})
     assert (refusal.code, refusal.detail, refusal.way) == (
         "upgrade.refused", "serverVersion: 4.1 → 6.0. Not readable.", "Go to 5.",
@@ -48,7 +48,7 @@ def test_the_first_way_that_matches_is_taken():
     assert upgrades.commands_after(WAYS, {"serverVersion": "5.0"}, {"serverVersion": "5.0"}) == []
 
 
-def test_one_reason_a_value_is_enough_and_rules_hold_when_they_say():
+def test_one_refusal_is_given_per_value_and_guards_respect_their_conditions():
     guard = {
         "path": "serverVersion",
         "rule": "no-change",
@@ -64,7 +64,7 @@ def test_one_reason_a_value_is_enough_and_rules_hold_when_they_say():
     assert refusal.code == "upgrade.refused"
 
 
-def test_the_present_guards_stand_in_for_those_a_new_version_lacks():
+def test_current_guards_apply_when_the_new_version_has_none():
     guards = {"guards": [{"path": "replicas", "rule": "no-decrease", "reason": "Gone.", "way": "Copy."}]}
     (refusal,) = refusals.all_refusals({}, guards, {"replicas": 3}, {"replicas": 1})
     assert refusal.detail == "replicas: 3 → 1. Gone."

@@ -48,7 +48,7 @@ def test_an_install_of_another_organization_is_seen_without_anything_of_its_own(
     assert (row["verdict"], row["cause"]) == ("failed", title_of("image.not_found"))
 
 
-def test_who_is_affected_by_a_withdrawn_version(provider, install, web):
+def test_installs_of_a_withdrawn_version_are_listed_as_affected(provider, install, web):
     assert provider.get(f"{TEAM}installs/", {"affected": "true"}).json()["results"] == []
     web.versions.update(state="withdrawn", state_reason="Insecure.")
     affected = provider.get(f"{TEAM}installs/", {"affected": "true", "package": "web"}).json()["results"]
@@ -80,7 +80,9 @@ def test_versions_over_time(provider, install, web):
     assert last == [{}, {"1.0.0": 1}, {"1.0.0": 1, "2.0.0": 1}, {"1.0.0": 1}, {"2.0.0": 1}]
 
 
-def test_only_what_the_weeks_show_is_read(provider, install, web, django_assert_max_num_queries):
+def test_adoption_reads_only_the_revisions_needed_for_the_weeks_shown(
+    provider, install, web, django_assert_max_num_queries
+):
     now = timezone.now()
     moments = [now - timedelta(weeks=1), now]
     Revision.objects.filter(service=install).update(created_at=now - timedelta(days=90))

@@ -66,7 +66,7 @@ def test_a_provider_reads_nothing_of_what_a_consumer_s_error_says(code):
     assert cause["examples"] == []
 
 
-def test_a_workload_bears_the_title_that_its_package_gives_it_and_one_the_package_does_not_know_none():
+def test_a_workload_has_the_title_from_its_package_or_none():
     service = installed(factories.package(), factories.organization(), "orders")
     definition = {"nodes": [{"component": "broker", "title": "Broker", "workload": "{fullname}", "container": "kafka"}]}
     service.version.definition = {**service.version.definition, **definition, "scaling": []}
@@ -81,7 +81,7 @@ def test_a_workload_bears_the_title_that_its_package_gives_it_and_one_the_packag
     }
 
 
-def test_what_needs_attention_comes_worst_first_and_nothing_else():
+def test_only_items_that_need_attention_are_listed_worst_first():
     organization = factories.organization()
     package = factories.package()
     installed(package, organization, "fine")
@@ -149,7 +149,7 @@ def test_why_an_operation_failed_is_reported_once(title: str, detail: str, why: 
     assert event["message"] == why
 
 
-def test_a_cluster_that_could_not_be_registered_and_an_install_that_failed_need_a_person():
+def test_a_failed_cluster_connection_and_a_failed_install_need_attention():
     organization = factories.organization()
     cluster = factories.cluster(organization, "first", state="failed", reachable=None)
     error = {"title": "The server does not answer", "detail": "connection refused"}

@@ -67,7 +67,7 @@ def test_the_worst_come_first_over_all_pages_not_on_each(client, acme):
 
 
 @pytest.mark.parametrize("sort", [sign + name for name in service_lists.SORTS for sign in ("", "-")])
-def test_pages_lead_on_and_back_in_every_order(client, acme, sort):
+def test_pagination_works_forward_and_back_in_every_sort_order(client, acme, sort):
     whole = names(client.get(SHORT, {"sort": sort}))
     assert sorted(whole) == sorted(WORST)
     pages = walk(client, SHORT, {"sort": sort, "limit": 4}, "next")
@@ -84,7 +84,7 @@ def test_behind_an_https_proxy_the_next_page_is_at_an_https_address(client, acme
     assert (urlsplit(direct["next"]).scheme, urlsplit(proxied["next"]).scheme) == ("http", "https")
 
 
-def test_a_page_goes_on_behind_its_last_row_when_that_has_changed(client, acme):
+def test_the_next_page_is_stable_when_the_last_row_changes(client, acme):
     first = client.get(SHORT, {"limit": 3}).json()
     Service.objects.filter(name="s5").update(verdict="healthy")
     assert names(client.get(first["next"])) == ["s7", "s2", "s1"]
@@ -113,7 +113,7 @@ def test_filters_take_several_values_and_words(client, acme, query, expected):
     assert names(client.get(f"{SHORT}?{query}")) == expected
 
 
-def test_a_choice_that_there_is_not_is_refused_with_those_there_are(client, acme):
+def test_an_invalid_choice_is_refused_with_the_valid_ones(client, acme):
     answer = client.get(ADDRESS, {"verdict": "broken", "sort": "colour"})
     assert (answer.status_code, answer.json()["code"]) == (400, "request.invalid")
     assert "degraded" in answer.json()["fields"]["verdict"][0] and "severity" in answer.json()["fields"]["sort"][0]

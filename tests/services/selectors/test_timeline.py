@@ -88,7 +88,7 @@ def test_the_events_of_a_start_within_one_second_are_in_the_order_in_which_they_
     ]  # fmt: skip
 
 
-def test_health_shows_what_held_at_the_start_of_the_span(service):
+def test_health_includes_the_verdict_at_the_start_of_the_span(service):
     seen(service, minutes(400), "failed", "health")
     seen(service, minutes(300), "degraded", "health")
     seen(service, minutes(10), "healthy", "health")
@@ -161,7 +161,7 @@ def test_ten_thousand_events_take_four_queries_and_a_bounded_answer(service):
     assert sum(float(one["time"]) for one in queries) < 1
 
 
-def test_the_address_takes_a_span_and_kinds_and_says_how_long_things_are_kept(service, alice, settings):
+def test_the_endpoint_filters_by_span_and_kind_and_reports_retention(service, alice, settings):
     settings.KEEP_OPERATIONS_DAYS, settings.KEEP_EVENTS_DAYS = 0, 30
     client, path = factories.client(alice), f"/api/v1/services/{service.pk}/timeline/"
     done(service, minutes(30), summary="Upgrade")

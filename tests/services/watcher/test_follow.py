@@ -108,7 +108,7 @@ async def follow_script(stream: ScriptedStream, source: ObjectSource = PODS) -> 
     return sink
 
 
-async def test_everything_comes_once_in_one_stream_and_then_changes() -> None:
+async def test_initial_objects_and_later_changes_arrive_in_one_stream() -> None:
     stream = ScriptedStream(
         [
             ("ADDED", pod("a", 3)),
@@ -137,7 +137,7 @@ async def test_an_older_server_is_listed_page_by_page() -> None:
     assert (stream.asked[2]["continue"], stream.asked[3]["resourceVersion"]) == ("x", "7")
 
 
-async def test_a_forgotten_version_is_read_anew_and_what_vanished_meanwhile_is_gone() -> None:
+async def test_an_expired_resource_version_causes_a_relist_that_drops_deleted_objects() -> None:
     gone = GatewayError("too old resource version", code="cluster.gone", retryable=True)
     stream = ScriptedStream(
         [("ADDED", pod("a", 1)), ("ADDED", pod("b", 2)), bookmark(3, end=True)],
@@ -150,7 +150,7 @@ async def test_a_forgotten_version_is_read_anew_and_what_vanished_meanwhile_is_g
     assert stream.asked[-1]["resourceVersion"] == "90"
 
 
-async def test_a_first_reading_that_is_cut_begins_again_and_forgets_nothing() -> None:
+async def test_an_interrupted_initial_list_restarts_and_loses_nothing() -> None:
     stream = ScriptedStream(
         [("ADDED", pod("a", 1)), Unreachable("cut")],
         [("ADDED", pod("a", 1)), ("ADDED", pod("b", 2)), bookmark(5, end=True)],
@@ -160,7 +160,7 @@ async def test_a_first_reading_that_is_cut_begins_again_and_forgets_nothing() ->
     assert len(sink.completed) == 1
 
 
-async def test_a_kind_that_may_not_be_seen_is_told() -> None:
+async def test_a_forbidden_kind_is_reported() -> None:
     stream = ScriptedStream(Forbidden("secrets is forbidden"))
     sink = Noted()
     task = asyncio.create_task(Follower(stream, PODS, sink).run())  # type: ignore[arg-type]
@@ -171,7 +171,7 @@ async def test_a_kind_that_may_not_be_seen_is_told() -> None:
     assert sink.blind == ["Pod"]
 
 
-async def test_a_server_that_has_just_started_and_does_not_know_the_roles_yet_is_asked_again_soon() -> None:
+async def test_forbidden_from_a_starting_api_server_is_retried_soon() -> None:
     stream = ScriptedStream(
         Forbidden("RBAC: clusterrole not found"),
         Forbidden("RBAC: clusterrole not found"),
@@ -183,7 +183,7 @@ async def test_a_server_that_has_just_started_and_does_not_know_the_roles_yet_is
     assert asyncio.get_running_loop().time() - started < 10 * FIRST_WAIT + 5
 
 
-async def test_a_server_that_refuses_again_and_again_is_asked_more_and_more_rarely() -> None:
+async def test_repeated_failures_are_retried_with_backoff() -> None:
     stream = ScriptedStream(*[Unreachable("no") for _ in range(2)])
     started = asyncio.get_running_loop().time()
     await follow_script(stream)

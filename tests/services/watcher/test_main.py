@@ -95,7 +95,7 @@ def test_too_little_memory_and_a_missing_storage_class_are_named(
     assert "nowhere" in lost.reason
 
 
-def test_a_workload_deleted_by_hand_is_missed(
+def test_a_workload_deleted_by_hand_is_reported_as_missing(
     place: Callable[..., Place], chart: Path, watch: Callable[..., Running], until: Until
 ) -> None:
     here = place()
@@ -106,7 +106,7 @@ def test_a_workload_deleted_by_hand_is_missed(
     until(service, "failed", "objects.missing")
 
 
-def test_an_unreachable_cluster_is_told_and_delays_no_other(
+def test_an_unreachable_cluster_is_reported_and_does_not_delay_others(
     place: Callable[..., Place], chart: Path, watch: Callable[..., Running], until: Until
 ) -> None:
     here, there = place(), place()
@@ -143,7 +143,7 @@ def test_a_server_that_hangs_is_unreachable_and_the_one_beside_it_is_not(
     until(stuck, "unknown", "cluster.unreachable")
 
 
-def test_cut_watches_and_forgotten_versions_lose_nothing(
+def test_interrupted_watches_and_expired_resource_versions_lose_nothing(
     place: Callable[..., Place], chart: Path, watch: Callable[..., Running], until: Until
 ) -> None:
     here = place(watch_cut_seconds=0.3)
@@ -189,7 +189,7 @@ def test_only_changes_are_written(
     assert Sighting.objects.filter(service=service, kind="health", reason="healthy").count() == 1
 
 
-def test_a_release_that_is_gone_from_the_cluster_is_missed(
+def test_a_deleted_release_is_reported_as_missing(
     place: Callable[..., Place], chart: Path, watch: Callable[..., Running], until: Until
 ) -> None:
     here = place()
@@ -200,7 +200,7 @@ def test_a_release_that_is_gone_from_the_cluster_is_missed(
     until(service, "failed", "release.missing")
 
 
-def test_a_credential_that_is_no_longer_accepted_is_told_as_such(
+def test_a_rejected_credential_is_reported_as_unauthorized(
     place: Callable[..., Place], chart: Path, watch: Callable[..., Running], until: Until
 ) -> None:
     here = place()

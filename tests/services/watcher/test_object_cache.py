@@ -69,7 +69,7 @@ def test_a_pod_that_comes_before_its_owner_is_found_later(cache: ObjectCache, se
     assert len(cache.objects_of(service).pods) == 1
 
 
-def test_a_stranger_in_the_same_namespace_belongs_to_nobody(cache: ObjectCache, service: UUID) -> None:
+def test_an_unrelated_object_in_the_same_namespace_belongs_to_no_service(cache: ObjectCache, service: UUID) -> None:
     cache.dirty.clear()
     assert put(cache, raw("Pod", "stranger", ("Job", "other"))) is None
     assert put(cache, raw("Deployment", "other", spec={})) is None
@@ -86,7 +86,7 @@ def test_claims_of_a_template_belong_to_its_set(cache: ObjectCache, service: UUI
     assert [one["metadata"]["name"] for one in cache.objects_of(service).claims] == ["data-web-0"]
 
 
-def test_events_of_pods_sets_and_claims_are_the_services_and_old_ones_go(cache: ObjectCache, service: UUID) -> None:
+def test_events_are_attributed_to_the_service_and_old_ones_are_dropped(cache: ObjectCache, service: UUID) -> None:
     put(cache, raw("Pod", "web-0", ("StatefulSet", "web")))
     put(cache, raw("StatefulSet", "web", spec={"replicas": 1}))
     now = datetime.now(UTC)
@@ -138,7 +138,7 @@ def test_the_newest_revision_counts_until_it_is_gone(cache: ObjectCache, service
     assert cache.newest(service) is None
 
 
-def test_a_service_nobody_wants_any_more_leaves_nothing_behind(cache: ObjectCache) -> None:
+def test_a_service_that_is_no_longer_watched_is_cleared_from_the_cache(cache: ObjectCache) -> None:
     put(cache, raw("Deployment", "web", spec={}))
     put(cache, raw("Pod", "web-0", ("StatefulSet", "web")))
     cache.set_services([])

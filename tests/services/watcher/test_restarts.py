@@ -29,7 +29,7 @@ def pod(count: int, code: int | None = None, reason: str = "Error"):
         ({"metadata": {"name": "web-0"}}, pod(0), 0),
     ],
 )
-def test_each_restart_is_told_once(before, after, times):
+def test_each_restart_is_reported_once(before, after, times):
     assert sum(one["count"] for one in restarts(before, after)) == times
 
 

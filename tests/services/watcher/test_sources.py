@@ -129,7 +129,7 @@ def test_there_is_an_example_for_every_rule() -> None:
 
 
 @pytest.mark.parametrize(("api_version", "kind"), WRONG, ids=lambda word: word)
-async def test_what_is_wrong_with_an_object_reaches_the_verdict(api_version: str, kind: str) -> None:
+async def test_a_problem_of_an_object_reaches_the_verdict(api_version: str, kind: str) -> None:
     body, code = WRONG[api_version, kind]
     known = kinds.RESOURCES.get((api_version, kind))
     place = {"namespace": "shop"} if known is None or known.namespaced else {}
@@ -160,7 +160,7 @@ async def test_what_is_wrong_with_an_object_reaches_the_verdict(api_version: str
 
 
 @pytest.mark.parametrize("path", OBJECTS, ids=lambda path: f"{path.parent.name}/{path.stem}")
-def test_what_is_kept_of_an_object_has_the_health_of_the_whole(path: Path) -> None:
+def test_a_trimmed_object_has_the_same_health_as_the_full_one(path: Path) -> None:
     case = yaml.safe_load(path.read_text())
     obj, now = case["object"], case.get("now")
     assert kinds.assess(kinds.trim(obj), now) == kinds.assess(obj, now)

@@ -23,7 +23,7 @@ evaluate_when_late()
 
 
 @pytest.mark.django_db(transaction=True)
-def test_it_tells_what_services_and_an_alertmanager_say() -> None:
+def test_it_sends_alerts_from_services_and_an_alertmanager() -> None:
     now, organization = timezone.now(), factories.organization()
     before = now - timedelta(minutes=5)
     Evaluation.objects.create(pk=1, evaluated_at=now - timedelta(seconds=40), resumed_at=before)

@@ -50,7 +50,7 @@ def pod(seconds: int, **status: Any) -> dict[str, Any]:
         (20, {"restartCount": 1}, "Startup probe failed: ", True),
     ],
 )
-def test_a_failed_startup_probe_is_told_when_the_pod_did_not_start_in_time(
+def test_a_failed_startup_probe_is_reported_when_the_pod_did_not_start_in_time(
     seconds: int, status: dict[str, Any], message: str, is_kept: bool
 ) -> None:
     news, service = Events(), uuid4()

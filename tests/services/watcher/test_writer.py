@@ -52,7 +52,7 @@ def written(watcher: Watcher) -> None:
 
 
 @pytest.mark.parametrize("word", ODD)
-def test_an_odd_word_in_one_finding_keeps_no_other_back_and_is_written_without_it(services, word):
+def test_invalid_characters_in_a_finding_are_removed_and_do_not_block_others(services, word):
     watcher = Watcher()
     for service, text in zip(services, ("plain", word, "plain"), strict=True):
         watcher.on_health(finding(service, text, {"workloads": [{"reason": text}]}), None, "")
@@ -66,7 +66,7 @@ def test_an_odd_word_in_one_finding_keeps_no_other_back_and_is_written_without_i
 
 
 @pytest.mark.parametrize("word", ODD)
-def test_an_odd_word_in_an_event_or_in_a_refusal_keeps_no_other_back(services, word):
+def test_invalid_characters_in_an_event_or_a_refusal_do_not_block_others(services, word):
     watcher = Watcher()
     watcher.on_reachability(Reachability(services[0].cluster_id, False, NOW, NOW, f"cluster.{word}", word))
     for uid, service, text in (("a", services[0], ""), (f"b{word}", services[1], word), ("c", services[2], "")):
@@ -77,7 +77,7 @@ def test_an_odd_word_in_an_event_or_in_a_refusal_keeps_no_other_back(services, w
     assert not watcher._events and not watcher._reachability
 
 
-def test_a_database_that_goes_away_while_findings_are_written_is_told_as_such(services):
+def test_a_database_error_while_writing_findings_is_raised(services):
     with connection.cursor() as cursor:
         cursor.execute("SET statement_timeout = 1")
     try:
@@ -88,13 +88,13 @@ def test_a_database_that_goes_away_while_findings_are_written_is_told_as_such(se
             cursor.execute("RESET statement_timeout")
 
 
-def test_events_are_kept_as_long_as_the_settings_say_whatever_the_watcher_tidies(services):
+def test_deleting_old_heartbeats_keeps_events(services):
     Sighting.objects.create(service=services[0], kind="health", at=datetime.now(UTC) - timedelta(days=30))
     writer.delete_old_heartbeats()
     assert Sighting.objects.count() == 1
 
 
-def test_pages_that_follow_the_organization_are_told_of_new_events_once_a_service(services):
+def test_new_events_publish_one_change_per_service(services):
     watcher = Watcher()
     RowChange.objects.all().delete()
     for uid, service in (("a", services[0]), ("b", services[0]), ("c", services[1])):
