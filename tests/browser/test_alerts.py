@@ -58,7 +58,7 @@ def receiver() -> Iterator[Receiver]:
         server.shutdown()
 
 
-def test_a_failure_is_told_shown_acknowledged_and_resolved(
+def test_a_failure_alert_is_sent_shown_acknowledged_and_resolved(
     sit: Callable[..., Seat], api: Any, receiver: Receiver
 ) -> None:
     org = str(api.organization("alerts"))

@@ -79,7 +79,7 @@ def test_a_cluster_with_services_is_removed_only_once_its_name_is_typed(
     assert seat.troubles == []
 
 
-def test_in_a_hand_menus_fit_a_finger_and_the_foot_of_a_dialog_covers_no_field(
+def test_on_a_phone_menus_are_touch_sized_and_a_dialog_footer_covers_no_field(
     sit: Callable[..., Seat], api: Any, org: str
 ) -> None:
     cluster = api.practice(org, "pocket")

@@ -41,7 +41,7 @@ def refusal(*fields: str) -> str:
     return exported("lib/save-form", "editTexts.changed", fields)
 
 
-def test_a_channel_keeps_the_change_of_somebody_else(sit: Callable[..., Seat], api: Any, org: str) -> None:
+def test_editing_an_alert_channel_keeps_a_concurrent_change(sit: Callable[..., Seat], api: Any, org: str) -> None:
     body = {"kind": "webhook", "name": "Pager", "settings": {"url": f"http://127.0.0.1:{free_ports()}/alerts"}}
     address = f"channels/{api.call('POST', f'organizations/{org}/channels/', body)['id']}/"
     page = sit(height=600).open(f"/o/{org}/alerts/channels")
@@ -63,7 +63,9 @@ def test_a_channel_keeps_the_change_of_somebody_else(sit: Callable[..., Seat], a
     assert (saved["name"], saved["severities"]) == ("On call", ["critical"])
 
 
-def test_a_repository_does_too(sit: Callable[..., Seat], api: Any, org: str, repository: HttpRepository) -> None:
+def test_editing_a_repository_keeps_a_concurrent_change(
+    sit: Callable[..., Seat], api: Any, org: str, repository: HttpRepository
+) -> None:
     added = api.call("POST", f"organizations/{org}/repositories/", {"url": repository.url, "name": "shelf"})
     address = f"repositories/{api.finished(added)['subject']['id']}/"
     page = sit().open(f"/o/{org}/repositories")
@@ -78,7 +80,9 @@ def test_a_repository_does_too(sit: Callable[..., Seat], api: Any, org: str, rep
     assert api.call("GET", address)["charts"] == ["web"]
 
 
-def test_release_notes_and_the_version_of_a_channel_do_too(sit: Callable[..., Seat], api: Any, org: str) -> None:
+def test_editing_release_notes_or_a_release_channel_keeps_a_concurrent_change(
+    sit: Callable[..., Seat], api: Any, org: str
+) -> None:
     api.call("POST", "providers/", {"organization": org, "slug": "editors", "name": "Editors"})
     for version in ("1.0.0", "2.0.0", "3.0.0"):
         archive = chart(name="diary", metadata=CHART.replace("name: web", "name: diary").replace("1.0.0", version))
@@ -105,7 +109,9 @@ def test_release_notes_and_the_version_of_a_channel_do_too(sit: Callable[..., Se
     assert api.call("GET", f"{package}versions/1.0.0/")["release_notes"] == "Theirs."
 
 
-def test_the_channel_that_a_service_follows_does_too(sit: Callable[..., Seat], api: Any, org: str) -> None:
+def test_switching_the_release_channel_of_a_service_keeps_a_concurrent_change(
+    sit: Callable[..., Seat], api: Any, org: str
+) -> None:
     api.call("POST", "providers/", {"organization": org, "slug": "printers", "name": "Printers"})
     archive = base64.b64encode(chart()).decode()
     api.finished(api.call("POST", "providers/printers/versions/", {"archive": archive}))
@@ -139,7 +145,7 @@ def test_the_channel_that_a_service_follows_does_too(sit: Callable[..., Seat], a
     assert api.call("GET", address) == {"channel": "edge"}
 
 
-def test_labels_and_the_name_of_a_cluster_do_too(sit: Callable[..., Seat], api: Any, org: str) -> None:
+def test_editing_cluster_labels_or_name_keeps_a_concurrent_change(sit: Callable[..., Seat], api: Any, org: str) -> None:
     cluster = api.practice(org, "try")
     service = api.finished(api.install(org, "valkey", "cache", cluster))["subject"]["id"]
     address = f"services/{service}/labels/"

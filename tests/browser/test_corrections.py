@@ -25,7 +25,7 @@ stringData: {admin-password: first-canary, backup-password: second-canary}
 WAIT = 30_000  # milliseconds; the portal responds slowly on a busy machine
 
 
-def test_what_a_publisher_corrects_is_what_others_install_and_connect_to(api: Any, sit: Callable[..., Seat]) -> None:
+def test_a_publishers_corrections_apply_when_others_install_and_connect(api: Any, sit: Callable[..., Seat]) -> None:
     maker, buyer = api.organization("window-maker"), api.organization("window-buyer")
     api.call("POST", "providers/", {"organization": maker, "slug": "window-maker", "name": "Windows"})
     cluster = api.practice(buyer, "try")

@@ -36,7 +36,7 @@ def cluster(api: Any, org: str) -> str:
     return str(api.practice(org, "rehearsal"))
 
 
-def test_a_wrong_password_is_refused_in_words(sit: Callable[..., Seat]) -> None:
+def test_a_wrong_password_shows_an_error_message(sit: Callable[..., Seat]) -> None:
     page = sit(state=None).open("/")
     page.get_by_label("Email").fill("stranger@example.com")
     page.get_by_role("button", name="Sign in").click()
@@ -49,7 +49,7 @@ def test_a_wrong_password_is_refused_in_words(sit: Callable[..., Seat]) -> None:
     expect(page.get_by_label("Password")).to_be_focused()
 
 
-def test_a_failed_install_names_its_cause_and_a_retry_mends_it(
+def test_a_failed_install_names_its_cause_and_a_retry_fixes_it(
     sit: Callable[..., Seat], api: Any, org: str, cluster: str
 ) -> None:
     seat = sit()

@@ -25,7 +25,7 @@ def send(page: Page, button: Locator, path: str, seconds: int) -> Any:
     return answer.value.json()
 
 
-def test_the_limit_is_set_for_an_install_and_for_a_retry(sit: Callable[..., Seat], api: Any) -> None:
+def test_the_hook_timeout_can_be_set_for_an_install_and_for_a_retry(sit: Callable[..., Seat], api: Any) -> None:
     org = api.organization("hooks")
     api.practice(org, "rehearsal")
     seat = sit()

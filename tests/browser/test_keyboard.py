@@ -36,7 +36,7 @@ def tab_to(page: Page, name: str, limit: int = 60) -> None:
     raise AssertionError(f"Tab does not lead to {name!r}, only to {seen}")
 
 
-def test_signing_in(sit: Callable[..., Seat], org: str) -> None:
+def test_signing_in_works_by_keyboard(sit: Callable[..., Seat], org: str) -> None:
     page = sit(state=None).open(f"/o/{org}/services")
     expect(page.get_by_label("Email")).to_be_focused(timeout=PATIENT)
     page.keyboard.type(EMAIL)
@@ -47,7 +47,7 @@ def test_signing_in(sit: Callable[..., Seat], org: str) -> None:
     expect(page.get_by_role("heading", level=1)).to_be_focused()
 
 
-def test_installing(sit: Callable[..., Seat], org: str) -> None:
+def test_installing_works_by_keyboard(sit: Callable[..., Seat], org: str) -> None:
     seat = sit()
     page = seat.open(f"/o/{org}/catalogue/valkey/install")
     page.get_by_role("radio", name=re.compile("^keys")).wait_for()
@@ -66,7 +66,7 @@ def test_installing(sit: Callable[..., Seat], org: str) -> None:
     assert seat.troubles == []
 
 
-def test_the_palette_finds_a_place_and_goes_there(sit: Callable[..., Seat], org: str) -> None:
+def test_the_command_palette_finds_and_opens_a_page(sit: Callable[..., Seat], org: str) -> None:
     page = sit().open(f"/o/{org}")
     page.get_by_role("heading", level=1).wait_for()
     page.keyboard.press("Control+k")
@@ -82,7 +82,7 @@ def test_the_palette_finds_a_place_and_goes_there(sit: Callable[..., Seat], org:
     )
 
 
-def test_single_keys_go_places_and_are_off_in_fields(sit: Callable[..., Seat], org: str) -> None:
+def test_single_key_shortcuts_navigate_and_are_disabled_in_fields(sit: Callable[..., Seat], org: str) -> None:
     page = sit().open(f"/o/{org}")
     page.get_by_role("heading", level=1).wait_for()
     page.keyboard.press("g")
@@ -96,7 +96,7 @@ def test_single_keys_go_places_and_are_off_in_fields(sit: Callable[..., Seat], o
     expect(page.get_by_role("heading", level=1)).to_have_text("Catalogue")
 
 
-def test_a_dialog_keeps_the_focus_and_gives_it_back(sit: Callable[..., Seat], org: str) -> None:
+def test_a_dialog_traps_and_restores_the_focus(sit: Callable[..., Seat], org: str) -> None:
     page = sit().open(f"/o/{org}/account")
     opener = page.get_by_role("button", name="New token")
     opener.focus()
@@ -122,7 +122,7 @@ HIDDEN = """() => {
 
 
 @pytest.mark.parametrize("width", [1280, 360])
-def test_what_has_the_focus_is_never_under_a_bar(sit: Callable[..., Seat], org: str, width: int) -> None:
+def test_the_focused_element_is_never_hidden_by_a_bar(sit: Callable[..., Seat], org: str, width: int) -> None:
     page = sit(width=width, height=600).open(f"/o/{org}/catalogue/postgresql/install")
     expect(page.get_by_role("button", name="Install", exact=True)).to_be_enabled(timeout=PATIENT)
     hidden = []
@@ -133,7 +133,7 @@ def test_what_has_the_focus_is_never_under_a_bar(sit: Callable[..., Seat], org: 
     assert [each for each in hidden if each] == []
 
 
-def test_dark_and_enter_switch_the_scheme(sit: Callable[..., Seat], org: str) -> None:
+def test_typing_dark_in_the_palette_switches_the_color_scheme(sit: Callable[..., Seat], org: str) -> None:
     page = sit().open(f"/o/{org}")
     page.emulate_media(color_scheme="light")
     page.get_by_role("heading", level=1).wait_for()

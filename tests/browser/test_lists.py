@@ -29,7 +29,7 @@ def org(api: Any) -> str:
     return made
 
 
-def test_a_list_follows_what_others_do(sit: Callable[..., Seat], api: Any, org: str) -> None:
+def test_a_list_updates_with_changes_by_other_users(sit: Callable[..., Seat], api: Any, org: str) -> None:
     seat = sit()
     page = seat.open(f"/o/{org}/services")
     expect(page.get_by_role("link", name="cache-one")).to_be_visible(timeout=PATIENT)
@@ -90,7 +90,7 @@ def test_idle_pages_load_next_to_nothing(sit: Callable[..., Seat], api: Any, org
     assert [url for url in polled if not SAMPLED.search(url)] == []
 
 
-def test_several_services_are_uninstalled_with_one_question(sit: Callable[..., Seat], org: str) -> None:
+def test_several_services_are_uninstalled_with_one_confirmation(sit: Callable[..., Seat], org: str) -> None:
     seat = sit()
     page = seat.open(f"/o/{org}/services?q=shelf+cache")
     for name in ("cache-one", "cache-two"):

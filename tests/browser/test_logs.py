@@ -56,7 +56,7 @@ def test_logs_of_several_pods_are_followed_searched_and_paused(sit: Callable[...
     assert seat.troubles == []
 
 
-def test_the_overview_of_a_service_that_crashes_leads_to_its_last_lines(
+def test_the_overview_of_a_crashing_service_links_to_its_last_log_lines(
     sit: Callable[..., Seat], api: Any, org: str
 ) -> None:
     cluster = api.practice(org, "trouble")

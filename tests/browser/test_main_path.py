@@ -19,7 +19,7 @@ SECONDS = 1000
 PATIENT = 60 * SECONDS
 
 
-def test_from_practising_to_uninstalling(sit: Callable[..., Seat], api: Any) -> None:
+def test_main_path_from_a_practice_cluster_to_an_uninstall(sit: Callable[..., Seat], api: Any) -> None:
     org = api.organization("main-path")
     seat = sit()
     page = seat.open(f"/o/{org}")

@@ -104,7 +104,9 @@ def places(api: Any, portal: Portal, tmp_path_factory: pytest.TempPathFactory) -
 
 
 @pytest.mark.parametrize("name", PAGES)
-def test_a_page(name: str, sit: Callable[..., Seat], state: Any, places: dict[str, str]) -> None:
+def test_a_page_is_accessible_without_overflow_or_layout_shift(
+    name: str, sit: Callable[..., Seat], state: Any, places: dict[str, str]
+) -> None:
     assert AXE.exists(), "axe-core is not there: run `make test`, which installs the packages of frontend/"
     seat = sit(state=None if name == "sign in" else state)
     page = seat.open(PAGES[name].format(**places))

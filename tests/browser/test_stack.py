@@ -56,7 +56,7 @@ def test_one_click_installs_three_services_and_one_removes_them(sit: Callable[..
     assert seat.troubles == []
 
 
-def test_a_member_that_fails_is_mended_and_the_stack_goes_on(sit: Callable[..., Seat], api: Any, org: str) -> None:
+def test_a_stack_continues_after_a_failed_member_is_fixed(sit: Callable[..., Seat], api: Any, org: str) -> None:
     cluster = api.call("GET", f"organizations/{org}/clusters/")["results"][0]["id"]
     values = {"cache": {"image": {"tag": "missing"}}}
     body = {"stack": "shop-stack", "name": "half", "cluster": cluster, "values": values}

@@ -14,7 +14,7 @@ from tests.support.wording import exported
 PATIENT = 60_000
 
 
-def test_a_crash_appears_by_itself_and_its_moment_has_a_link(sit: Callable[..., Seat], api: Any) -> None:
+def test_a_crash_appears_without_a_reload_and_its_time_has_a_link(sit: Callable[..., Seat], api: Any) -> None:
     org = api.organization("timeline")
     cluster = api.practice(org, "rehearsal")
     api.behave(cluster, fail="crash_loop")

@@ -61,7 +61,7 @@ def test_the_first_three_nodes_are_the_seeds(start: Callable, ordinal: int, join
     assert f'seeds: "{seeds}"' in start(ordinal, joined)["cassandra.yaml"]
 
 
-def test_only_the_node_that_founds_the_ring_waits_for_no_other_and_only_once(start: Callable) -> None:
+def test_only_the_founding_node_skips_the_gossip_wait_and_only_on_its_first_start(start: Callable) -> None:
     joining = start(1, False)
     founding = start(0, False, is_alone=True)
     tokens = {int(token) for token in yaml.safe_load(founding["cassandra.yaml"])["initial_token"].split(",")}
@@ -78,7 +78,7 @@ def test_a_zone_is_a_rack_and_a_node_keeps_the_one_it_had(start: Callable) -> No
     assert "rack=east" in start(0, True, racks=3, zone="west")["cassandra-rackdc.properties"]
 
 
-def test_nodes_that_stay_forget_what_a_new_one_took(packed: Callable[[str], Chart]) -> None:
+def test_cleanup_runs_on_the_existing_nodes_after_scaling_up(packed: Callable[[str], Chart]) -> None:
     (entry,) = packed("cassandra").package["scaling"]
     [cleanup] = [step for step in entry["afterOut"] if "cleanup" in " ".join(step["command"])]
     assert cleanup["pods"] == "staying"

@@ -79,7 +79,7 @@ def test_a_namespace_may_have_any_name(chart: Chart, namespace: str) -> None:
 
 
 @pytest.mark.parametrize("release", ["on", "null", "1shop", "shop.v2"])
-def test_a_release_that_no_service_can_be_called_after_is_refused_unless_a_name_is_given(
+def test_a_release_name_that_is_no_valid_service_name_requires_a_name_override(
     chart: Chart, release: str, write_values: Callable
 ) -> None:
     answer = chart.template(release=release)
@@ -89,7 +89,7 @@ def test_a_release_that_no_service_can_be_called_after_is_refused_unless_a_name_
     check(chart.render(write_values({"fullnameOverride": "orders"}), release=release))
 
 
-def test_words_that_yaml_reads_as_something_else_stay_words(chart: Chart, write_values: Callable) -> None:
+def test_strings_that_look_like_other_yaml_types_stay_strings(chart: Chart, write_values: Callable) -> None:
     common = {"global": {"imagePullSecrets": ["1", "on"]}, "nodeSelector": {"a": "true"}}
     for values in WORDS.get(chart.name, [{}]):
         check(chart.render(write_values({**common, **values})))
@@ -97,7 +97,7 @@ def test_words_that_yaml_reads_as_something_else_stay_words(chart: Chart, write_
         check(chart.render(write_values({"persistence": {"storageClass": "1"}})))
 
 
-def test_the_program_and_its_arguments_come_as_they_are(packed: Callable, write_values: Callable) -> None:
+def test_the_program_and_its_arguments_are_passed_verbatim(packed: Callable, write_values: Callable) -> None:
     text = "\n  \tprint('{{ x }}')\r\nprint(\"$y\\\u2028\x00\")\nthe end"
     arguments = ["$(POD_NAME)", "$$(POD_IP)", "$x", "", "'\"{{ x }}\\"]
     objects = packed("spark-job").render(write_values({"main": {"text": text}, "arguments": arguments}))
@@ -112,7 +112,7 @@ def expanded(text: str) -> str:
 
 
 @pytest.mark.parametrize("name", ["spark", "cassandra"])
-def test_large_numbers_stand_without_an_exponent(name: str, packed: Callable, write_values: Callable) -> None:
+def test_large_numbers_are_rendered_without_an_exponent(name: str, packed: Callable, write_values: Callable) -> None:
     key = {"spark": "spark.a", "cassandra": "a"}[name]
     answer = packed(name).template(write_values({"settings": {"extra": {key: 9876543210}}}))
     assert re.search(rf"^ +{key}:? 9876543210$", answer.stdout, re.MULTILINE)
@@ -130,7 +130,7 @@ def paths(values: Mapping, here: tuple[str, ...] = ()) -> Iterator[tuple[str, ..
             yield from paths(value, (*here, key))
 
 
-def test_a_value_that_is_taken_away_by_a_null_is_missed(chart: Chart) -> None:
+def test_a_value_removed_by_null_fails_the_schema(chart: Chart) -> None:
     check = jsonschema.Draft7Validator(chart.schema)
     assert not list(check.iter_errors(chart.values))
     secrets = {path for path, node in chart.leaves() if node.get("writeOnly")}
@@ -167,13 +167,13 @@ def patterns(node: object) -> Iterator[str]:
             yield from patterns(child)
 
 
-def test_no_pattern_keeps_a_browser_busy(chart: Chart) -> None:
+def test_no_schema_pattern_backtracks_catastrophically(chart: Chart) -> None:
     found = sorted(set(patterns(chart.schema)))
     assert len(found) > 10
     subprocess.run([sys.executable, "-c", TRIES], input=json.dumps(found), text=True, check=True, timeout=60)
 
 
-def test_alerts_name_the_pods_also_under_a_name_of_their_own(chart: Chart, write_values: Callable) -> None:
+def test_alerts_match_the_pods_under_a_name_override(chart: Chart, write_values: Callable) -> None:
     if "metrics" not in chart.values:
         pytest.skip("it has no metrics")
     values = {"fullnameOverride": "orders", "metrics": {"enabled": True, "operator": True}}
@@ -183,7 +183,7 @@ def test_alerts_name_the_pods_also_under_a_name_of_their_own(chart: Chart, write
 
 
 @pytest.mark.parametrize("name", CHARTS)
-def test_alerts_and_panels_leave_the_pods_of_a_release_with_a_longer_name_alone(name: str, packed: Callable) -> None:
+def test_alerts_and_panels_do_not_match_the_pods_of_a_release_with_a_longer_name(name: str, packed: Callable) -> None:
     chart = packed(name)
     text = "".join((chart.path / "monitoring" / file).read_text() for file in ("alerts.yaml", "dashboard.yaml"))
     asked = {re.compile(pattern.replace("$release", "shop")) for pattern in re.findall(r'pod=~"([^"]+)"', text)}

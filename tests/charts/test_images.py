@@ -72,7 +72,7 @@ def test_newer_tags_have_the_same_shape(images: ModuleType) -> None:
     assert images.newer("2026-10-05", ["2026-11-02", "2026-10-05"]) == ["2026-11-02"]
 
 
-def test_a_registry_is_asked_with_a_token_and_to_its_last_page(images: ModuleType, registry: str) -> None:
+def test_a_registry_is_queried_with_a_token_through_all_pages(images: ModuleType, registry: str) -> None:
     with httpx.Client() as client:
         here = images.Registry(registry, client)
         assert here.tags("library/postgres") == ["18.6", "18", "latest", "18.10-alpine", "18.10", "19.1", "9.6"]

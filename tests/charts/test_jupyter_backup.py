@@ -188,7 +188,7 @@ def run(command: Callable[..., list[str]], home: Path) -> Callable[..., subproce
     return ran
 
 
-def test_a_copy_comes_back_as_it_was(run: Callable, server: http.server.ThreadingHTTPServer, home: Path) -> None:
+def test_a_backup_is_restored_unchanged(run: Callable, server: http.server.ThreadingHTTPServer, home: Path) -> None:
     output = run("store").stdout
     (key,) = server.files
     assert key in output and re.fullmatch(rf"{FOLDER}/[0-9T-]+Z\.tar\.gz", key)
@@ -206,7 +206,9 @@ def test_a_copy_comes_back_as_it_was(run: Callable, server: http.server.Threadin
     assert "already exists" in run("restore", code=1).stderr
 
 
-def test_the_oldest_go_and_nothing_that_is_no_copy(run: Callable, server: http.server.ThreadingHTTPServer) -> None:
+def test_retention_deletes_the_oldest_backups_and_no_other_files(
+    run: Callable, server: http.server.ThreadingHTTPServer
+) -> None:
     others = [f"{FOLDER}/ada/2026-01-01T00-00-00-000000Z.tar.gz", f"{FOLDER}/train.tar.gz", "teams/x.tar.gz"]
     server.files.update(dict.fromkeys([*OLD, *others], b"x"))
     run("store")
@@ -223,7 +225,9 @@ def test_another_folder_is_read_and_never_written(run: Callable, server: http.se
     assert sorted(each.split("/")[0] for each in server.files) == ["bea", FOLDER]
 
 
-def test_a_connection_that_is_cut_is_no_end(run: Callable, server: http.server.ThreadingHTTPServer, home: Path) -> None:
+def test_a_truncated_download_fails_the_restore(
+    run: Callable, server: http.server.ThreadingHTTPServer, home: Path
+) -> None:
     run("store")
     (key,) = server.files
     for most in (100, 2000, 150_000, len(server.files[key]) - 1):
@@ -239,7 +243,7 @@ def test_a_connection_that_is_cut_is_no_end(run: Callable, server: http.server.T
         ({"part 1": 403}, "the object store returned 403 RequestTimeTooSkewed"),
     ],
 )
-def test_what_fails_half_way_leaves_nothing(
+def test_a_failed_upload_leaves_nothing(
     run: Callable, server: http.server.ThreadingHTTPServer, wrong: dict, words: str
 ) -> None:
     server.wrong = wrong
@@ -249,13 +253,15 @@ def test_what_fails_half_way_leaves_nothing(
     assert server.asked.count(failed) == 1 and "part 3" not in server.asked
 
 
-def test_a_whole_copy_whose_answer_was_lost_is_there(run: Callable, server: http.server.ThreadingHTTPServer) -> None:
+def test_a_completed_upload_succeeds_when_its_response_is_lost(
+    run: Callable, server: http.server.ThreadingHTTPServer
+) -> None:
     server.wrong = {"whole": 404}
     assert "4 files" not in run("store").stderr
     assert len(server.files) == 1 and server.parts == {}
 
 
-def test_one_that_is_stopped_takes_its_parts_back(
+def test_a_stopped_backup_aborts_its_multipart_upload(
     command: Callable[..., list[str]], server: http.server.ThreadingHTTPServer, home: Path
 ) -> None:
     (home / "zz-more").write_bytes(os.urandom(30_000_000))
@@ -271,7 +277,7 @@ def test_one_that_is_stopped_takes_its_parts_back(
     assert process.returncode != 0 and server.files == {} and server.parts == {}
 
 
-def test_parts_that_were_left_yesterday_go_and_those_of_now_stay(
+def test_stale_multipart_uploads_are_aborted_and_current_ones_kept(
     run: Callable, server: http.server.ThreadingHTTPServer
 ) -> None:
     now = f"{FOLDER}/2099-01-01T00-00-00-000000Z.tar.gz"
@@ -300,7 +306,7 @@ def copy_of(files: dict[str, bytes], links: list[tuple[str, str]]) -> bytes:
     return whole.getvalue()
 
 
-def test_nothing_is_written_outside_of_the_copy(
+def test_a_restore_writes_nothing_outside_its_folder(
     run: Callable, server: http.server.ThreadingHTTPServer, home: Path
 ) -> None:
     (home / "startup").mkdir()
@@ -314,14 +320,14 @@ def test_nothing_is_written_outside_of_the_copy(
     assert "a/00.py: skipped" in output and "../out.txt: skipped" in output and "a: skipped" in output
 
 
-def test_one_that_is_named_is_brought_back(run: Callable, server: http.server.ThreadingHTTPServer, home: Path) -> None:
+def test_a_named_backup_is_restored(run: Callable, server: http.server.ThreadingHTTPServer, home: Path) -> None:
     server.files.update({key: copy_of({"name.txt": key.encode()}, []) for key in OLD})
     run("restore", "2026-01-02")
     assert (home / "restored-2026-01-02T00-00-00-000000Z/name.txt").read_text() == OLD[1]
     assert "there is no backup team" in run("restore", "team", code=1).stderr
 
 
-def test_two_are_not_brought_back_at_once(run: Callable, server: http.server.ThreadingHTTPServer, home: Path) -> None:
+def test_a_concurrent_restore_is_refused(run: Callable, server: http.server.ThreadingHTTPServer, home: Path) -> None:
     server.files[OLD[1]] = copy_of({"in.txt": b"in"}, [])
     held = os.open(home, os.O_RDONLY)
     fcntl.flock(held, fcntl.LOCK_EX)
@@ -330,7 +336,7 @@ def test_two_are_not_brought_back_at_once(run: Callable, server: http.server.Thr
     run("restore")
 
 
-def test_deep_folders_are_no_trouble(run: Callable, server: http.server.ThreadingHTTPServer) -> None:
+def test_deeply_nested_folders_are_backed_up(run: Callable, server: http.server.ThreadingHTTPServer) -> None:
     # Use a separate folder, because the tests' cleanup descends into folders recursively.
     folder = Path(tempfile.mkdtemp())
     here = os.open(folder, os.O_RDONLY)
@@ -366,7 +372,7 @@ def test_folders_that_cannot_be_read_are_named(
 
 
 @pytest.mark.parametrize("verb", ["store", "list", "restore"])
-def test_without_a_store_the_answer_is_a_sentence(
+def test_object_store_errors_give_a_readable_message(
     run: Callable, server: http.server.ThreadingHTTPServer, verb: str
 ) -> None:
     server.wrong = {"list": 403, "part 1": 403}
@@ -376,6 +382,6 @@ def test_without_a_store_the_answer_is_a_sentence(
     assert "the object store does not respond" in run(verb, code=1).stderr
 
 
-def test_no_copy_yet_is_reported(run: Callable) -> None:
+def test_the_absence_of_backups_is_reported(run: Callable) -> None:
     assert run("list").stdout == "there is no backup yet\n"
     assert "there is no backup yet in the folder team" in run("restore", code=1).stderr

@@ -71,9 +71,7 @@ def circle(partitions: int, nodes: int, replicas: int = 3) -> Replicas:
 
 
 @pytest.mark.parametrize(("partitions", "old", "new"), [(3, 3, 4), (12, 3, 4), (50, 3, 6), (7, 4, 5), (1, 3, 9)])
-def test_spreading_gives_every_node_as_many_as_the_others_by_the_fewest_moves(
-    partitions: int, old: int, new: int
-) -> None:
+def test_spreading_balances_replicas_with_the_fewest_moves(partitions: int, old: int, new: int) -> None:
     before = circle(partitions, old)
     then = after("spread", new, before)
     held = counts(then, new)
@@ -99,7 +97,7 @@ def test_nodes_that_leave_keep_nothing_and_nothing_else_moves(partitions: int, o
     assert moves(before, then) == sum(node in gone for ids in before for node in ids)
 
 
-def test_what_lies_well_stays() -> None:
+def test_a_balanced_assignment_is_unchanged() -> None:
     assert after("spread", 3, circle(9, 3)) == circle(9, 3)
     assert after("off", 3, circle(9, 3)) == circle(9, 3)
 
@@ -126,7 +124,7 @@ def test_every_topic_is_spread_and_all_together_too() -> None:
 
 
 @pytest.mark.parametrize(("old", "new", "zones"), [(3, 4, "abca"), (3, 6, "abcabc"), (3, 5, "abcab")])
-def test_no_two_replicas_come_to_lie_in_one_zone(old: int, new: int, zones: str) -> None:
+def test_no_two_replicas_are_assigned_to_one_zone(old: int, new: int, zones: str) -> None:
     then = after("spread", new, circle(24, old), zones)
     zone = {FIRST + number: name for number, name in enumerate(zones)}
     assert all(len({zone[node] for node in ids}) == 3 for ids in then)
@@ -137,14 +135,14 @@ def test_no_two_replicas_come_to_lie_in_one_zone(old: int, new: int, zones: str)
     assert after("spread", new, then, zones) == then
 
 
-def test_nodes_leave_within_their_zone_and_where_there_is_none_into_another() -> None:
+def test_replicas_of_removed_nodes_move_within_their_zone_if_possible() -> None:
     before = [[103, 101, 102], [101, 103, 102], [100, 101, 102]]
     assert after("off", 3, before, "abca") == [[100, 101, 102], [101, 100, 102], [100, 101, 102]]
     then = after("off", 3, [[103, 100, 101]], "abbc")
     assert then == [[102, 100, 101]]
 
 
-def test_no_list_of_voters_stands_in_the_settings(packed: Callable[[str], Chart]) -> None:
+def test_the_settings_contain_no_static_voter_list(packed: Callable[[str], Chart]) -> None:
     for objects in packed("kafka").rendered.values():
         texts = [text for item in of_kind(objects, "ConfigMap") for text in item["data"].values()]
         settings = [text for text in texts if "process.roles=" in text]
@@ -152,7 +150,7 @@ def test_no_list_of_voters_stands_in_the_settings(packed: Callable[[str], Chart]
         assert not [text for text in texts if "controller.quorum.voters" in text]
 
 
-def test_the_services_that_name_the_pods_outlive_the_release(packed: Callable[[str], Chart]) -> None:
+def test_the_headless_services_outlive_the_release(packed: Callable[[str], Chart]) -> None:
     chart = packed("kafka")
     services = of_kind(chart.render(chart.path / "plans/large.yaml"), "Service")
     kept = {item["metadata"]["name"] for item in services if item["metadata"].get("annotations")}

@@ -146,19 +146,19 @@ def inner() -> Iterator[socket.socket]:
         yield server
 
 
-def test_a_controller_alone_founds_a_cluster_at_once(start: Start) -> None:
+def test_a_single_controller_bootstraps_a_cluster_at_once(start: Start) -> None:
     answer = start(replicas=1)
     assert "--standalone" in answer.stdout
     assert answer.stdout.endswith("server\n")
 
 
-def test_a_controller_founds_a_cluster_when_all_others_refuse(start: Start, refuses: str) -> None:
+def test_a_controller_bootstraps_a_cluster_when_all_others_refuse_connections(start: Start, refuses: str) -> None:
     answer = start(refuses)
     assert "--standalone" in answer.stdout
     assert answer.stdout.endswith("server\n")
 
 
-def test_a_controller_founds_a_cluster_at_once_when_all_others_have_no_data(
+def test_a_controller_bootstraps_a_cluster_at_once_when_all_others_have_no_data(
     start: Start, tmp_path: Path, refuses: str, listens: str
 ) -> None:
     script = (tmp_path / "start.sh").read_text()
@@ -176,14 +176,14 @@ def test_a_controller_without_data_joins_when_another_one_listens(start: Start, 
     assert answer.stdout.endswith("server\n")
 
 
-def test_a_controller_founds_nothing_while_another_one_is_not_known(start: Start, refuses: str) -> None:
+def test_a_controller_does_not_bootstrap_while_another_one_does_not_resolve(start: Start, refuses: str) -> None:
     answer = start(refuses, NOBODY_KNOWS, seconds=4)
     assert answer.returncode == 128 + signal.SIGTERM, answer.stderr  # it was still waiting at SIGTERM
     assert answer.stdout == ""
     assert answer.stderr.count("waiting for all other controllers to respond") == 1
 
 
-def test_records_without_their_owner_are_left_alone(start: Start, data: Path) -> None:
+def test_orphaned_records_stop_the_start_and_are_not_deleted(start: Start, data: Path) -> None:
     records = data / "orders-0/00000000000000000000.log"
     records.parent.mkdir(parents=True)
     records.write_bytes(b"record")
@@ -194,7 +194,7 @@ def test_records_without_their_owner_are_left_alone(start: Start, data: Path) ->
     assert answer.stdout == ""
 
 
-def test_a_format_that_was_cut_off_is_done_again(start: Start, data: Path) -> None:
+def test_an_interrupted_format_is_repeated(start: Start, data: Path) -> None:
     begun = data / "__cluster_metadata-0/00000000000000000000-0000000000.checkpoint"
     begun.parent.mkdir(parents=True)
     begun.write_bytes(b"begun")
@@ -209,12 +209,12 @@ def test_a_new_broker_starts_when_a_controller_listens(start: Start, refuses: st
 
 
 @pytest.mark.usefixtures("formatted")
-def test_data_that_are_there_are_used(start: Start) -> None:
+def test_existing_data_is_used(start: Start) -> None:
     assert start(NOBODY_KNOWS).stdout == "server\n"
 
 
 @pytest.mark.usefixtures("formatted")
-def test_a_node_that_leaves_does_not_wait_for_controllers_that_have_ended(start: Start, refuses: str) -> None:
+def test_a_terminating_node_does_not_wait_for_stopped_controllers(start: Start, refuses: str) -> None:
     answer = start(refuses, role="broker", seconds=3, server=STUBBORN, patience=20)
     assert "told" in answer.stdout
     assert "all controllers have stopped" in answer.stderr
@@ -223,7 +223,9 @@ def test_a_node_that_leaves_does_not_wait_for_controllers_that_have_ended(start:
 
 @pytest.mark.parametrize("why", ["a controller listens", "one is silent", "it has handed over", "it is a controller"])
 @pytest.mark.usefixtures("formatted")
-def test_a_server_that_leaves_has_all_its_time(start: Start, refuses: str, listens: str, silent: str, why: str) -> None:
+def test_a_terminating_server_gets_its_full_grace_period(
+    start: Start, refuses: str, listens: str, silent: str, why: str
+) -> None:
     other = {"a controller listens": listens, "one is silent": silent}.get(why, refuses)
     role = "controller" if why == "it is a controller" else "broker"
     over = why == "it has handed over"
@@ -233,13 +235,13 @@ def test_a_server_that_leaves_has_all_its_time(start: Start, refuses: str, liste
     assert answer.returncode == -signal.SIGKILL, "it was still waiting"
 
 
-def test_a_server_alone_has_all_its_time(start: Start) -> None:
+def test_a_single_server_gets_its_full_grace_period(start: Start) -> None:
     answer = start(replicas=1, seconds=3, server=STUBBORN, patience=7)
     assert "told" in answer.stdout
     assert answer.returncode == -signal.SIGKILL, "it was still waiting"
 
 
-def test_a_server_that_ends_when_it_is_told_ends_the_container(start: Start) -> None:
+def test_the_container_exits_when_the_server_exits_on_sigterm(start: Start) -> None:
     answer = start(replicas=1, seconds=2, server="trap 'exit 143' TERM; while :; do /bin/sleep 0.1; done", patience=20)
     assert answer.returncode == 128 + signal.SIGTERM
 

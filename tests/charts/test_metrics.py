@@ -35,5 +35,5 @@ def asked(chart: str) -> set[str]:
 
 
 @pytest.mark.parametrize("chart", sorted(file.stem for file in EXPORTED.glob("*.txt") if file.stem != "cluster"))
-def test_alerts_and_panels_read_what_is_there(chart):
+def test_alerts_and_panels_use_only_existing_metrics(chart):
     assert asked(chart) - names(chart) - names("cluster") - ALWAYS <= ELSEWHERE

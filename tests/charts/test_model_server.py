@@ -29,7 +29,7 @@ def shared(server: Chart, write_values: Callable) -> Callable[..., dict[str, dic
     return render
 
 
-def test_copies_of_each_version_are_scaled_where_they_are_not_by_load(server: Chart, write_values: Callable) -> None:
+def test_replicas_of_each_version_are_scalable_unless_autoscaled(server: Chart, write_values: Callable) -> None:
     assert [entry["path"] for entry in scaling(server.package, server.values)] == ["router.replicas", "replicas"]
     by_load = {**server.values, "autoscaling": {"enabled": True}}
     assert [entry["path"] for entry in scaling(server.package, by_load)] == ["router.replicas"]
@@ -50,12 +50,12 @@ def test_new_weights_change_the_router_alone(shared: Callable) -> None:
     assert {name for name in before if before[name] != after[name]} == {"shop"}
 
 
-def test_a_version_more_leaves_the_others_as_they_are(shared: Callable) -> None:
+def test_adding_a_version_leaves_the_others_unchanged(shared: Callable) -> None:
     before, after = shared(90, 10), shared(90, 10, 0)
     assert {name for name in after if before.get(name) != after[name]} == {"shop", "shop-version-3"}
 
 
-def test_each_weight_is_a_share_and_a_version_without_one_has_its_path_alone(shared: Callable) -> None:
+def test_weights_split_traffic_and_a_zero_weight_version_is_served_only_at_its_path(shared: Callable) -> None:
     told = nginx(shared(60, 0, 40))
     shares = told.partition("split_clients $request_id $version {")[2].partition("}")[0].split()
     assert shares == ["60%", "version-1;", "*", "version-3;"]
@@ -63,12 +63,12 @@ def test_each_weight_is_a_share_and_a_version_without_one_has_its_path_alone(sha
     assert "server shop-version-2.apps.svc.cluster.local:8080" in told
 
 
-def test_a_router_waits_for_those_it_sends_requests_to(shared: Callable) -> None:
+def test_a_router_waits_for_the_versions_that_get_traffic(shared: Callable) -> None:
     waits = shared(60, 0, 40)["shop"]["spec"]["initContainers"][0]["command"][-1]
     assert [version for version in "123" if f"\nready {version} " in waits] == ["1", "3"]
 
 
-def test_a_header_takes_the_place_of_chance(shared: Callable) -> None:
+def test_a_sticky_header_replaces_random_routing(shared: Callable) -> None:
     told = nginx(shared(50, 50, router={"stickyHeader": "X-User"}))
     assert 'map $http_x_user $chance { "" $request_id; default $http_x_user; }' in told
     assert "split_clients $chance $version {" in told

@@ -93,7 +93,7 @@ def test_nodes_and_scaling_name_what_the_chart_makes(chart: Chart) -> None:
         assert entry.get("container") is None or entry["container"] in made[workload]
 
 
-def test_each_node_says_its_role_unless_all_are_alike(chart: Chart) -> None:
+def test_each_component_reports_its_role_unless_all_pods_are_alike(chart: Chart) -> None:
     nodes = {node["component"]: node for node in chart.package.get("nodes", [])}
     alike = set(chart.cases().get("alike", []))
     assert {name for name, node in nodes.items() if "role" not in node} == alike
@@ -102,7 +102,7 @@ def test_each_node_says_its_role_unless_all_are_alike(chart: Chart) -> None:
     assert servers <= workloads, "every server that keeps data is a node"
 
 
-def test_versions_are_guarded_wherever_something_is_kept(chart: Chart) -> None:
+def test_stateful_charts_have_version_guards(chart: Chart) -> None:
     rules = {guard["rule"] for guard in chart.package.get("guards", []) if guard["path"] == "serverVersion"}
     if chart.name == "spark-job":
         assert not [item for item in chart.defaults if item["kind"] in {"StatefulSet", "PersistentVolumeClaim"}]
@@ -112,7 +112,7 @@ def test_versions_are_guarded_wherever_something_is_kept(chart: Chart) -> None:
     assert rules & {"no-skip-major", "same-major"} or is_a_date
 
 
-def test_what_may_be_scaled_is_there_in_every_example(chart: Chart) -> None:
+def test_scalable_workloads_exist_in_every_example(chart: Chart) -> None:
     for file in chart.examples():
         values = merge([("chart", chart.values), ("example", yaml.safe_load(file.read_text()) or {})]).values
         made = {item["metadata"]["name"] for item in of_kind(chart.rendered[file.name], "StatefulSet", "Deployment")}
@@ -128,7 +128,7 @@ def test_scripts_that_commands_name_are_files_of_the_chart(chart: Chart) -> None
     assert set(re.findall(r"/(?:settings|scripts|anywhere)/([\w.-]+\.(?:sh|py))", text)) <= files
 
 
-def test_it_has_the_alerts_that_matter_and_a_dashboard(chart: Chart) -> None:
+def test_the_package_has_the_essential_alerts_and_a_dashboard(chart: Chart) -> None:
     if "monitoring" not in chart.package:
         assert chart.cases()["no-metrics"], "says why it has none"
         return
@@ -137,7 +137,7 @@ def test_it_has_the_alerts_that_matter_and_a_dashboard(chart: Chart) -> None:
         jsonschema.validate(document, {**MONITORING, "$ref": f"#/definitions/{part}"})
 
 
-def test_schema_and_table_of_values_are_those_that_form_yaml_makes(chart: Chart) -> None:
+def test_the_schema_and_values_table_match_those_generated_from_form_yaml(chart: Chart) -> None:
     spec = importlib.util.spec_from_file_location("charts", REPOSITORY / "scripts/charts.py")
     charts = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(charts)
@@ -192,7 +192,7 @@ def mebibytes(text: str) -> int:
 
 
 @pytest.mark.parametrize("text", ["250m", "0.25"])
-def test_quantities_are_read(text: str) -> None:
+def test_quantities_are_parsed(text: str) -> None:
     assert millicores(text) == 250
     assert mebibytes("1.5Gi") == 1536
 
@@ -218,7 +218,7 @@ def test_every_value_has_a_schema_and_a_title(chart: Chart) -> None:
     jsonschema.validate(chart.values, chart.schema)
 
 
-def test_fields_of_the_form_are_in_order_and_use_what_the_form_knows(chart: Chart) -> None:
+def test_form_fields_have_a_unique_order_and_known_groups_and_widgets(chart: Chart) -> None:
     fields = {path: node for path, node in leaves(chart.schema) if "x-form" in node}
     orders = [node["x-form"]["order"] for node in fields.values()]
     assert len(orders) == len(set(orders))
@@ -232,12 +232,12 @@ def test_fields_of_the_form_are_in_order_and_use_what_the_form_knows(chart: Char
             assert node["writeOnly"] is True and node["default"] == "", path
 
 
-def test_every_field_of_the_form_says_what_it_is_in_sentences(chart: Chart) -> None:
+def test_every_form_field_has_a_description_that_ends_with_a_period(chart: Chart) -> None:
     fields = {path: node for path, node in leaves(chart.schema) if "x-form" in node}
     assert not [path for path, node in fields.items() if not node.get("description", "").endswith(".")]
 
 
-def test_every_pattern_says_in_words_what_it_takes_with_an_example_that_fits(chart: Chart) -> None:
+def test_every_pattern_has_a_description_and_a_matching_example(chart: Chart) -> None:
     tried = 0
     for node in nodes(chart.schema):
         assert not {"pattern", "not"} & node.keys(), node
@@ -271,7 +271,7 @@ def test_fields_that_are_locked_are_guarded_too(chart: Chart) -> None:
     assert locked - guarded <= {"auth.username"}, locked - guarded
 
 
-def test_costs_are_what_the_objects_ask_for(chart: Chart) -> None:
+def test_declared_costs_match_the_resource_requests(chart: Chart) -> None:
     for file in chart.examples():
         costs: Counter[str] = Counter()
         for unit, amount, times in counted(chart.package, values_of(chart, file)):
@@ -310,7 +310,7 @@ def test_the_readme_names_every_field_of_the_form(chart: Chart) -> None:
     assert not missing
 
 
-def test_examples_are_values_that_are_taken(chart: Chart) -> None:
+def test_examples_are_valid_values(chart: Chart) -> None:
     for path, schema in leaves(chart.schema):
         for example in schema.get("examples", []):
             errors = list(jsonschema.Draft202012Validator(schema).iter_errors(example))
@@ -325,7 +325,7 @@ def test_examples_are_values_that_are_taken(chart: Chart) -> None:
         ("SCRAM-SHA-512", True, ["scram.ScramLoginModule", "ssl.truststore.type=PEM"]),
     ],
 )
-def test_snippets_of_kafka_speak_as_its_listener_does(mechanism: str, tls: bool, words: list[str]) -> None:
+def test_kafka_snippets_use_the_protocol_of_the_listener(mechanism: str, tls: bool, words: list[str]) -> None:
     package = yaml.safe_load((ROOT / "kafka/package.yaml").read_text())
     entries = in_force(package["snippets"], {"auth": {"mechanism": mechanism}, "tls": {"enabled": tls}})
     facts = {"security_protocol": "SASL_SSL" if tls else "SASL_PLAINTEXT", "sasl_mechanism": mechanism}

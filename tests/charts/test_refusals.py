@@ -21,14 +21,16 @@ def _of(name: str) -> list[tuple[str, Mapping]]:
     [pair for chart in CHARTS for pair in _of(chart)],
     ids=lambda part: part if isinstance(part, str) else part["case"].replace(" ", "-"),
 )
-def test_it_is_refused(name: str, case: Mapping, packed: Callable[[str], Chart], write_values: Callable) -> None:
+def test_invalid_values_are_refused_with_the_expected_message(
+    name: str, case: Mapping, packed: Callable[[str], Chart], write_values: Callable
+) -> None:
     answer = packed(name).template(write_values(case["values"]))
     assert answer.returncode != 0
     assert case["words"] in answer.stderr, answer.stderr
     assert "does not match pattern" not in answer.stderr and "'not' failed" not in answer.stderr
 
 
-def test_a_secret_that_is_refused_is_not_repeated(chart: Chart, write_values: Callable) -> None:
+def test_a_refused_secret_is_not_echoed(chart: Chart, write_values: Callable) -> None:
     secrets = [path for path, node in chart.leaves() if node.get("writeOnly")]
     if not secrets:
         pytest.skip("it takes no secret")

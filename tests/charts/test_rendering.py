@@ -46,14 +46,14 @@ def test_every_example_is_valid_for_kubernetes(chart: Chart, version: str) -> No
             validate(item, version)
 
 
-def test_it_says_from_which_kubernetes_on_it_works(chart: Chart) -> None:
+def test_the_chart_declares_its_minimum_kubernetes_version(chart: Chart) -> None:
     metadata = yaml.safe_load((chart.path / "Chart.yaml").read_text())
     assert metadata["kubeVersion"] == ">=1.29.0-0" == chart.package["requires"]["kubernetes"]
 
 
 @pytest.mark.parametrize("version", ["1.29", "1.36"])
 @pytest.mark.long
-def test_it_renders_alike_for_the_oldest_and_the_latest_kubernetes(chart: Chart, version: str) -> None:
+def test_the_same_objects_render_for_the_oldest_and_the_latest_kubernetes(chart: Chart, version: str) -> None:
     def names(objects: list[dict]) -> list[str]:
         # A Job's name ends with a digest of its spec, which includes generated passwords.
         return [f"{item['kind']} {re.sub(DIGEST, '', item['metadata']['name'])}" for item in objects]
@@ -67,7 +67,7 @@ def test_an_older_kubernetes_is_refused(chart: Chart) -> None:
     assert "incompatible with Kubernetes v1.28" in answer.stderr
 
 
-def test_what_a_person_is_told_names_the_binding_secret_and_holds_no_secret(chart: Chart) -> None:
+def test_the_notes_name_the_binding_secret_and_contain_no_secret(chart: Chart) -> None:
     base = [part for path in chart.base() for part in ("--values", path)]
     answer = chart.run("install", "shop", chart.path, *base, "-n", "apps", "--dry-run=client", "--output", "json")
     assert answer.returncode == 0, answer.stderr
@@ -100,7 +100,7 @@ def assert_restricted(pod: dict) -> None:
         assert not {"privileged", "runAsUser"} & security.keys()
 
 
-def test_executors_of_spark_obey_it_too(packed: Callable[[str], Chart]) -> None:
+def test_spark_executors_obey_the_restricted_pod_security_standard(packed: Callable[[str], Chart]) -> None:
     for objects in packed("spark-job").rendered.values():
         [executor] = told_pods(objects)
         assert_restricted(executor)
@@ -148,7 +148,7 @@ def test_servers_are_probed_and_their_data_outlive_the_release(chart: Chart) -> 
             assert item["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
 
 
-def test_a_server_has_the_time_to_start_and_is_not_killed_for_being_busy(chart: Chart) -> None:
+def test_startup_probes_allow_enough_time_and_liveness_differs_from_readiness(chart: Chart) -> None:
     def seconds(probe: dict) -> int:
         return probe.get("failureThreshold", 3) * probe.get("periodSeconds", 10)
 
@@ -158,7 +158,7 @@ def test_a_server_has_the_time_to_start_and_is_not_killed_for_being_busy(chart: 
         assert server["livenessProbe"] != server["readinessProbe"], item["metadata"]["name"]
 
 
-def test_what_is_to_be_done_before_a_server_stops_is_done(chart: Chart) -> None:
+def test_servers_have_the_expected_pre_stop_hooks(chart: Chart) -> None:
     told: dict[str, str] = {}
     for item in workloads(chart):
         lifecycle = item["spec"]["template"]["spec"]["containers"][0].get("lifecycle", {})
@@ -173,7 +173,7 @@ def workloads(chart: Chart) -> list[dict]:
     return [item for objects in chart.rendered.values() for item in of_kind(objects, *WORKLOADS)]
 
 
-def test_pods_of_a_part_are_spread_over_nodes_and_zones(chart: Chart) -> None:
+def test_pods_of_a_component_are_spread_over_nodes_and_zones(chart: Chart) -> None:
     for item in workloads(chart):
         spread = item["spec"]["template"]["spec"]["topologySpreadConstraints"]
         assert {entry["topologyKey"] for entry in spread} == {"kubernetes.io/hostname", "topology.kubernetes.io/zone"}
@@ -181,7 +181,7 @@ def test_pods_of_a_part_are_spread_over_nodes_and_zones(chart: Chart) -> None:
         assert all(entry["labelSelector"]["matchLabels"].items() <= labels.items() for entry in spread)
 
 
-def test_a_pod_that_is_not_well_does_not_block_a_drain(chart: Chart) -> None:
+def test_an_unhealthy_pod_does_not_block_a_drain(chart: Chart) -> None:
     for objects in chart.rendered.values():
         budgets = [item["spec"] for item in of_kind(objects, "PodDisruptionBudget")]
         assert all(b["maxUnavailable"] == 1 and b["unhealthyPodEvictionPolicy"] == "AlwaysAllow" for b in budgets)
@@ -220,7 +220,7 @@ def test_roles_give_no_more_than_the_portal_has_itself(chart: Chart) -> None:
                 assert wanted <= held, f"the cluster refuses to let the portal grant {wanted - held}"
 
 
-def test_no_door_is_open_to_everybody_unless_somebody_says_so(chart: Chart) -> None:
+def test_no_network_policy_allows_all_sources_by_default(chart: Chart) -> None:
     for name in ("default-values.yaml", "small.yaml", "standard.yaml", "large.yaml"):
         objects = chart.rendered[name]
         for policy in of_kind(objects, "NetworkPolicy"):
@@ -266,7 +266,7 @@ def test_selectors_find_the_pods_and_do_not_change_with_the_version(chart: Chart
             assert [spec.get(key) for key in fixed] == [specs[1][name].get(key) for key in fixed]
 
 
-def test_passwords_stand_in_secrets_alone(chart: Chart, write_values: Callable) -> None:
+def test_passwords_appear_only_in_secrets(chart: Chart, write_values: Callable) -> None:
     secrets = [path for path, node in chart.leaves() if node.get("writeOnly") and "[" not in path]
     assert secrets or not chart.values.get("auth"), "a chart with access has secrets"
     for path in secrets:
@@ -285,7 +285,7 @@ def test_passwords_stand_in_secrets_alone(chart: Chart, write_values: Callable) 
         assert kinds == {"Secret"}, path
 
 
-def test_secrets_agree_also_when_they_are_generated_and_stay(chart: Chart) -> None:
+def test_generated_secrets_are_consistent_and_kept_on_uninstall(chart: Chart) -> None:
     secrets = {item["metadata"]["name"]: item for item in of_kind(chart.defaults, "Secret")}
     assert ("shop-binding" in secrets) is ("binding" in chart.package)
     kept = secrets.get("shop-auth")
@@ -316,7 +316,7 @@ def test_given_secrets_make_the_same_objects_every_time(chart: Chart, write_valu
         assert chart.template(*files).stdout == chart.template(*files).stdout
 
 
-def test_what_the_portal_makes_leaves_nothing_to_chance(chart: Chart, write_values: Callable) -> None:
+def test_rendering_with_portal_generated_values_is_deterministic(chart: Chart, write_values: Callable) -> None:
     """Rendering is deterministic, so a plan, which is rendered without cluster lookups, shows no false change."""
     made = overlay([put({}, path, make_secret(kind)) for path, kind in generated_secrets(chart.schema)])
     for example in chart.examples():
@@ -348,7 +348,7 @@ def test_a_seed_makes_the_same_secrets_every_time(chart: Chart, write_values: Ca
     assert not {value for value in kept(made(seed=seed + "2"), "shop") & values if len(value) > 15}
 
 
-def test_a_mirror_takes_the_place_of_the_registry_and_a_digest_pins_the_image(chart: Chart) -> None:
+def test_a_mirror_replaces_the_registry_and_a_digest_pins_the_image(chart: Chart) -> None:
     listed = {entry["image"].split("/", 1)[1] for entry in _images(chart)}
     for name, pod in pod_specs(chart.rendered["everything-values.yaml"]):
         for container in containers(pod):
@@ -378,7 +378,7 @@ def _images(chart: Chart) -> list[dict]:
     return [entry for entry in listed if entry["chart"] == chart.name]
 
 
-def test_only_what_must_restarts_the_pods(chart: Chart, write_values: Callable) -> None:
+def test_only_changes_that_need_a_restart_change_the_pod_template(chart: Chart, write_values: Callable) -> None:
     told = chart.cases()
 
     def templates(values: dict) -> list[dict]:
@@ -398,7 +398,7 @@ def _over(base: dict, top: dict) -> dict:
     return {**base, **top, **both}
 
 
-def test_metrics_and_alerts_come_with_the_operator_alone(chart: Chart, write_values: Callable) -> None:
+def test_pod_monitors_and_rules_render_only_with_the_prometheus_operator(chart: Chart, write_values: Callable) -> None:
     on = write_values({"metrics": {"enabled": True, "operator": True}}) if "metrics" in chart.values else None
     if on is None:
         assert chart.cases()["no-metrics"], "says why it has none"
@@ -421,12 +421,12 @@ def test_the_chart_has_no_vendored_copy_and_every_file_it_needs(chart: Chart) ->
     assert [item for item in chart.defaults if "helm.sh/hook" in item["metadata"].get("annotations", {})], "helm test"
 
 
-def test_its_own_templates_are_short(chart: Chart) -> None:
+def test_the_charts_own_templates_are_short(chart: Chart) -> None:
     for file in (ROOT / chart.name / "templates").glob("*"):
         assert not file.is_file() or len(file.read_text().splitlines()) <= 220, file.name
 
 
-def test_the_package_is_made_by_helm_alone(chart: Chart, tmp_path: Path) -> None:
+def test_plain_helm_packages_the_chart(chart: Chart, tmp_path: Path) -> None:
     version = yaml.safe_load((chart.path / "Chart.yaml").read_text())["version"]
     answer = chart.run("package", chart.path, "--destination", tmp_path)
     assert answer.returncode == 0, answer.stderr
@@ -434,7 +434,7 @@ def test_the_package_is_made_by_helm_alone(chart: Chart, tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize("name", [name for name in CHARTS if has(name, {"networkPolicy": {"clients": ""}})])
-def test_only_clients_of_its_own_and_of_named_namespaces_are_let_in(
+def test_only_clients_in_the_release_namespace_and_named_namespaces_are_allowed(
     packed: Callable[[str], Chart], write_values: Callable[[dict], Path], name: str
 ) -> None:
     asked = {"networkPolicy": {"enabled": True, "clients": "namespace", "namespaces": ["orders"]}}
@@ -448,7 +448,7 @@ def test_only_clients_of_its_own_and_of_named_namespaces_are_let_in(
     assert all(space == {"matchLabels": {"kubernetes.io/metadata.name": "orders"}} for space in spaces)
 
 
-def test_a_gateway_takes_the_place_of_the_ingress(chart: Chart, write_values: Callable[[dict], Path]) -> None:
+def test_a_gateway_replaces_the_ingress(chart: Chart, write_values: Callable[[dict], Path]) -> None:
     if "domain" not in chart.package:
         return
     led = {"enabled": True, "host": "a.test", "gateway": "infra/web"}

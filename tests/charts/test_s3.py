@@ -63,14 +63,14 @@ def test_a_request_is_signed_as_boto_signs_it(s3: ModuleType, verb: str, key: st
     assert ours.get_header("Authorization").rpartition("Signature=")[2] == signer.signature(text, theirs)
 
 
-def test_addresses_are_written_as_s3_reads_them(s3: ModuleType) -> None:
+def test_urls_are_encoded_as_s3_expects(s3: ModuleType) -> None:
     key = s3.signed("GET", "data", "a folder/ü+&=~%2F.tar.gz").full_url
     assert key == "http://store:8333/data/a%20folder/%C3%BC%2B%26%3D~%252F.tar.gz"
     query = s3.signed("GET", "data", "", QUERIES[2]).full_url.partition("?")[2]
     assert query == "continuation-token=1%2F%2B%3D%3D&list-type=2&prefix=a%20b%2F%C3%BC"
 
 
-def test_the_bucket_stands_in_the_host_where_the_binding_says_so(s3: ModuleType, binding: Path) -> None:
+def test_virtual_hosted_style_is_used_when_the_binding_says_so(s3: ModuleType, binding: Path) -> None:
     (binding / "path-style").write_text("false")
     (binding / "endpoint").write_text("https://s3.example/base/")
     assert s3.signed("GET", "data", "a b").full_url == "https://data.s3.example/base/a%20b"
@@ -108,7 +108,7 @@ def server(authority: Authority, tmp_path_factory: pytest.TempPathFactory) -> It
     made.shutdown()
 
 
-def test_a_server_is_trusted_that_the_binding_vouches_for_and_no_other(
+def test_only_a_server_signed_by_the_bindings_ca_is_trusted(
     s3: ModuleType, binding: Path, authority: Authority, server: str
 ) -> None:
     (binding / "endpoint").write_text(server)
@@ -121,7 +121,7 @@ def test_a_server_is_trusted_that_the_binding_vouches_for_and_no_other(
     assert s3.opened(s3.signed("GET", "data")).status == 200
 
 
-def test_authorities_that_the_image_knows_stay_trusted(
+def test_the_images_cas_stay_trusted(
     s3: ModuleType, binding: Path, authority: Authority, server: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     known = tmp_path / "known.pem"
@@ -132,6 +132,6 @@ def test_authorities_that_the_image_knows_stay_trusted(
 
 
 @pytest.mark.parametrize(("code", "useless"), [(403, True), (404, True), (408, False), (429, False), (503, False)])
-def test_only_an_answer_that_stays_is_not_asked_for_again(s3: ModuleType, code: int, useless: bool) -> None:
+def test_only_permanent_errors_are_not_retried(s3: ModuleType, code: int, useless: bool) -> None:
     assert s3.lasting(urllib.error.HTTPError("http://store", code, "no", None, None)) is useless
     assert not s3.lasting(ConnectionResetError())

@@ -66,7 +66,7 @@ STAGE = {"numTasks": 2, "numCompleteTasks": 1, "numActiveTasks": 0}
         ({}, [STAGE, {**STAGE, "numActiveTasks": 1}], False),
     ],
 )
-def test_spark_connect_knows_when_it_waits_for_nothing(state: dict, stages: list[dict], waits: bool) -> None:
+def test_spark_connect_detects_when_it_waits_in_vain(state: dict, stages: list[dict], waits: bool) -> None:
     spec = importlib.util.spec_from_file_location("watch", FILES / "watch.py")
     watch = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(watch)
@@ -75,7 +75,7 @@ def test_spark_connect_knows_when_it_waits_for_nothing(state: dict, stages: list
 
 
 @pytest.mark.parametrize(("chart", "part"), [("spark", "connect"), ("spark-job", "driver")])
-def test_connectors_are_fetched_for_what_is_bound_alone(
+def test_connectors_are_fetched_only_for_bound_services(
     packed: Callable[[str], Chart], write_values: Callable, chart: str, part: str
 ) -> None:
     def fetched(values: dict) -> list[str]:
@@ -91,7 +91,7 @@ def test_connectors_are_fetched_for_what_is_bound_alone(
     assert fetched({"connectors": {"source": "image"}}) == []
 
 
-def test_pages_without_a_password_get_no_address_outside(
+def test_web_uis_without_a_password_are_not_exposed_externally(
     packed: Callable[[str], Chart], write_values: Callable
 ) -> None:
     values = {"service": {"type": "LoadBalancer"}, "history": {"enabled": True, "claim": "logs"}}
@@ -142,13 +142,13 @@ def fetch(address: str, listing: Path, folder: Path, *purposes: str) -> subproce
     return subprocess.run([*map(str, command)], check=False, capture_output=True, text=True, timeout=60)
 
 
-def test_what_is_asked_for_is_fetched(repository: tuple[str, Path], tmp_path: Path) -> None:
+def test_only_the_requested_jars_are_fetched(repository: tuple[str, Path], tmp_path: Path) -> None:
     answer = fetch(*repository, tmp_path / "jars", "kafka")
     assert answer.returncode == 0, answer.stderr
     assert [path.name for path in (tmp_path / "jars").iterdir()] == ["one-1.0.jar"]
 
 
-def test_another_file_under_the_same_name_is_refused(repository: tuple[str, Path], tmp_path: Path) -> None:
+def test_a_jar_with_a_wrong_checksum_is_refused(repository: tuple[str, Path], tmp_path: Path) -> None:
     (tmp_path / "served/org/example/one/1.0/one-1.0.jar").write_bytes(b"another jar")
     answer = fetch(*repository, tmp_path / "jars", "kafka")
     assert answer.returncode == 1
@@ -156,7 +156,9 @@ def test_another_file_under_the_same_name_is_refused(repository: tuple[str, Path
     assert not list((tmp_path / "jars").iterdir())
 
 
-def test_a_repository_without_the_jar_is_named_with_the_way_out(repository: tuple[str, Path], tmp_path: Path) -> None:
+def test_a_missing_jar_is_reported_with_the_repository_and_an_alternative(
+    repository: tuple[str, Path], tmp_path: Path
+) -> None:
     answer = fetch(*repository, tmp_path / "jars", "cassandra")
     assert answer.returncode == 1
     assert "cannot fetch not/there.jar from http://127.0.0.1" in answer.stderr

@@ -55,7 +55,7 @@ def environment_of(pod: Manifest) -> dict[str, Manifest]:
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_helm_finds_nothing_to_complain_about(helm: Path, case: str) -> None:
+def test_helm_lint_passes(helm: Path, case: str) -> None:
     command = [str(helm), "lint", "--strict", str(CHART), "-f", str(CHART / "ci" / f"{case}.yaml")]
     answer = subprocess.run(command, capture_output=True, text=True, timeout=30, check=False)
     assert answer.returncode == 0, answer.stdout
@@ -101,7 +101,7 @@ def test_pods_keep_to_the_restricted_standard(helm: Path, case: str) -> None:
             assert container["resources"]["requests"] and container["resources"]["limits"]["memory"]
 
 
-def test_no_secret_stands_in_a_pod(helm: Path) -> None:
+def test_no_secret_appears_in_a_pod_spec(helm: Path) -> None:
     for pod in pods_of(rendered(helm)):
         assert "secret@" not in yaml.safe_dump(pod)
         environment = environment_of(pod)
@@ -109,7 +109,7 @@ def test_no_secret_stands_in_a_pod(helm: Path) -> None:
             assert set(environment[name]) == {"name", "valueFrom"}
 
 
-def test_the_migrations_run_before_the_rest_and_their_needs_before_them(helm: Path) -> None:
+def test_migrations_run_as_a_pre_install_and_pre_upgrade_hook_after_their_secrets(helm: Path) -> None:
     manifests = rendered(helm)
     job = one(manifests, "Job", "-migrations")["metadata"]["annotations"]
     assert job["helm.sh/hook"] == "pre-install,pre-upgrade"
@@ -129,7 +129,7 @@ def test_only_the_migrations_know_the_administrators_password(helm: Path) -> Non
     assert knowing == ["portal-anywhere-migrations"]
 
 
-def test_the_keys_stay_when_the_release_goes_and_fit_the_portal(helm: Path) -> None:
+def test_generated_keys_are_valid_and_kept_on_uninstall(helm: Path) -> None:
     secret = one(rendered(helm), "Secret", "-keys")
     assert secret["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
     name, key = base64.b64decode(secret["data"]["field-keys"]).decode().split(":")
@@ -137,7 +137,7 @@ def test_the_keys_stay_when_the_release_goes_and_fit_the_portal(helm: Path) -> N
     assert len(base64.b64decode(secret["data"]["admin-password"])) >= 16
 
 
-def test_keys_and_addresses_of_ones_own_are_used_as_they_are(helm: Path) -> None:
+def test_existing_secrets_for_keys_and_addresses_are_used_unchanged(helm: Path) -> None:
     manifests = rendered(helm, case="full-values")
     assert not [item for item in manifests if item["kind"] == "Secret"]
     environment = environment_of(pods_of(manifests)[0])
@@ -145,7 +145,7 @@ def test_keys_and_addresses_of_ones_own_are_used_as_they_are(helm: Path) -> None
     assert environment["ANYWHERE_SECRET_KEY"]["valueFrom"]["secretKeyRef"]["name"] == "own-keys"
 
 
-def test_every_long_running_process_that_can_be_asked_is_probed(helm: Path) -> None:
+def test_every_long_running_process_that_supports_probes_has_them(helm: Path) -> None:
     manifests = rendered(helm)
     for name in PROCESSES:
         container = one(manifests, "Deployment", f"-{name}")["spec"]["template"]["spec"]["containers"][0]
@@ -158,7 +158,7 @@ def test_a_drain_takes_one_pod_at_a_time(helm: Path) -> None:
     assert all(item["spec"]["maxUnavailable"] == 1 for item in budgets)
 
 
-def test_the_ingress_leads_to_the_reverse_proxy_under_the_public_name(helm: Path) -> None:
+def test_the_ingress_routes_the_public_host_to_the_reverse_proxy(helm: Path) -> None:
     manifests = rendered(helm, case="full-values")
     ingress = one(manifests, "Ingress", "anywhere")
     rule = ingress["spec"]["rules"][0]
@@ -177,7 +177,7 @@ def behind(manifests: list[Manifest], rule: Manifest, path: str) -> str:
     return service["spec"]["selector"]["app.kubernetes.io/component"]
 
 
-def test_agents_and_the_hosts_of_pages_lead_to_the_gate(helm: Path) -> None:
+def test_agents_and_service_page_hosts_are_routed_to_the_gate(helm: Path) -> None:
     manifests = rendered(helm, case="full-values")
     ingress = one(manifests, "Ingress", "anywhere")["spec"]
     portal, pages = ingress["rules"]
@@ -189,7 +189,7 @@ def test_agents_and_the_hosts_of_pages_lead_to_the_gate(helm: Path) -> None:
     assert environment["ANYWHERE_PAGES_URL"]["value"] == "https://apps.example.com"
 
 
-def test_the_way_to_clusters_is_open_to_the_release_alone(helm: Path) -> None:
+def test_the_tunnel_port_is_open_only_to_the_release(helm: Path) -> None:
     manifests = rendered(helm, "--set", "service.type=LoadBalancer")
     tunnels = one(manifests, "Service", "-tunnels")
     assert tunnels["spec"]["type"] == "ClusterIP"
@@ -238,7 +238,7 @@ def test_each_service_selects_exactly_one_process(helm: Path, service: str) -> N
         ("worker.terminationGracePeriodSeconds=1", "terminationGracePeriodSeconds"),
     ],
 )
-def test_an_odd_value_is_refused_with_its_name(helm: Path, setting: str, words: str) -> None:
+def test_an_invalid_value_is_refused_with_its_name(helm: Path, setting: str, words: str) -> None:
     answer = helm_template(helm, "--set", setting)
     assert answer.returncode != 0
     assert words in answer.stderr

@@ -183,7 +183,7 @@ def test_an_account_that_may_not_create_roles_is_used_itself_with_a_token_of_its
     assert credential.secret["token"] not in source
 
 
-def test_an_account_that_only_reads_is_refused_with_what_it_lacks(admin, admin_kubeconfig, acme, alice, space):
+def test_a_read_only_account_is_refused_with_its_missing_permissions(admin, admin_kubeconfig, acme, alice, space):
     source = account_with(admin, space, "view", admin_kubeconfig)
     operation = actions.request_register(acme, alice, name="team", kubeconfig=source)
     runner.run(str(operation.pk))
@@ -192,7 +192,7 @@ def test_an_account_that_only_reads_is_refused_with_what_it_lacks(admin, admin_k
     assert Credential.objects.count() == 0
 
 
-def test_an_address_where_nothing_listens_is_told_within_ten_seconds(admin_kubeconfig, acme, alice):
+def test_an_address_where_nothing_listens_is_reported_within_ten_seconds(admin_kubeconfig, acme, alice):
     source = yaml.safe_load(admin_kubeconfig)
     server = source["clusters"][0]["cluster"]["server"]
     source["clusters"][0]["cluster"]["server"] = server.rsplit(":", 1)[0] + ":6999"

@@ -144,7 +144,7 @@ async def relay_to(cluster: Cluster) -> AsyncIterator[Relay]:
     await cluster.asave()
 
 
-async def test_a_crash_loop_shows_its_last_words_within_five_seconds(service: Service, tmp_path: Path) -> None:
+async def test_a_crash_loop_shows_its_last_log_lines_within_five_seconds(service: Service, tmp_path: Path) -> None:
     waiting = await reader_of(service)
     await waiting.read(lambda: bool(waiting.events))
     await install(service, tmp_path, CRASH)
@@ -165,7 +165,7 @@ async def test_a_crash_loop_shows_its_last_words_within_five_seconds(service: Se
     assert [line["text"] for line in before.lines] == ["starting", "ERROR no such table"]
 
 
-async def test_nothing_is_lost_or_told_twice_over_cuts_on_both_sides(service: Service, tmp_path: Path) -> None:
+async def test_no_line_is_lost_or_duplicated_over_disconnects_on_both_sides(service: Service, tmp_path: Path) -> None:
     await install(service, tmp_path, COUNT, replicas=2)
     async with relay_to(service.cluster) as relay:
         reader = await reader_of(service)

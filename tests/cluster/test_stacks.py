@@ -128,7 +128,7 @@ def test_a_stack_survives_its_worker_and_finds_its_data_again(install, admin, mo
     assert admin.list("v1/persistentvolumeclaims", stack.name) == []
 
 
-def test_a_stack_that_does_not_fit_makes_nothing(install, admin):
+def test_a_stack_that_does_not_fit_creates_nothing(install, admin):
     stack, operation = install(db={"resources": {"memory": "900Gi"}})
     ended = work_all(operation)
     assert (ended.state, ended.error["code"]) == ("failed", "preflight.pod_too_large")

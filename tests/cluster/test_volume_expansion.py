@@ -52,7 +52,7 @@ def namespace(gateways: Gateways) -> Iterator[str]:
     gateways.kubernetes.delete(Ref("v1", "Namespace", name))
 
 
-def test_pods_run_on_while_their_set_is_made_anew(
+def test_pods_keep_running_while_their_stateful_set_is_recreated(
     access: ClusterAccess, gateways: Gateways, namespace: str, tmp_path: Path
 ) -> None:
     template = STATEFUL_SET.replace("storage: 1Gi", "storage: {{ .Values.size }}").replace(

@@ -117,7 +117,7 @@ def _install(service: Service, gateways: Gateways, chart: Path, **values: Any) -
 
 
 @pytest.mark.slow  # the end-to-end case with the portal is among the failure tests
-def test_an_image_that_does_not_exist(
+def test_a_missing_image_is_reported(
     service: Service, gateways: Gateways, watcher: Running, check: Check, tmp_path: Path
 ) -> None:
     chart = write_chart(tmp_path / "charts", "web")
@@ -125,14 +125,14 @@ def test_an_image_that_does_not_exist(
     check("image.not_found", "Image docker.io/library/nobody-made-this:1.2.3 was not found")
 
 
-def test_more_memory_than_any_node_has(
+def test_insufficient_node_memory_is_reported(
     service: Service, gateways: Gateways, watcher: Running, check: Check, tmp_path: Path
 ) -> None:
     _install(service, gateways, write_chart(tmp_path / "charts", "web"), memory="900Gi")
     check("capacity.memory", "nodes have 900 GiB of memory free")
 
 
-def test_a_storage_class_that_is_not_there(
+def test_a_missing_storage_class_is_reported(
     service: Service, gateways: Gateways, watcher: Running, check: Check, tmp_path: Path
 ) -> None:
     chart = write_chart(tmp_path / "charts", "store", {"set.yaml": STATEFUL_SET})
@@ -141,7 +141,7 @@ def test_a_storage_class_that_is_not_there(
 
 
 @pytest.mark.parametrize("kind", ["Deployment", "StatefulSet"])
-def test_a_namespace_whose_quota_is_used_up(
+def test_an_exhausted_quota_is_reported(
     service: Service, gateways: Gateways, watcher: Running, check: Check, tmp_path: Path, kind: str
 ) -> None:
     meta = {"name": "small", "namespace": service.namespace}
@@ -154,7 +154,7 @@ def test_a_namespace_whose_quota_is_used_up(
 
 
 @pytest.mark.slow  # a pod counts as failed only after several crashes with growing back-off
-def test_a_container_that_ends_at_once(
+def test_a_container_that_exits_immediately_is_reported(
     service: Service, gateways: Gateways, watcher: Running, check: Check, tmp_path: Path
 ) -> None:
     deployment = """\
@@ -176,7 +176,7 @@ spec:
     check("container.exited", "Container main exited 7: the disk is upside down")
 
 
-def test_a_secret_that_is_not_there(
+def test_a_missing_secret_is_reported(
     service: Service, gateways: Gateways, watcher: Running, check: Check, tmp_path: Path
 ) -> None:
     deployment = """\

@@ -115,9 +115,7 @@ def wheel_of(environment: Environment, name: str, **settings: str) -> Path:
     return next((environment.folder / name).glob("anywhere-*.whl"))
 
 
-def test_the_package_of_the_repository_s_address_runs_and_installs_a_service(
-    from_git: Environment, tmp_path: Path
-) -> None:
+def test_a_package_installed_from_git_runs_and_installs_a_service(from_git: Environment, tmp_path: Path) -> None:
     portal = started(from_git)
     try:
         assert (portal.home / "bin" / "helm").exists()
@@ -158,7 +156,7 @@ def test_without_its_package_no_practice_cluster_is_offered(from_git: Environmen
         stop(portal)
 
 
-def test_the_client_alone_brings_no_portal(new_environment: Callable[[], Environment]) -> None:
+def test_the_client_only_install_does_not_include_the_portal(new_environment: Callable[[], Environment]) -> None:
     environment = new_environment()
     environment.pip("install", f"{REPOSITORY}#subdirectory=platform")
     assert "install" in environment.run(environment.command, "--help").stdout

@@ -47,7 +47,7 @@ def test_a_service_account_may_do_what_its_role_says(practice: Session) -> None:
     assert "at the cluster scope" in practice.call("GET", "/api/v1/configmaps", **header).body["message"]
 
 
-def test_a_review_answers_for_the_one_who_asks(practice: Session) -> None:
+def test_an_access_review_applies_to_the_caller(practice: Session) -> None:
     rules = [{"apiGroups": ["apps"], "resources": ["deployments", "deployments/scale"], "verbs": ["*"]}]
     header = account(practice, "writer", rules)
     path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews"
@@ -76,7 +76,7 @@ def test_nobody_grants_more_than_they_have(practice: Session) -> None:
     assert practice.call("POST", f"{RBAC}/namespaces/default/roles", body | {"rules": rules}, **header).code == 201
 
 
-def test_a_token_ends_with_its_account(practice: Session) -> None:
+def test_a_token_is_invalid_once_its_account_is_deleted(practice: Session) -> None:
     header = account(practice, "brief", [{"apiGroups": ["*"], "resources": ["*"], "verbs": ["*"]}], cluster_wide=True)
     assert practice.call("GET", "/api/v1/nodes", **header).code == 200
     practice.call("DELETE", "/api/v1/namespaces/default/serviceaccounts/brief")

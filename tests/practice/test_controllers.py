@@ -94,7 +94,7 @@ def test_a_stateful_set_makes_its_pods_in_order_and_keeps_claims(practice: Sessi
     assert "updates to statefulset spec for fields other than 'replicas'" in refused.body["message"]
 
 
-def test_a_recreated_stateful_set_takes_its_pods_back(practice: Session) -> None:
+def test_a_recreated_stateful_set_adopts_its_pods(practice: Session) -> None:
     body = workload("db", 2, "StatefulSet", serviceName="db")
     practice.make(f"{APPS}/statefulsets", body)
     ready(practice, f"{APPS}/statefulsets/db", 2)
@@ -114,7 +114,7 @@ def test_a_daemon_set_runs_on_every_node(practice: Session) -> None:
 
 
 @pytest.mark.parametrize(("command", "kind"), [("exit 0", "Complete"), ("exit 3", "Failed")])
-def test_a_job_ends_as_its_command_does(practice: Session, command: str, kind: str) -> None:
+def test_a_job_succeeds_or_fails_with_its_command(practice: Session, command: str, kind: str) -> None:
     template = {
         "spec": {
             "restartPolicy": "Never",
@@ -260,7 +260,7 @@ def test_pod_security_is_enforced_where_the_namespace_says_so(practice: Session)
     assert 'violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false' in refused.body["message"]
 
 
-def test_a_missing_secret_is_told(practice: Session) -> None:
+def test_a_missing_secret_is_reported(practice: Session) -> None:
     body = workload("web")
     body["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "login"}}]
     practice.make(f"{APPS}/deployments", body)
@@ -272,14 +272,14 @@ def test_a_missing_secret_is_told(practice: Session) -> None:
 
 
 @pytest.mark.parametrize(("fail", "reason"), [("image_pull", "ImagePullBackOff"), ("crash_loop", "CrashLoopBackOff")])
-def test_a_cluster_told_to_fail_does(practice: Session, fail: str, reason: str) -> None:
+def test_a_cluster_simulates_the_configured_failure(practice: Session, fail: str, reason: str) -> None:
     practice.configure(fail=fail)
     practice.make(f"{APPS}/deployments", workload("web"))
     wait_for(lambda: waiting(practice).get("reason") == reason)
     assert practice.events("BackOff")
 
 
-def test_a_ready_pod_keeps_its_log_when_new_containers_are_told_to_crash(practice: Session) -> None:
+def test_a_ready_pod_keeps_its_log_when_new_containers_are_configured_to_crash(practice: Session) -> None:
     practice.make(f"{APPS}/deployments", workload("web"))
     ready(practice, f"{APPS}/deployments/web", 1)
     practice.configure(fail="crash_loop")
@@ -297,7 +297,7 @@ def test_a_cluster_without_quota_left_makes_no_pods(practice: Session) -> None:
     assert practice.pods() == []
 
 
-def test_a_crashing_container_tells_its_code_and_last_lines(practice: Session) -> None:
+def test_a_crashing_container_reports_its_exit_code_and_last_log_lines(practice: Session) -> None:
     practice.make(f"{APPS}/deployments", workload("web", image="docker.io/library/postgres:crash"))
     wait_for(lambda: waiting(practice).get("reason") == "CrashLoopBackOff")
     pod = practice.pods()[0]
@@ -306,7 +306,7 @@ def test_a_crashing_container_tells_its_code_and_last_lines(practice: Session) -
     assert "exiting with code 1" in logs
 
 
-def test_a_rollout_that_stands_still_is_told_after_its_deadline(practice: Session) -> None:
+def test_a_stalled_rollout_is_reported_after_its_deadline(practice: Session) -> None:
     practice.make(f"{APPS}/deployments", workload("web", image="nginx:missing", progressDeadlineSeconds=2))
 
     def reasons() -> set[str]:
@@ -316,7 +316,7 @@ def test_a_rollout_that_stands_still_is_told_after_its_deadline(practice: Sessio
     wait_for(lambda: "ProgressDeadlineExceeded" in reasons())
 
 
-def test_a_broken_pod_holds_its_stateful_set_until_it_is_removed(practice: Session) -> None:
+def test_a_broken_pod_blocks_its_stateful_set_until_it_is_deleted(practice: Session) -> None:
     path = f"{APPS}/statefulsets/db"
     practice.make(f"{APPS}/statefulsets", workload("db", 2, "StatefulSet", serviceName="db"))
     ready(practice, path, 2)
@@ -336,7 +336,7 @@ def test_a_broken_pod_holds_its_stateful_set_until_it_is_removed(practice: Sessi
     assert found["status"]["currentRevision"] == found["status"]["updateRevision"]
 
 
-def test_a_pod_below_the_partition_comes_back_as_it_was(practice: Session) -> None:
+def test_a_pod_below_the_partition_is_recreated_at_its_old_revision(practice: Session) -> None:
     path = f"{APPS}/statefulsets/db"
     practice.make(f"{APPS}/statefulsets", workload("db", 2, "StatefulSet", serviceName="db"))
     ready(practice, path, 2)
@@ -357,7 +357,7 @@ def test_a_pod_below_the_partition_comes_back_as_it_was(practice: Session) -> No
     wait_for(shown)
 
 
-def test_an_autoscaler_holds_its_bounds_and_a_budget_counts(practice: Session) -> None:
+def test_an_autoscaler_keeps_its_bounds_and_a_disruption_budget_limits_evictions(practice: Session) -> None:
     practice.make(f"{APPS}/deployments", workload("web", 1))
     practice.make(
         "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers",

@@ -63,7 +63,7 @@ def status_of(run_helm: Helm, name: str) -> str:
     return json.loads(run_helm("status", name, "-o", "json"))["info"]["status"]
 
 
-def test_a_chart_installs_changes_rolls_back_is_tested_and_goes(
+def test_a_chart_is_installed_upgraded_rolled_back_tested_and_uninstalled(
     run_helm: Helm, charts: Path, practice: Session
 ) -> None:
     chart = str(charts / "demo")
@@ -115,7 +115,7 @@ def test_a_failing_hook_fails_the_release(run_helm: Helm, practice: Session, tmp
     assert practice.get("/apis/apps/v1/namespaces/default/statefulsets")["items"] == []
 
 
-def test_an_image_that_is_nowhere_is_told_in_the_runtimes_words(
+def test_a_missing_image_is_reported_with_the_container_runtimes_message(
     run_helm: Helm, charts: Path, practice: Session
 ) -> None:
     run_helm(
@@ -130,7 +130,7 @@ def test_an_image_that_is_nowhere_is_told_in_the_runtimes_words(
     assert status_of(run_helm, "one") == "deployed"
 
 
-def test_a_quota_is_told_on_the_replica_set(run_helm: Helm, charts: Path, practice: Session) -> None:
+def test_an_exceeded_quota_is_reported_on_the_replica_set(run_helm: Helm, charts: Path, practice: Session) -> None:
     practice.make(
         "/api/v1/namespaces/default/resourcequotas",
         {"metadata": {"name": "small"}, "spec": {"hard": {"requests.memory": "64Mi"}}},
@@ -152,7 +152,9 @@ def test_a_quota_is_told_on_the_replica_set(run_helm: Helm, charts: Path, practi
     assert {c["type"]: c["reason"] for c in deployment["status"]["conditions"]}["ReplicaFailure"] == "FailedCreate"
 
 
-def test_fields_that_leave_the_chart_leave_the_object(run_helm: Helm, charts: Path, practice: Session) -> None:
+def test_fields_removed_from_the_chart_are_removed_from_the_object(
+    run_helm: Helm, charts: Path, practice: Session
+) -> None:
     chart, path = str(charts / "demo"), "/apis/apps/v1/namespaces/default/deployments/one-demo"
     run_helm("install", "one", chart, "--set", "podAnnotations.team=a,resources.limits.memory=64Mi")
     run_helm("upgrade", "one", chart, "--reset-values")

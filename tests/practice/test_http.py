@@ -23,7 +23,7 @@ def config(name: str, labels: dict[str, str] | None = None, **data: str) -> dict
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name, "labels": labels or {}}, "data": data}
 
 
-def test_it_tells_its_version_and_groups(practice: Session) -> None:
+def test_discovery_returns_the_version_and_api_groups(practice: Session) -> None:
     assert practice.get("/version")["gitVersion"] == "v1.36.3"
     assert "apps" in [g["name"] for g in practice.get("/apis")["groups"]]
     asked = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json"
@@ -34,12 +34,12 @@ def test_it_tells_its_version_and_groups(practice: Session) -> None:
     assert index.startswith(practice.server[practice.server.index("/clusters") :])
 
 
-def test_it_refuses_a_wrong_token(practice: Session) -> None:
+def test_a_wrong_token_is_refused(practice: Session) -> None:
     assert practice.call("GET", "/api/v1/pods", Authorization="Bearer nobody").code == 401
     assert practice.call("GET", "/api/v1/pods", Authorization="").code == 401
 
 
-def test_it_refuses_a_namespace_that_is_not_there(practice: Session) -> None:
+def test_a_missing_namespace_is_refused(practice: Session) -> None:
     reply = practice.call("POST", "/api/v1/namespaces/nowhere/configmaps", config("a"))
     assert (reply.code, reply.body["message"]) == (404, 'namespaces "nowhere" not found')
 
@@ -60,7 +60,7 @@ def test_it_refuses_a_namespace_that_is_not_there(practice: Session) -> None:
         ),
     ],
 )
-def test_it_refuses_what_is_not_valid(practice: Session, path: str, body: dict[str, Any], field: str) -> None:
+def test_invalid_objects_are_refused(practice: Session, path: str, body: dict[str, Any], field: str) -> None:
     reply = practice.call("POST", path, body)
     assert (reply.code, reply.body["reason"]) == (422, "Invalid"), reply
     assert field in [c["field"] for c in reply.body["details"]["causes"]]
@@ -72,7 +72,7 @@ def test_a_body_that_cannot_be_read_is_refused(practice: Session) -> None:
     assert practice.call("POST", MAPS, {"metadata": {"name": "a", "labels": {"n": 1}}}).code == 400
 
 
-def test_an_outdated_version_conflicts(practice: Session) -> None:
+def test_an_outdated_resource_version_conflicts(practice: Session) -> None:
     made = practice.make(MAPS, config("a", k="1"))
     assert practice.call("PUT", f"{MAPS}/a", made | {"data": {"k": "2"}}).code == 200
     late = practice.call("PUT", f"{MAPS}/a", made | {"data": {"k": "3"}})
@@ -86,13 +86,13 @@ def test_a_dry_run_changes_nothing(practice: Session) -> None:
     assert practice.call("GET", f"{MAPS}/a").code == 404
 
 
-def test_a_change_without_difference_keeps_the_version(practice: Session) -> None:
+def test_a_no_op_update_keeps_the_resource_version(practice: Session) -> None:
     made = practice.make(MAPS, config("a", k="1"))
     same = practice.call("PATCH", f"{MAPS}/a", {"data": {"k": "1"}}, MERGE).body
     assert same["metadata"]["resourceVersion"] == made["metadata"]["resourceVersion"]
 
 
-def test_selectors_choose(practice: Session) -> None:
+def test_label_and_field_selectors_filter_lists(practice: Session) -> None:
     for name, color in (("a", "red"), ("b", "blue"), ("c", "green")):
         practice.make(MAPS, config(name, {"color": color}))
 
@@ -106,7 +106,7 @@ def test_selectors_choose(practice: Session) -> None:
     assert practice.call("GET", f"{MAPS}?labelSelector=a+b").code == 400
 
 
-def test_pages_join_to_the_whole(practice: Session) -> None:
+def test_pagination_returns_the_whole_list(practice: Session) -> None:
     for number in range(7):
         practice.make(MAPS, config(f"m{number}"))
     names, token = [], ""
@@ -120,7 +120,7 @@ def test_pages_join_to_the_whole(practice: Session) -> None:
     assert practice.call("GET", f"{MAPS}?limit=3&continue=zzz").code == 400
 
 
-def test_the_items_of_a_list_leave_out_what_the_list_says(practice: Session) -> None:
+def test_list_items_omit_kind_and_api_version(practice: Session) -> None:
     practice.make(MAPS, config("a", kind='","metadata":'))
     listed = practice.get(MAPS)
     assert listed["kind"] == "ConfigMapList"
@@ -128,7 +128,7 @@ def test_the_items_of_a_list_leave_out_what_the_list_says(practice: Session) -> 
     assert next(i for i in listed["items"] if i["metadata"]["name"] == "a")["data"] == {"kind": '","metadata":'}
 
 
-def test_metadata_alone_can_be_asked_for(practice: Session) -> None:
+def test_metadata_only_responses_can_be_requested(practice: Session) -> None:
     practice.make(MAPS, config("a", k="1"))
     asked = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
     listed = practice.call("GET", MAPS, Accept=asked).body
@@ -142,14 +142,14 @@ def lines(practice: Session, query: str, count: int) -> list[dict[str, Any]]:
         return [json.loads(answer.readline()) for _ in range(count)]
 
 
-def test_a_watch_begins_with_what_is_there_and_a_bookmark(practice: Session) -> None:
+def test_a_watch_begins_with_existing_objects_and_a_bookmark(practice: Session) -> None:
     practice.make(MAPS, config("a", {"mine": "1"}))
     found = lines(practice, "sendInitialEvents=true&allowWatchBookmarks=true&labelSelector=mine", 2)
     assert [f["type"] for f in found] == ["ADDED", "BOOKMARK"]
     assert found[1]["object"]["metadata"]["annotations"] == {"k8s.io/initial-events-end": "true"}
 
 
-def test_a_watch_tells_each_change_after_a_version(practice: Session) -> None:
+def test_a_watch_streams_each_change_after_a_resource_version(practice: Session) -> None:
     version = practice.get(MAPS)["metadata"]["resourceVersion"]
     practice.make(MAPS, config("a", {"mine": "1"}))
     practice.call("PATCH", f"{MAPS}/a", {"data": {"k": "1"}}, MERGE)
@@ -160,7 +160,7 @@ def test_a_watch_tells_each_change_after_a_version(practice: Session) -> None:
     assert [f["type"] for f in found] == ["ADDED", "MODIFIED", "DELETED", "ADDED", "DELETED"]
 
 
-def test_a_forgotten_version_is_gone(practice: Session) -> None:
+def test_a_watch_from_an_expired_resource_version_gets_410(practice: Session) -> None:
     found = lines(practice, "resourceVersion=1", 1)
     assert (found[0]["type"], found[0]["object"]["code"]) == ("ERROR", 410)
     late = practice.call("GET", f"{MAPS}?resourceVersion=999999999")
@@ -220,7 +220,7 @@ def test_custom_resources_are_served_once_they_are_defined(practice: Session) ->
     assert practice.call("GET", boats).code == 404
 
 
-def test_deletion_follows_the_policy(practice: Session) -> None:
+def test_deletion_follows_the_propagation_policy(practice: Session) -> None:
     for name, policy in (("fore", "Foreground"), ("back", "Background"), ("left", "Orphan")):
         practice.make(DEPLOYMENTS, workload(name))
         wait_for(lambda: [p for p in practice.pods() if p["metadata"]["labels"]["app"] == name])  # noqa: B023
@@ -231,7 +231,7 @@ def test_deletion_follows_the_policy(practice: Session) -> None:
     assert "ownerReferences" not in sets[0]["metadata"]
 
 
-def test_a_namespace_goes_with_all_it_holds(practice: Session) -> None:
+def test_deleting_a_namespace_deletes_its_objects(practice: Session) -> None:
     practice.make("/api/v1/namespaces", {"metadata": {"name": "team"}})
     practice.make("/apis/apps/v1/namespaces/team/deployments", workload("a", 2))
     wait_for(lambda: len(practice.pods("team")) == 2)
@@ -259,7 +259,7 @@ def test_a_value_of_the_wrong_type_is_refused(practice: Session, change: dict[st
     assert field in reply.body["message"]
 
 
-def test_fields_without_a_value_are_as_if_left_out(practice: Session) -> None:
+def test_null_fields_are_treated_as_omitted(practice: Session) -> None:
     made = practice.make(DEPLOYMENTS, workload("a", revisionHistoryLimit=None, paused=None))
     assert made["spec"]["revisionHistoryLimit"] == 10 and "paused" not in made["spec"]
 

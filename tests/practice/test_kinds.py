@@ -8,7 +8,7 @@ from practice.kinds import BY_KEY
 SERVED = {(one.group_version, one.kind): one for one in BY_KEY.values()}
 
 
-def test_it_serves_every_kind_that_is_watched():
+def test_every_watched_kind_is_served():
     assert [kind.name for kind in KINDS if kind.watched and (kind.api_version, kind.name) not in SERVED] == []
 
 

@@ -30,7 +30,7 @@ def started(practice: Session, name: str = "web", **spec) -> None:
     wait_for(lambda: sum(pod["status"].get("phase") == "Running" for pod in practice.pods()) >= 2)
 
 
-def test_each_pod_has_series_that_begin_with_it_and_stay_the_same(practice: Session) -> None:
+def test_each_pod_has_stable_series_that_start_at_its_creation(practice: Session) -> None:
     started(practice)
     now = int(time.time()) + 60
     found = wait_for(lambda: ask(practice, CPU % "web-[0-9]+", end=now, step=1))
@@ -41,7 +41,7 @@ def test_each_pod_has_series_that_begin_with_it_and_stay_the_same(practice: Sess
     assert ask(practice, CPU % "other-[0-9]+") == []
 
 
-def test_every_panel_of_the_bundled_packages_has_an_answer(practice: Session) -> None:
+def test_every_panel_of_the_bundled_packages_returns_data(practice: Session) -> None:
     started(practice)
     end = int(time.time()) + 1
     answered = 0
@@ -53,14 +53,14 @@ def test_every_panel_of_the_bundled_packages_has_an_answer(practice: Session) ->
     assert answered > 30
 
 
-def test_a_slow_pattern_does_not_hold_the_cluster_up(practice: Session) -> None:
+def test_a_slow_regex_does_not_block_the_cluster(practice: Session) -> None:
     started(practice, "a" * 40)
     began = time.monotonic()
     assert ask(practice, CPU % "(a+)+x") == []
     assert time.monotonic() - began < 5
 
 
-def test_a_wrong_question_is_refused_as_prometheus_does(practice: Session) -> None:
+def test_an_invalid_query_is_refused_as_prometheus_does(practice: Session) -> None:
     reply = practice.call("GET", f"{PROXY}/query_range?query=up&start=1&end=100000&step=1")
     assert reply.code == 400 and "11,000 points" in reply.body["error"]
     other = PROXY.replace("monitoring", "default")

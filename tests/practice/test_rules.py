@@ -31,12 +31,12 @@ from practice.status import ApiError
         ("0.5", "0.5"),
     ],
 )
-def test_quantities_are_read(text: str, number: str) -> None:
+def test_quantities_are_parsed(text: str, number: str) -> None:
     assert quantity(text) == Decimal(number)
 
 
 @pytest.mark.parametrize("text", ["", "abc", "1Q", "1 Gi x", "--1"])
-def test_what_is_no_quantity_is_refused(text: str) -> None:
+def test_invalid_quantities_are_refused(text: str) -> None:
     with pytest.raises(ValueError, match="not a quantity"):
         quantity(text)
 
@@ -50,7 +50,7 @@ def test_what_is_no_quantity_is_refused(text: str) -> None:
         ("4", "pods", "4"),
     ],
 )
-def test_quantities_are_written(number: str, name: str, text: str) -> None:
+def test_quantities_are_formatted(number: str, name: str, text: str) -> None:
     assert quantity_text(Decimal(number), name) == text
 
 
@@ -65,19 +65,19 @@ def test_quantities_are_written(number: str, name: str, text: str) -> None:
         ("0 12 1 * 1", "2026-01-02T00:00", "2026-01-05T12:00"),
     ],
 )
-def test_schedules_name_the_next_moment(schedule: str, after: str, due: str) -> None:
+def test_schedules_give_the_next_run_time(schedule: str, after: str, due: str) -> None:
     moment = datetime.fromisoformat(after).replace(tzinfo=UTC).timestamp()
     assert next_time(schedule, moment) == datetime.fromisoformat(due).replace(tzinfo=UTC).timestamp()
 
 
-def test_of_many_missed_moments_the_last_counts() -> None:
+def test_only_the_latest_missed_run_counts() -> None:
     after, now = (datetime(2026, month, 1, 0, 0, 30, tzinfo=UTC).timestamp() for month in (1, 6))
     assert latest_time("* * * * *", after, now) == now - 30
     assert latest_time("0 0 2 * *", after, now) == datetime(2026, 5, 2, tzinfo=UTC).timestamp()
     assert latest_time("0 0 1 7 *", after, now) is None
 
 
-def test_what_is_no_schedule_is_never_due() -> None:
+def test_an_invalid_schedule_is_never_due() -> None:
     assert next_time("now and then", 0.0) is None
     assert next_time("61 * * *", 0.0) is None
 
@@ -89,7 +89,7 @@ def test_images_have_full_names() -> None:
     assert is_missing("nginx:missing-1") and is_missing("does-not-exist") and not is_missing("missing/nginx:1")
 
 
-def test_a_command_ends_with_its_last_exit() -> None:
+def test_a_commands_exit_code_is_that_of_its_last_exit() -> None:
     assert exit_code({"command": ["sh", "-c", "echo a; exit 4"]}) == 4
     assert exit_code({"command": ["false"]}) == 1
     assert exit_code({"args": ["serve", "--exit-on-error"]}) == 0
@@ -135,7 +135,7 @@ def deployment(**containers: list[Any]) -> dict[str, Any]:
     }
 
 
-def test_an_apply_takes_out_what_only_it_had_set() -> None:
+def test_an_apply_removes_fields_that_only_it_owned() -> None:
     resource = BY_KEY["deployments.apps"]
     live = owners.apply_object(
         resource, None, deployment(main=[{"name": "A", "value": "1"}], side=[]), "helm", False, "t"
@@ -147,7 +147,7 @@ def test_an_apply_takes_out_what_only_it_had_set() -> None:
     ]
 
 
-def test_an_apply_without_the_labels_of_the_one_before_takes_them_away_and_keeps_the_name() -> None:
+def test_an_apply_that_omits_earlier_labels_removes_them_and_keeps_the_name() -> None:
     resource = BY_KEY["configmaps"]
     labelled = {"metadata": {"name": "a", "labels": {"by": "helm"}}, "data": {"k": "1"}}
     live = owners.apply_object(resource, None, labelled, "helm", False, "t")
@@ -156,7 +156,7 @@ def test_an_apply_without_the_labels_of_the_one_before_takes_them_away_and_keeps
     assert after == {"metadata": {"name": "a"}, "data": {"k": "2"}}
 
 
-def test_an_update_takes_fields_over() -> None:
+def test_an_update_takes_ownership_of_fields() -> None:
     resource = BY_KEY["configmaps"]
     live = owners.apply_object(resource, None, {"metadata": {"name": "a"}, "data": {"k": "1"}}, "helm", False, "t")
     changed = {**live, "data": {"k": "2"}}

@@ -35,7 +35,7 @@ def own_server(tmp_path: Path) -> Iterator[PracticeServer]:
     one.end()
 
 
-def test_a_killed_server_comes_back_with_everything(own_server: PracticeServer, tmp_path: Path) -> None:
+def test_a_killed_server_restarts_with_its_state(own_server: PracticeServer, tmp_path: Path) -> None:
     practice = own_server.cluster(tmp_path)
     practice.configure(latency_ms=1)
     practice.make(DEPLOYMENTS, workload("web", 2))
@@ -50,7 +50,7 @@ def test_a_killed_server_comes_back_with_everything(own_server: PracticeServer, 
         assert json.loads(answer.readline())["object"]["code"] == 410
 
 
-def test_what_the_server_keeps_is_private(own_server: PracticeServer) -> None:
+def test_the_servers_files_are_private(own_server: PracticeServer) -> None:
     folder = own_server.home / "practice"
     assert stat.S_IMODE(folder.stat().st_mode) == 0o700
     for name in ("admin-token", "ca.key", "server.key", "clusters.db"):
@@ -58,7 +58,7 @@ def test_what_the_server_keeps_is_private(own_server: PracticeServer) -> None:
     assert (folder / "admin-token").read_text() not in (own_server.home / "practice.log").read_text()
 
 
-def test_clusters_know_nothing_of_each_other(server: PracticeServer, tmp_path: Path) -> None:
+def test_clusters_are_isolated_from_each_other(server: PracticeServer, tmp_path: Path) -> None:
     one, two = server.cluster(tmp_path), server.cluster(tmp_path)
     one.make(MAPS, {"metadata": {"name": "a"}})
     assert two.call("GET", f"{MAPS}/a").code == 404
@@ -71,7 +71,7 @@ def test_clusters_know_nothing_of_each_other(server: PracticeServer, tmp_path: P
     assert refused.value.code == "practice.not_found"
 
 
-def test_the_administrators_door_is_locked(practice: Session) -> None:
+def test_the_admin_api_refuses_unauthorized_and_invalid_requests(practice: Session) -> None:
     for path in ("/_practice", "/_practice/requests", ""):
         assert practice.call("GET", path).code == 401, path
     with pytest.raises(client.PracticeError) as refused:
@@ -81,7 +81,7 @@ def test_the_administrators_door_is_locked(practice: Session) -> None:
         client.settings(practice.home, "no-such-cluster")
 
 
-def test_an_unreachable_cluster_answers_nothing(practice: Session) -> None:
+def test_requests_to_an_unreachable_cluster_fail(practice: Session) -> None:
     practice.configure(fail="unreachable")
     with pytest.raises((urllib.error.URLError, http.client.RemoteDisconnected, ConnectionError)):
         practice.call("GET", "/version")
@@ -97,14 +97,14 @@ def test_an_open_watch_ends_when_its_cluster_is_unreachable(practice: Session) -
             answer.read()
 
 
-def test_a_cluster_that_hangs_answers_nobody(practice: Session) -> None:
+def test_requests_to_a_hanging_cluster_time_out(practice: Session) -> None:
     practice.configure(hang=True)
     request = urllib.request.Request(f"{practice.server}/version")
     with pytest.raises(TimeoutError):
         urllib.request.urlopen(request, timeout=0.7, context=practice.context)
 
 
-def test_an_answer_can_be_lost_after_the_write(practice: Session) -> None:
+def test_a_response_can_be_dropped_after_the_write(practice: Session) -> None:
     practice.configure(drop_after_request=1)
     with pytest.raises((urllib.error.URLError, http.client.RemoteDisconnected, ConnectionError)):
         practice.call("POST", MAPS, {"metadata": {"name": "a"}})
@@ -112,7 +112,7 @@ def test_an_answer_can_be_lost_after_the_write(practice: Session) -> None:
     assert practice.call("POST", MAPS, {"metadata": {"name": "b"}}).code == 201
 
 
-def test_a_busy_cluster_says_when_to_come_back(practice: Session) -> None:
+def test_a_busy_cluster_returns_429_with_retry_after(practice: Session) -> None:
     practice.configure(status_429=2, retry_after=7)
     for _ in range(2):
         with pytest.raises(urllib.error.HTTPError) as refused:
@@ -121,7 +121,7 @@ def test_a_busy_cluster_says_when_to_come_back(practice: Session) -> None:
     assert practice.call("GET", MAPS).code == 200
 
 
-def test_latency_and_cut_watches_are_felt(practice: Session) -> None:
+def test_configured_latency_and_watch_disconnects_take_effect(practice: Session) -> None:
     practice.configure(latency_ms=300, watch_cut_seconds=0.5)
     began = time.monotonic()
     practice.get("/version")

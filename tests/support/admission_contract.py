@@ -74,12 +74,12 @@ BROKEN = {
 class AdmissionContract:
     """Base test class; a subclass provides the fixtures `gateways` and `namespace` (which exists and is empty)."""
 
-    def test_a_release_that_fits_meets_nothing_and_leaves_nothing(self, gateways: Gateways, namespace: str) -> None:
+    def test_a_release_that_fits_has_no_findings_and_creates_nothing(self, gateways: Gateways, namespace: str) -> None:
         assert against(gateways, store(), DryRunNamespace(namespace)) == {}
         assert gateways.kubernetes.find(Ref("v1", "Secret", "store", namespace)) is None
 
     @pytest.mark.parametrize(("spec", "message"), QUOTAS.values(), ids=QUOTAS.keys())
-    def test_a_quota_is_held_against_all_that_will_be_made(
+    def test_a_quota_is_checked_against_all_objects_of_the_release(
         self, gateways: Gateways, namespace: str, spec: Object, message: str
     ) -> None:
         quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q", "namespace": namespace}}
@@ -89,7 +89,7 @@ class AdmissionContract:
         assert message in found.get("preflight.quota", "")
 
     @pytest.mark.parametrize("level", BROKEN)
-    def test_pod_security_names_what_is_broken(self, gateways: Gateways, namespace: str, level: str) -> None:
+    def test_pod_security_findings_name_the_violations(self, gateways: Gateways, namespace: str, level: str) -> None:
         objects, words = BROKEN[level]
         labels = {"pod-security.kubernetes.io/enforce": level}
         gateways.kubernetes.patch(Ref("v1", "Namespace", namespace), {"metadata": {"labels": labels}})
@@ -97,7 +97,7 @@ class AdmissionContract:
         assert [word for word in words if word not in message] == []
         assert against(gateways, store(), DryRunNamespace(namespace)) == {}
 
-    def test_defaults_of_the_namespace_count(self, gateways: Gateways, namespace: str) -> None:
+    def test_limit_range_defaults_count_against_the_quota(self, gateways: Gateways, namespace: str) -> None:
         """A LimitRange fills in the resources that containers omit, and these count against the quota."""
         objects = store()
         container = objects[2]["spec"]["template"]["spec"]["containers"][0]
@@ -110,7 +110,7 @@ class AdmissionContract:
         message = against(gateways, objects, DryRunNamespace(namespace))["preflight.quota"]
         assert all(part in message for part in ("q ", "128 MiB of limits.memory", "192 MiB"))
 
-    def test_limits_of_the_namespace_are_told(self, gateways: Gateways, namespace: str) -> None:
+    def test_limit_range_violations_are_reported(self, gateways: Gateways, namespace: str) -> None:
         limits = [
             {"type": "Container", "max": {"memory": "8Mi"}},
             {"type": "PersistentVolumeClaim", "max": {"storage": "1Mi"}},
@@ -123,7 +123,7 @@ class AdmissionContract:
             and "storage usage per PersistentVolumeClaim is 1Mi" in message
         )
 
-    def test_a_namespace_that_is_not_there_has_one_that_stands_in(self, gateways: Gateways, namespace: str) -> None:
+    def test_a_missing_namespace_is_checked_in_a_substitute_namespace(self, gateways: Gateways, namespace: str) -> None:
         """Quotas of the substitute namespace are ignored; errors in the objects are still reported."""
         quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q", "namespace": namespace}}
         gateways.kubernetes.create({**quota, "spec": {"hard": {"pods": "0"}}})
@@ -143,7 +143,7 @@ class AdmissionContract:
         assert set(found) == {"preflight.kind_missing", "preflight.invalid"}
         assert "spec.ports[0].port: Invalid value: 99999" in found["preflight.invalid"]
 
-    def test_an_object_of_somebody_else_is_named(self, gateways: Gateways, namespace: str) -> None:
+    def test_an_object_of_another_release_is_reported(self, gateways: Gateways, namespace: str) -> None:
         notes = {"meta.helm.sh/release-name": "other", "meta.helm.sh/release-namespace": namespace}
         meta = {"name": "store", "namespace": namespace, "annotations": notes}
         gateways.kubernetes.create({"apiVersion": "v1", "kind": "Secret", "metadata": meta})
@@ -151,7 +151,7 @@ class AdmissionContract:
         assert found == {"preflight.object_exists": "Secret store of other."}
 
     @pytest.mark.parametrize(("owner", "levels"), [("store", []), ("other", ["error"])])
-    def test_the_owner_of_what_helm_has_applied_is_known(
+    def test_the_owning_release_of_a_helm_applied_object_is_recognized(
         self, gateways: Gateways, namespace: str, owner: str, levels: list[str]
     ) -> None:
         notes = {"meta.helm.sh/release-name": owner, "meta.helm.sh/release-namespace": namespace}

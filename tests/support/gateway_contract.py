@@ -103,7 +103,7 @@ class KubernetesContract:
         assert kubernetes.find(ref) is None
         assert kubernetes.delete(ref) is False
 
-    def test_what_is_not_there_is_not_found(self, gateways: Gateways, namespace: str) -> None:
+    def test_a_missing_object_is_not_found(self, gateways: Gateways, namespace: str) -> None:
         with pytest.raises(NotFound):
             gateways.kubernetes.get(Ref("v1", "ConfigMap", "nothing", namespace))
         assert gateways.kubernetes.find(Ref("v1", "ConfigMap", "nothing", namespace)) is None
@@ -140,7 +140,7 @@ class KubernetesContract:
             gateways.kubernetes.replace({**old, "data": {"a": "3"}})
         assert gateways.kubernetes.get(Ref.of(old))["data"] == {"a": "2"}
 
-    def test_the_server_tells_its_version_kinds_and_permissions(self, gateways: Gateways, namespace: str) -> None:
+    def test_the_server_reports_its_version_kinds_and_permissions(self, gateways: Gateways, namespace: str) -> None:
         kubernetes = gateways.kubernetes
         assert kubernetes.version().number >= (1, 29)
         assert {"v1", "apps/v1", "apps/v1/Deployment", "v1/Pod"} <= set(kubernetes.api_versions())
@@ -158,9 +158,7 @@ class KubernetesContract:
         with pytest.raises(NotFound):
             gateways.kubernetes.token_request(namespace, "nobody", 3600)
 
-    def test_a_command_in_a_container_tells_its_output_and_how_it_ended(
-        self, gateways: Gateways, namespace: str
-    ) -> None:
+    def test_exec_returns_the_output_and_exit_code(self, gateways: Gateways, namespace: str) -> None:
         kubernetes, pod = gateways.kubernetes, running_pod(gateways, namespace)
         heard: list[str] = []
         done = kubernetes.run(
@@ -183,7 +181,7 @@ class KubernetesContract:
             kubernetes.run(namespace, pod, ["/no/such/program"])
         assert caught.value.code == "command.not_started" and not caught.value.retryable
 
-    def test_a_command_is_not_waited_for_longer_than_asked(self, gateways: Gateways, namespace: str) -> None:
+    def test_exec_respects_its_timeout(self, gateways: Gateways, namespace: str) -> None:
         pod = running_pod(gateways, namespace)
         began = time.monotonic()
         with pytest.raises(CommandTimedOut) as caught:
@@ -191,11 +189,11 @@ class KubernetesContract:
         assert time.monotonic() - began < 20
         assert (caught.value.output, caught.value.retryable) == ("begun\n", False)
 
-    def test_a_service_that_is_not_there_is_not_found(self, gateways: Gateways, namespace: str) -> None:
+    def test_a_missing_service_is_not_found(self, gateways: Gateways, namespace: str) -> None:
         with pytest.raises(NotFound):
             gateways.kubernetes.ask_service(namespace, "http:nobody:80", "/", {})
 
-    def test_a_stopped_operation_asks_nothing_more(self, gateways: Gateways, namespace: str) -> None:
+    def test_a_cancelled_operation_sends_no_more_requests(self, gateways: Gateways, namespace: str) -> None:
         gateways.kubernetes.cancelled = lambda: True
         with pytest.raises(Stopped):
             gateways.kubernetes.get(Ref("v1", "ConfigMap", "one", namespace))
@@ -215,9 +213,7 @@ class HelmContract:
         assert deployments[0]["spec"]["replicas"] == 2
         assert gateways.helm.status("web", namespace) is None
 
-    def test_a_chart_tells_about_its_use_before_it_is_installed(
-        self, gateways: Gateways, namespace: str, chart: Path
-    ) -> None:
+    def test_a_chart_is_explained_before_it_is_installed(self, gateways: Gateways, namespace: str, chart: Path) -> None:
         told = gateways.helm.explain(self.request(namespace, chart, replicas=2), "v1.36.3")
         assert "Deployment" in {one["kind"] for one in told.own}
         assert not told.of_subcharts
@@ -265,7 +261,7 @@ class HelmContract:
         helm.install_or_upgrade(self.request(namespace, chart))
         assert helm.owner("web", namespace) == "", "another release of the name"
 
-    def test_what_helm_does_not_know_is_not_found(self, gateways: Gateways, namespace: str) -> None:
+    def test_an_unknown_release_is_not_found(self, gateways: Gateways, namespace: str) -> None:
         with pytest.raises(NotFound):
             gateways.helm.manifest("web", namespace)
         with pytest.raises(NotFound):
@@ -275,7 +271,7 @@ class HelmContract:
         with pytest.raises(NotFound):
             gateways.helm.install_or_upgrade(self.request(f"{namespace}-nowhere", chart))
 
-    def test_a_revision_left_pending_is_in_the_way_until_it_is_marked_failed(
+    def test_a_pending_revision_blocks_until_it_is_marked_failed(
         self, gateways: Gateways, namespace: str, chart: Path, make_busy: MakeBusy
     ) -> None:
         helm = gateways.helm
@@ -297,7 +293,7 @@ class HelmContract:
         assert [one.revision for one in gateways.helm.history("web", namespace)] == [2]
         assert gateways.kubernetes.find(Ref("apps/v1", "Deployment", "web", namespace)) is not None
 
-    def test_a_stopped_operation_installs_nothing(self, gateways: Gateways, namespace: str, chart: Path) -> None:
+    def test_a_cancelled_operation_installs_nothing(self, gateways: Gateways, namespace: str, chart: Path) -> None:
         gateways.helm.cancelled = lambda: True  # type: ignore[attr-defined]
         with pytest.raises(Stopped):
             gateways.helm.install_or_upgrade(self.request(namespace, chart))
@@ -339,9 +335,7 @@ class RealHelmContract(HelmContract):
             ("a" * 54, "x"), ("Ä", "x"), ("", "x"), ("web", "--kubeconfig=/etc/passwd"), ("web", "../x"), ("web", ""),
         ],
     )  # fmt: skip
-    def test_names_that_are_no_names_never_reach_helm(
-        self, gateways: Gateways, chart: Path, release: str, space: str
-    ) -> None:
+    def test_invalid_names_never_reach_helm(self, gateways: Gateways, chart: Path, release: str, space: str) -> None:
         for verb in (
             lambda: gateways.helm.install_or_upgrade(ReleaseRequest(release, space, chart)),
             lambda: gateways.helm.template(ReleaseRequest(release, space, chart)),
@@ -353,7 +347,7 @@ class RealHelmContract(HelmContract):
             with pytest.raises(InvalidName):
                 verb()
 
-    def test_a_chart_is_rendered_with_what_the_cluster_has(
+    def test_a_chart_is_rendered_with_the_clusters_capabilities(
         self, gateways: Gateways, namespace: str, chart: Path
     ) -> None:
         path = write_chart(chart.parent, "kept", {"auth.yaml": KEPT_PASSWORD, "hook.yaml": HOOK})
@@ -367,7 +361,7 @@ class RealHelmContract(HelmContract):
         assert hook["metadata"]["name"] == "hook"
         assert gateways.helm.template(request)[0]["data"] != live
 
-    def test_only_packages_of_the_cache_are_charts(
+    def test_only_charts_in_the_package_cache_are_accepted(
         self, gateways: Gateways, namespace: str, chart: Path, tmp_path: Path
     ) -> None:
         outside = tmp_path / "outside.tgz"
@@ -379,14 +373,14 @@ class RealHelmContract(HelmContract):
             with pytest.raises(InvalidName):
                 gateways.helm.install_or_upgrade(ReleaseRequest("web", namespace, path))
 
-    def test_objects_the_cluster_refuses_are_told_in_its_words(
+    def test_refused_objects_are_reported_with_the_clusters_message(
         self, gateways: Gateways, namespace: str, chart: Path
     ) -> None:
         with pytest.raises(Invalid) as caught:
             gateways.helm.install_or_upgrade(self.request(namespace, chart, image="x", memory="no-amount"))
         assert "quantit" in caught.value.detail
 
-    def test_values_marked_secret_are_taken_out_of_errors(
+    def test_values_marked_secret_are_redacted_from_errors(
         self, gateways: Gateways, namespace: str, chart: Path
     ) -> None:
         request = ReleaseRequest("web", namespace, chart, {"replicas": "s3cr3t-w0rd"}, secrets=("s3cr3t-w0rd",))

@@ -34,7 +34,9 @@ class PortContract:
         with pytest.raises(NotFound):
             asyncio.run(get(access, pod + "-gone", PORT))
 
-    def test_it_takes_the_right_to_both_verbs(self, access: ClusterAccess, gateways: Gateways, namespace: str) -> None:
+    def test_port_forwarding_requires_permission_for_both_verbs(
+        self, access: ClusterAccess, gateways: Gateways, namespace: str
+    ) -> None:
         pod = f"/api/v1/namespaces/{namespace}/pods/{running_pod(gateways, namespace, command=SERVER, port=PORT)}"
         meta = {"name": "visitor", "namespace": namespace}
         gateways.kubernetes.create({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": meta})

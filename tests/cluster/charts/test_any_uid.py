@@ -128,7 +128,7 @@ def bring_up(made: Release, chart: str, more: dict) -> None:
 @pytest.mark.parametrize(
     ("chart", "more"), SHAPES, ids=[f"{chart}{', larger' if more else ''}" for chart, more in SHAPES]
 )
-def test_it_works_with_ids_that_the_platform_gives(
+def test_a_chart_runs_with_platform_assigned_user_ids(
     chart: str, more: dict, release: Callable[[str, str], Release], files: Release
 ) -> None:
     made = release(f"larger-{chart}" if more else chart, chart)
@@ -144,7 +144,9 @@ def test_it_works_with_ids_that_the_platform_gives(
     made.uninstall()
 
 
-def test_postgresql_stores_a_backup_with_them(release: Callable[[str, str], Release], files: Release) -> None:
+def test_postgresql_stores_a_backup_with_platform_assigned_user_ids(
+    release: Callable[[str, str], Release], files: Release
+) -> None:
     made = release("orders", "postgresql")
     bring_up(made, "postgresql", {})
     answer = made.run(made.kubectl, "-n", made.namespace, "create", "job", "once", "--from=cronjob/orders-backup")

@@ -38,7 +38,7 @@ def test_the_bound_role_writes_and_reads_in_its_keyspace_and_no_further(rows: Re
             )
 
 
-def test_nobody_gets_in_with_a_wrong_password_or_as_the_role_a_ring_begins_with(rows: Release) -> None:
+def test_a_wrong_password_and_the_default_role_are_refused(rows: Release) -> None:
     for username, password in ((USER, "not-the-password"), ("cassandra", "cassandra")):
         with (
             pytest.raises(NoHostAvailable, match="Bad credentials"),
@@ -59,7 +59,7 @@ def test_helm_test_writes_and_reads(rows: Release) -> None:
     assert "Cassandra passed the write and read test." in rows.test()
 
 
-def test_a_node_says_that_it_is_up_and_normal(rows: Release) -> None:
+def test_a_node_reports_up_and_normal(rows: Release) -> None:
     assert rows.execute("rows-0", "bash", "/settings/ring.sh", "role") == "UN\n"
 
 
@@ -87,7 +87,7 @@ def test_growing_by_two_nodes_at_once_is_refused(rows: Release) -> None:
         ({"persistence": {"size": "1Gi", "storageClass": "fast"}}, "a volume cannot move to another storage class"),
     ],
 )
-def test_what_the_data_were_made_with_does_not_change(rows: Release, change: dict, words: str) -> None:
+def test_settings_fixed_at_data_creation_cannot_change(rows: Release, change: dict, words: str) -> None:
     assert words in rows.refused({**NAMED, **change})
 
 
@@ -102,17 +102,17 @@ def test_what_the_data_were_made_with_does_not_change(rows: Release, change: dic
         ("5.1.0", "Cassandra 5.0.9 cannot read data written by Cassandra 5.1.0"),
     ],
 )
-def test_a_leap_over_a_series_and_an_older_one_are_refused(rows: Release, version: str, words: str) -> None:
+def test_skipping_a_major_version_and_downgrading_are_refused(rows: Release, version: str, words: str) -> None:
     with rows.written_by(version):
         assert words in rows.refused(NAMED)
 
 
-def test_another_datacenter_is_refused_before_a_node_would_not_start(rows: Release) -> None:
+def test_changing_the_datacenter_is_refused(rows: Release) -> None:
     message = rows.refused({**NAMED, "datacenter": "dc2"})
     assert "datacenter was dc1 when the data was created and cannot be changed to dc2" in message
 
 
-def test_uninstalled_and_installed_again_it_has_its_data_and_another_password_works(rows: Release) -> None:
+def test_a_reinstall_keeps_the_data_and_accepts_a_new_password(rows: Release) -> None:
     rows.uninstall()
     assert rows.claims() == {"data-rows-0"}
     rows.bring_up({**NAMED, "auth": {"username": USER, "password": "Chosen,by-a-person"}}, seconds=900)
@@ -121,7 +121,7 @@ def test_uninstalled_and_installed_again_it_has_its_data_and_another_password_wo
 
 
 @pytest.mark.slow
-def test_with_metrics_on_prometheus_finds_numbers_for_every_alert(rows: Release) -> None:
+def test_metrics_exist_for_every_alert(rows: Release) -> None:
     password = rows.binding()["password"]
     rows.bring_up(
         {**NAMED, "auth": {"username": USER, "password": password}, "metrics": {"enabled": True}}, seconds=900

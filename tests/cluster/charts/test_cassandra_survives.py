@@ -94,7 +94,7 @@ def test_a_node_is_killed_while_a_client_writes(ring: Release, ledger: Ledger) -
 
 
 @pytest.mark.parametrize("number", [1, 0])
-def test_a_node_that_lost_its_disk_takes_its_own_place_while_a_client_writes(
+def test_a_node_that_lost_its_disk_replaces_itself_while_a_client_writes(
     ring: Release, ledger: Ledger, number: int
 ) -> None:
     with ledger.running():
@@ -134,7 +134,7 @@ def test_the_fourth_node_leaves_while_a_client_writes(ring: Release, ledger: Led
     assert all_up(ring, 3)
 
 
-def test_fewer_nodes_than_copies_are_refused_by_the_chart_and_by_the_node(ring: Release) -> None:
+def test_fewer_nodes_than_the_replication_factor_are_refused_by_the_chart_and_by_the_node(ring: Release) -> None:
     answer = ring.apply({**FOUR, "replicas": 2, "racks": 1, "scaleIn": {"confirmed": True}}, plan="standard")
     assert answer.returncode != 0
     with pytest.raises(AssertionError, match="has 3 replicas, and 2 nodes cannot hold them"):
@@ -155,7 +155,7 @@ def test_a_snapshot_brings_back_the_rows_of_a_table_that_was_truncated(ring: Rel
         assert {row.id for row in session.execute("SELECT id FROM word")} == set(range(50))
 
 
-def test_installed_again_the_ring_has_its_data_and_its_passwords(ring: Release) -> None:
+def test_a_reinstall_keeps_the_data_and_passwords(ring: Release) -> None:
     with connected(ring) as session:
         before = set(numbers(session))
     password = ring.binding()["password"]

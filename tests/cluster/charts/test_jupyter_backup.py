@@ -39,7 +39,7 @@ def ada(release: Callable[[str, str], Release], lake: Release) -> Release:
     return made
 
 
-def test_a_copy_is_stored_and_brought_back_beside_what_is_there(ada: Release, lake: Release) -> None:
+def test_a_backup_is_stored_and_restored_beside_existing_files(ada: Release, lake: Release) -> None:
     digest = ada.execute("ada-0", "sh", "-c", FILL).split()[0]
     output = ada.procedure("backup")
     (key,) = keys(lake)
@@ -63,7 +63,7 @@ def refused(made: Release, verb: str) -> str:
     return answer.stderr
 
 
-def test_no_more_copies_stay_than_are_to_be_kept(ada: Release, lake: Release) -> None:
+def test_backups_beyond_the_retention_count_are_deleted(ada: Release, lake: Release) -> None:
     (first,) = keys(lake)
     ada.execute("ada-0", "sh", "-c", f"rm -rf {HOME}/restored-*")
     lines = f"date >>{HOME}/work/growing; echo x >{HOME}/work/passing; rm {HOME}/work/passing"
@@ -73,7 +73,9 @@ def test_no_more_copies_stay_than_are_to_be_kept(ada: Release, lake: Release) ->
     assert len(keys(lake)) == 2 and first not in keys(lake)
 
 
-def test_another_notebook_brings_it_back(ada: Release, lake: Release, release: Callable[[str, str], Release]) -> None:
+def test_another_notebook_restores_the_backup(
+    ada: Release, lake: Release, release: Callable[[str, str], Release]
+) -> None:
     newest = max(keys(lake))
     made = release("bea", "jupyter")
     made.bring_up({**BOUND, "backup": {"enabled": True, "from": f"{ada.namespace}/ada"}})
@@ -84,7 +86,9 @@ def test_another_notebook_brings_it_back(ada: Release, lake: Release, release: C
     made.uninstall()
 
 
-def test_without_the_store_nothing_is_half_stored_and_the_answer_says_why(ada: Release, lake: Release) -> None:
+def test_without_the_object_store_a_backup_fails_with_a_reason_and_no_partial_upload(
+    ada: Release, lake: Release
+) -> None:
     before, secret = keys(lake), lake.binding()["secret-access-key"]
     lake.uninstall()
     output = refused(ada, "store")
@@ -93,7 +97,7 @@ def test_without_the_store_nothing_is_half_stored_and_the_answer_says_why(ada: R
     assert keys(lake) == before
 
 
-def test_a_copy_that_is_broken_off_leaves_no_parts_in_the_store(ada: Release, lake: Release) -> None:
+def test_an_interrupted_backup_leaves_no_parts_in_the_store(ada: Release, lake: Release) -> None:
     before = keys(lake)
     fill = f"while sleep 0.1; do head -c 9000000 /dev/urandom >{HOME}/work/$((n = n + 1)); [ $n -lt 30 ] || break; done"
     ada.execute("ada-0", "sh", "-c", fill)

@@ -65,7 +65,7 @@ def outputs(release: Release, path: str) -> str:
     return json.dumps([cell.get("outputs", []) for cell in model["content"]["cells"]]) if code == 200 else ""
 
 
-def test_the_repository_is_there_at_the_commit_that_was_asked_for(notebook: Release) -> None:
+def test_the_repository_is_checked_out_at_the_requested_commit(notebook: Release) -> None:
     reached(notebook)
     code, folder = ask(notebook, "api/contents/project")
     assert code == 200
@@ -73,14 +73,14 @@ def test_the_repository_is_there_at_the_commit_that_was_asked_for(notebook: Rele
     assert "let-me-in" not in notebook.execute("notebook-0", "cat", "/home/jovyan/project/.git/config")
 
 
-def test_a_wrong_token_and_none_are_refused(notebook: Release, page: Page) -> None:
+def test_a_wrong_or_missing_token_is_refused(notebook: Release, page: Page) -> None:
     assert ask(notebook, "api/contents", token="")[0] == 403
     assert ask(notebook, "api/contents", token="wrong-token-wrong")[0] == 403
     sign_in(page, notebook, "lab", "wrong-token-wrong")
     page.get_by_text("Invalid credentials").wait_for()
 
 
-def test_prometheus_finds_numbers_for_every_panel_without_the_token(notebook: Release) -> None:
+def test_metrics_exist_for_every_panel_and_need_no_token(notebook: Release) -> None:
     reached(notebook)
     kernel = ask(notebook, "api/kernels", "POST")[1]["id"]
     assert not notebook.without_numbers(notebook.numbers("server", 9404))
@@ -119,7 +119,7 @@ def test_helm_test_writes_and_reads(notebook: Release) -> None:
     assert "JupyterLab passed the write and read test" in notebook.test()
 
 
-def test_a_kernel_that_does_nothing_is_stopped(notebook: Release) -> None:
+def test_an_idle_kernel_is_stopped(notebook: Release) -> None:
     notebook.bring_up({**notebook.external, "idle": {"kernelSeconds": 5, "checkSeconds": 2}})
     reached(notebook)
     code, kernel = ask(notebook, "api/kernels", "POST", {"name": "python3"})
@@ -128,7 +128,7 @@ def test_a_kernel_that_does_nothing_is_stopped(notebook: Release) -> None:
     eventually(lambda: ask(notebook, "api/kernels") == (200, []), "the idle kernel is stopped", 120)
 
 
-def test_stopped_and_started_and_installed_again_it_has_its_files_and_its_token(notebook: Release) -> None:
+def test_files_and_token_survive_a_stop_and_a_reinstall(notebook: Release) -> None:
     token = notebook.binding()["token"]
     notebook.bring_up({**notebook.external, "replicas": 0})
     eventually(lambda: not notebook.pods(), "the pod is gone", 120)
@@ -140,7 +140,7 @@ def test_stopped_and_started_and_installed_again_it_has_its_files_and_its_token(
     assert "42 data" in outputs(notebook, "project/hello.ipynb")
 
 
-def test_bindings_that_are_not_there_or_of_another_kind_are_refused(notebook: Release) -> None:
+def test_missing_bindings_and_bindings_of_another_type_are_refused(notebook: Release) -> None:
     for secret, words in (
         ("nothing-binding", "which is not in the namespace"),
         ("spark-binding", 'of type "spark"'),

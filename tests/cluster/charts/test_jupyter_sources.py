@@ -19,7 +19,7 @@ def address(release: Callable[[str, str], Release]) -> str:
     return git_server.start(any_release.api, any_release.namespace)
 
 
-def test_what_a_person_changes_in_the_repository_stays(release: Callable[[str, str], Release], address: str) -> None:
+def test_user_changes_in_the_repository_are_kept(release: Callable[[str, str], Release], address: str) -> None:
     made = release("cloned", "jupyter")
     made.bring_up({**SMALL, "source": {"git": {"url": f"{address}/open.git"}}})
     assert made.execute("cloned-0", "ls", FOLDER).split() == ["hello.ipynb", "later.txt"]
@@ -31,7 +31,7 @@ def test_what_a_person_changes_in_the_repository_stays(release: Callable[[str, s
     made.uninstall()
 
 
-def test_an_archive_is_unpacked_without_the_folder_that_holds_all_of_it(
+def test_an_archive_is_unpacked_without_its_top_level_folder(
     release: Callable[[str, str], Release], address: str
 ) -> None:
     made = release("unpacked", "jupyter")
@@ -49,7 +49,7 @@ def test_an_archive_is_unpacked_without_the_folder_that_holds_all_of_it(
     ],
     ids=["too large", "not there", "no login"],
 )
-def test_notebooks_that_cannot_be_had_are_told_in_the_status_of_the_pod(
+def test_a_failed_notebook_download_is_reported_in_the_pod_status(
     release: Callable[[str, str], Release], address: str, source: dict, words: str
 ) -> None:
     made = release("refused", "jupyter")

@@ -59,7 +59,7 @@ def found_ready(notebook: Release) -> bool:
     return conditions["Ready"] == "True"
 
 
-def test_the_image_of_a_week_later_while_files_are_saved(notebook: Release, saving: Ledger) -> None:
+def test_an_image_upgrade_loses_no_saved_file(notebook: Release, saving: Ledger) -> None:
     before = ask(notebook, "api")[1]["version"]
     with saving.running():
         seconds = notebook.bring_up(notebook.external)
@@ -70,7 +70,7 @@ def test_the_image_of_a_week_later_while_files_are_saved(notebook: Release, savi
     assert report.longest_pause <= 60
 
 
-def test_a_killed_pod_while_files_are_saved(notebook: Release, saving: Ledger) -> None:
+def test_a_killed_pod_loses_no_saved_file(notebook: Release, saving: Ledger) -> None:
     with saving.running():
         started = time.monotonic()
         notebook.delete_pod(grace=0)
@@ -79,9 +79,7 @@ def test_a_killed_pod_while_files_are_saved(notebook: Release, saving: Ledger) -
     assert saving.report("jupyter, killed", since(notebook, saving), seconds).lost == 0
 
 
-def test_what_was_saved_is_there_when_its_machine_lost_power_and_came_back(
-    notebook: Release, saving: Ledger, power: Callable[[str, str], None]
-) -> None:
+def test_saved_files_survive_a_power_loss(notebook: Release, saving: Ledger, power: Callable[[str, str], None]) -> None:
     lost = notebook.pods()[0].spec.node_name
     with saving.running():
         power("off", lost)

@@ -63,7 +63,7 @@ def test_declared_topics_and_users_are_there(apart: Release) -> None:
     assert "Kafka passed the write and read test." in apart.test()
 
 
-def test_each_node_says_what_it_is_and_how_far_it_is_behind(apart: Release) -> None:
+def test_each_node_reports_its_role_and_lag(apart: Release) -> None:
     assert set(apart.told("server").values()) == {"broker"}
     roles = apart.told("controller")
     assert sorted(roles.values()) == ["follower", "follower", "leader"]
@@ -93,7 +93,7 @@ def zones_of_replicas(release: Release) -> dict[str, list[str]]:
     }
 
 
-def test_replicas_lie_in_different_zones(apart: Release) -> None:
+def test_replicas_are_in_different_zones(apart: Release) -> None:
     zones = zones_of_nodes(apart)
     told = {node: apart.execute(f"apart-{node - 100}", "grep", "^broker.rack", RUNNING).strip() for node in zones}
     assert told == {node: f"broker.rack={zone}" for node, zone in zones.items()}
@@ -191,7 +191,9 @@ def nodes_of(release: Release) -> set[int]:
         ({"replicas": 2, "controllers": 5}, "With 5 dedicated controllers, replicas is 2 but must be at least 3"),
     ],
 )
-def test_what_would_lose_records_is_refused_in_its_own_words(apart: Release, values: dict, words: str) -> None:
+def test_changes_that_would_lose_records_are_refused_with_specific_messages(
+    apart: Release, values: dict, words: str
+) -> None:
     assert words in apart.refused(overlay([apart.external, values]))
 
 
@@ -255,7 +257,7 @@ def test_three_controllers_become_five_while_a_client_writes(apart: Release, led
     assert "cannot be changed to 3: the quorum" in apart.refused({**apart.external, "controllers": 3})
 
 
-def test_uninstalled_and_installed_again_it_has_its_records(apart: Release) -> None:
+def test_a_reinstall_keeps_the_records(apart: Release) -> None:
     before = read_all(apart, TOPIC)
     apart.uninstall()
     seconds = apart.bring_up(apart.external, seconds=600)

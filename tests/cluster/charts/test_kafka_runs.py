@@ -47,7 +47,7 @@ def test_a_wrong_password_gets_no_answer(single: Release) -> None:
         admin.list_topics(timeout=5)
 
 
-def test_the_later_series_reads_the_data_and_going_back_is_refused(single: Release) -> None:
+def test_an_upgrade_keeps_the_data_and_a_downgrade_is_refused(single: Release) -> None:
     single.install(single.external)
     assert single.pods()[0].spec.containers[0].image.endswith("kafka:4.3.1")
     assert len(read(single, "events", 100)) == 100
@@ -64,7 +64,7 @@ def test_a_killed_node_comes_back_with_its_records(single: Release) -> None:
     assert len(read(single, "events", 100)) == 100
 
 
-def test_uninstalled_and_installed_again_it_has_its_records_and_its_password(single: Release) -> None:
+def test_a_reinstall_keeps_the_records_and_password(single: Release) -> None:
     kept = single.secret("auth")
     single.uninstall()
     assert single.claims() == {"data-single-0"}
@@ -90,20 +90,20 @@ def test_no_acknowledged_record_is_lost_when_a_broker_is_killed(three: Release) 
 
 
 @pytest.mark.slow
-def test_three_nodes_are_not_made_one(three: Release) -> None:
+def test_scaling_from_three_nodes_to_one_is_refused(three: Release) -> None:
     message = three.refused({**three.external, "replicas": 1})
     assert "Kafka keeps replicas of its data on 3 brokers and cannot scale down to 1" in message
 
 
 @pytest.mark.slow
-def test_nodes_that_are_controllers_do_not_get_others(three: Release) -> None:
+def test_adding_dedicated_controllers_later_is_refused(three: Release) -> None:
     answer = three.apply({**three.external, "controllers": 3})
     assert answer.returncode != 0
     assert "controllers was 0 when the data was created and cannot be changed to 3" in answer.stderr
 
 
 @pytest.mark.slow
-def test_three_nodes_that_are_stopped_are_not_made_one(three: Release) -> None:
+def test_scaling_from_three_stopped_nodes_to_one_is_refused(three: Release) -> None:
     def scale(number: int) -> None:
         sets = client.AppsV1Api(three.api.api_client)
         sets.patch_namespaced_stateful_set_scale("three", three.namespace, {"spec": {"replicas": number}})

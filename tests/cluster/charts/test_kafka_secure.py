@@ -84,7 +84,7 @@ def refusal(settings: dict) -> list[str]:
     return errors
 
 
-def test_a_client_that_checks_the_authority_writes_and_reads(secure: Release, authority: Authority) -> None:
+def test_a_client_that_verifies_the_ca_writes_and_reads(secure: Release, authority: Authority) -> None:
     binding = secure.binding()
     assert (binding["security-protocol"], binding["sasl-mechanism"]) == ("SASL_SSL", "SCRAM-SHA-512")
     assert binding["certificates"] == authority.certificate
@@ -92,7 +92,7 @@ def test_a_client_that_checks_the_authority_writes_and_reads(secure: Release, au
     assert read(login(secure), "secrets", "all") == "kept"
 
 
-def test_a_client_that_does_not_know_the_authority_is_refused_by_itself(secure: Release) -> None:
+def test_a_client_without_the_ca_rejects_the_server(secure: Release) -> None:
     errors = refusal(login(secure, **{"ssl.ca.pem": Authority("another").certificate}))
     assert any("certificate verify failed" in words for words in errors), errors
 
@@ -107,13 +107,13 @@ def test_a_wrong_password_or_mechanism_is_refused(secure: Release, wrong: dict) 
     assert any("Authentication failed" in words or "mechanism" in words for words in errors), errors
 
 
-def test_a_user_writes_and_reads_what_it_may(secure: Release) -> None:
+def test_a_user_writes_and_reads_what_its_acls_allow(secure: Release) -> None:
     for topic in ("orders", "clicks-eu"):
         assert write(as_shop(secure), topic, f"for {topic}") is None
     assert read(as_shop(secure), "orders", "shop") == "for orders"
 
 
-def test_a_user_is_refused_what_it_may_not(secure: Release) -> None:
+def test_a_user_is_denied_what_its_acls_do_not_allow(secure: Release) -> None:
     refused = write(as_shop(secure), "secrets", "mine")
     assert refused is not None and refused.code() == KafkaError.TOPIC_AUTHORIZATION_FAILED
     other = read(as_shop(secure), "orders", "another-group")
@@ -124,7 +124,7 @@ def test_a_client_in_the_cluster_writes_and_reads(secure: Release) -> None:
     assert "Kafka passed the write and read test." in secure.test()
 
 
-def test_the_exporter_answers_with_every_number_that_is_asked_for(secure: Release) -> None:
+def test_the_exporter_serves_every_required_metric(secure: Release) -> None:
     texts = [(secure.chart / "monitoring" / name).read_text() for name in ("alerts.yaml", "dashboard.yaml")]
     asked = {name for text in texts for name in re.findall(r"\b((?:kafka|jvm)_\w+)\{", text)}
     page = f"http://{secure.pods()[0].status.pod_ip}:9404/metrics"

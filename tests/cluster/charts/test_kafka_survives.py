@@ -78,7 +78,7 @@ def test_no_acknowledged_record_is_lost_when_a_machine_loses_power(
     check(three, ledger, "kafka, 3 nodes: a machine without power, then back", seconds)
 
 
-def test_one_node_grows_to_three_that_vote(release: Callable[[str, str], Release]) -> None:
+def test_one_node_grows_to_three_voters(release: Callable[[str, str], Release]) -> None:
     grown = release("grown", "kafka")
     grown.external = {"replicas": 1, **free_ports(grown)}
     grown.install(grown.external)

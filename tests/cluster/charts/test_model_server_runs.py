@@ -88,7 +88,7 @@ def test_each_version_answers_at_its_own_path_and_clients_load_none(models: Rele
     assert asked.status(f"/v2/models/{MODEL}/infer", {**REQUEST, "id": "x" * 1_100_000}) == 413
 
 
-def test_prometheus_finds_numbers_for_every_alert_and_panel(models: Release, asked: Client) -> None:
+def test_metrics_exist_for_every_alert_and_panel(models: Release, asked: Client) -> None:
     assert not models.without_numbers(models.numbers("version-1", 8082))
 
 
@@ -122,7 +122,7 @@ def test_a_version_that_does_not_load_gets_no_request(models: Release, asked: Cl
     assert "The version 1 cannot be removed now: not all routers have been replaced" in answer.stderr
 
 
-def test_a_class_of_ones_own_comes_with_its_folder_and_gets_its_share(models: Release, asked: Client) -> None:
+def test_a_custom_model_class_is_loaded_with_its_folder_and_gets_its_share(models: Release, asked: Client) -> None:
     one, two = models.external["models"]
     models.bring_up({**models.external, "models": [one, two, RULE]})
     assert asked.infer(version="3") == ("3", [pytest.approx(100)])
@@ -141,7 +141,7 @@ def test_new_weights_replace_the_router_alone_and_no_request_fails(models: Relea
     assert stay(models, "123") == before
 
 
-def test_a_version_that_gets_requests_is_not_taken_away(models: Release, asked: Client) -> None:
+def test_removing_a_version_that_gets_requests_is_refused(models: Release, asked: Client) -> None:
     one, two = models.external["models"]
     answer = models.apply({**models.external, "models": [{**one, "weight": 100}]})
     assert answer.returncode != 0
@@ -158,7 +158,7 @@ def test_a_version_that_gets_requests_is_not_taken_away(models: Release, asked: 
 
 
 @pytest.mark.slow
-def test_uninstalled_and_installed_again_it_answers_as_before(models: Release) -> None:
+def test_a_reinstalled_server_responds_as_before(models: Release) -> None:
     models.uninstall()
     keep(Healthy("model server, two versions: installed again", models.bring_up(models.external)))
     assert Client(model_client.address(models)).share(60).keys() == {"1", "2"}

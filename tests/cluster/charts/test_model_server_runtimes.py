@@ -94,7 +94,7 @@ def test_a_model_inside_an_image_is_served(kinds: Release) -> None:
     assert not pod.spec.init_containers and "models" not in {volume.name for volume in pod.spec.volumes}
 
 
-def test_a_client_of_the_protocol_by_others_is_answered(kinds: Release) -> None:
+def test_a_third_party_client_of_the_protocol_works(kinds: Release) -> None:
     """Triton's client speaks V2; it is set to send numbers as JSON, as MLServer cannot read its binary format."""
     asked = triton.InferenceServerClient(model_client.address(kinds).removeprefix("http://"), network_timeout=60)
     assert asked.is_server_live() and asked.is_server_ready() and asked.is_model_ready(MODEL)

@@ -107,7 +107,7 @@ def replaced(models: Release, pod: str, part: str = "server") -> float:
     return time.monotonic() - started
 
 
-def test_the_next_version_of_the_server_under_load(models: Release, asked: Client) -> None:
+def test_a_server_upgrade_under_load_fails_no_request(models: Release, asked: Client) -> None:
     """A terminating replica may get requests until every router's node knows that it is terminating."""
     assert asked.servers() == {"1.7.0"}
     with asked.asking(threads=THREADS):
@@ -116,7 +116,7 @@ def test_the_next_version_of_the_server_under_load(models: Release, asked: Clien
     told(asked, "model-server, two routers, two copies: 1.7.0 to 1.7.1", seconds)
 
 
-def test_a_canary_and_the_way_back_under_load(models: Release, asked: Client) -> None:
+def test_a_canary_and_its_rollback_under_load_fail_no_request(models: Release, asked: Client) -> None:
     with asked.asking(threads=THREADS):
         seconds = models.bring_up(shares(50, 50), plan="standard")
         settled(models)
@@ -128,7 +128,7 @@ def test_a_canary_and_the_way_back_under_load(models: Release, asked: Client) ->
     told(asked, "model-server, two routers: 50 % to another version, and rolled back", seconds)
 
 
-def test_a_killed_copy_is_not_noticed(models: Release, asked: Client) -> None:
+def test_a_killed_replica_fails_no_request(models: Release, asked: Client) -> None:
     with asked.asking(threads=THREADS):
         pod = models.pods("version-1")[0].metadata.name
         models.api.delete_namespaced_pod(pod, models.namespace, grace_period_seconds=0)
@@ -137,7 +137,7 @@ def test_a_killed_copy_is_not_noticed(models: Release, asked: Client) -> None:
     told(asked, "model-server, two copies: one killed", seconds)
 
 
-def test_a_drained_router_is_not_noticed(models: Release, asked: Client) -> None:
+def test_an_evicted_router_fails_no_request(models: Release, asked: Client) -> None:
     with asked.asking(threads=THREADS):
         pod = models.pods()[0].metadata.name
         body = client.V1Eviction(metadata=client.V1ObjectMeta(name=pod))
@@ -147,7 +147,7 @@ def test_a_drained_router_is_not_noticed(models: Release, asked: Client) -> None
     told(asked, "model-server, two routers: one evicted", seconds)
 
 
-def test_a_killed_router_costs_a_second_try_of_what_it_was_about(models: Release) -> None:
+def test_a_killed_router_costs_only_a_retry_of_in_flight_requests(models: Release) -> None:
     asked = Client(model_client.address(models), again=True)
     with asked.asking(threads=THREADS):
         pod = models.pods()[0].metadata.name
@@ -159,7 +159,7 @@ def test_a_killed_router_costs_a_second_try_of_what_it_was_about(models: Release
     assert len(asked.repeated) <= THREADS, asked.repeated
 
 
-def test_a_router_whose_processes_are_killed_costs_a_second_try_of_what_it_was_about(models: Release) -> None:
+def test_killed_router_processes_cost_only_a_retry_of_in_flight_requests(models: Release) -> None:
     """Repeated twenty times: a force-deleted pod may still finish its requests, but a killed process cannot."""
     asked = Client(model_client.address(models), again=True)
     settled(models)
@@ -172,7 +172,7 @@ def test_a_router_whose_processes_are_killed_costs_a_second_try_of_what_it_was_a
     assert len(asked.repeated) <= times * THREADS, asked.repeated
 
 
-def test_more_and_fewer_copies_under_load(models: Release, asked: Client) -> None:
+def test_scaling_replicas_under_load_fails_no_request(models: Release, asked: Client) -> None:
     with asked.asking(threads=THREADS):
         seconds = models.bring_up(shares(100, 0, replicas=3), plan="standard")
         assert deployment(models, "1").status.ready_replicas == 3
@@ -181,7 +181,7 @@ def test_more_and_fewer_copies_under_load(models: Release, asked: Client) -> Non
     told(asked, "model-server: two copies to three to one", seconds)
 
 
-def test_more_and_fewer_routers_under_load(models: Release, asked: Client) -> None:
+def test_scaling_routers_under_load_fails_no_request(models: Release, asked: Client) -> None:
     models.bring_up(shares(100, 0), plan="standard")
     router = STANDARD["router"]
     with asked.asking(threads=THREADS):
@@ -192,7 +192,7 @@ def test_more_and_fewer_routers_under_load(models: Release, asked: Client) -> No
     told(asked, "model-server: two routers to three to two", seconds)
 
 
-def test_copies_follow_the_load(models: Release, asked: Client) -> None:
+def test_replicas_autoscale_with_the_load(models: Release, asked: Client) -> None:
     load = {"enabled": True, "minimum": 1, "maximum": 2, "cpuPercent": 10}
     with asked.asking(threads=THREADS):
         started = time.monotonic()
@@ -204,7 +204,7 @@ def test_copies_follow_the_load(models: Release, asked: Client) -> None:
 
 
 @pytest.mark.parametrize(("which", "patience", "repeated"), [("a copy", 60, 0), ("a copy and a router", 12, THREADS)])
-def test_a_machine_without_power_costs_a_second_try_of_what_its_router_was_about(
+def test_power_loss_of_a_routers_node_costs_only_a_retry_of_in_flight_requests(
     models: Release, power: Callable[[str, str], None], which: str, patience: float, repeated: int
 ) -> None:
     """Nothing signals that a router's node is off, so its in-flight requests are retried after a 12 s timeout."""
@@ -235,7 +235,7 @@ def test_a_machine_without_power_costs_a_second_try_of_what_its_router_was_about
     assert asked.longest <= 20
 
 
-def test_uninstalled_and_installed_again_the_tests_of_both_pass(models: Release) -> None:
+def test_helm_test_passes_for_both_versions_after_a_reinstall(models: Release) -> None:
     for _ in range(2):
         seconds = models.bring_up(shares(60, 40), plan="standard")
         settled(models)

@@ -141,7 +141,7 @@ def prometheus(
     return made
 
 
-def test_it_takes_the_alerts_of_every_chart_and_none_fires_while_all_is_well(prometheus: Prometheus) -> None:
+def test_the_alert_rules_of_every_chart_load_and_none_fires_while_healthy(prometheus: Prometheus) -> None:
     groups = prometheus.ask("rules")["groups"]
     found = [rule for group in groups for rule in group["rules"]]
     assert {group["name"] for group in groups} == set(WATCHED)
@@ -151,7 +151,7 @@ def test_it_takes_the_alerts_of_every_chart_and_none_fires_while_all_is_well(pro
 
 
 @pytest.mark.parametrize("chart", WATCHED)
-def test_it_answers_every_panel(chart: str, prometheus: Prometheus) -> None:
+def test_every_panel_query_returns_data(chart: str, prometheus: Prometheus) -> None:
     """An invalid expression would be an error; a running service's own metrics must also return samples."""
     answers = {asked: prometheus.series(asked) for asked in panels(chart, prometheus.namespace)}
     own = [asked for asked in answers if not OF_THE_CLUSTER.search(asked)]
@@ -173,12 +173,12 @@ def seen(prometheus: Prometheus, *alerts: str) -> None:
     eventually(lambda: set(alerts) <= prometheus.firing(), f"{alerts} fire", 90)
 
 
-def test_parts_that_are_gone_are_told(prometheus: Prometheus) -> None:
+def test_missing_components_fire_an_alert(prometheus: Prometheus) -> None:
     """These releases have no running pods."""
     seen(prometheus, "SparkMasterIsGone", "SparkConnectIsGone", "ModelDoesNotAnswer")
 
 
-def test_a_valkey_that_does_not_answer_is_told(prometheus: Prometheus, running: dict[str, Release]) -> None:
+def test_an_unresponsive_valkey_fires_an_alert(prometheus: Prometheus, running: dict[str, Release]) -> None:
     with fires(prometheus, "ValkeyDown"), by_proxy(running["valkey"]) as store, by_proxy(running["valkey"]) as other:
         with suppress(redis.RedisError):  # the script never finishes
             store.eval("while true do end", 0)
@@ -186,7 +186,7 @@ def test_a_valkey_that_does_not_answer_is_told(prometheus: Prometheus, running: 
         other.script_kill()
 
 
-def test_a_valkey_without_a_primary_is_told(prometheus: Prometheus, running: dict[str, Release]) -> None:
+def test_a_valkey_without_a_primary_fires_an_alert(prometheus: Prometheus, running: dict[str, Release]) -> None:
     alone = ("ValkeyWithoutPrimary", "ValkeyReplicaWithoutPrimary")
     with fires(prometheus, *alone), by_proxy(running["valkey"]) as store:
         store.replicaof("127.0.0.1", 9)
@@ -194,14 +194,16 @@ def test_a_valkey_without_a_primary_is_told(prometheus: Prometheus, running: dic
         store.replicaof("NO", "ONE")
 
 
-def test_a_postgresql_with_few_connections_left_is_told(prometheus: Prometheus, running: dict[str, Release]) -> None:
+def test_a_postgresql_with_few_connections_left_fires_an_alert(
+    prometheus: Prometheus, running: dict[str, Release]
+) -> None:
     with fires(prometheus, "PostgreSQLConnections"), ExitStack() as held:
         for _ in range(25):
             held.enter_context(postgresql_client.connected(running["postgresql"], "postgresql-0"))
         seen(prometheus, "PostgreSQLConnections")
 
 
-def test_a_replica_that_is_away_and_a_server_that_lets_nobody_in_are_told(
+def test_a_missing_replica_and_a_server_that_refuses_connections_fire_alerts(
     prometheus: Prometheus, running: dict[str, Release]
 ) -> None:
     admin = {"user": "postgres", "password": running["postgresql"].secret("auth")["admin-password"]}
@@ -217,7 +219,7 @@ def test_a_replica_that_is_away_and_a_server_that_lets_nobody_in_are_told(
             asked.execute("ALTER ROLE replicator LOGIN")
 
 
-def test_an_alert_fires_when_the_memory_is_full_and_is_over_when_there_is_room(
+def test_an_alert_fires_when_memory_is_full_and_resolves_when_it_is_freed(
     prometheus: Prometheus, running: dict[str, Release]
 ) -> None:
     with by_proxy(running["valkey"]) as store:

@@ -84,7 +84,7 @@ def promtool(
 
 
 @pytest.mark.parametrize("chart", WATCHED)
-def test_each_alert_fires_for_what_it_says_and_for_no_neighbour(
+def test_each_alert_fires_for_its_condition_and_for_no_other_release(
     chart: str, promtool: Callable, release: Callable[[str, str], Release]
 ) -> None:
     made = release(chart, chart)

@@ -44,7 +44,7 @@ def code(call: Callable[[], object]) -> str:
     return raised.value.response["Error"]["Code"]
 
 
-def test_what_is_declared_is_there_and_an_object_is_kept(objects: Release) -> None:
+def test_declared_buckets_exist_and_store_an_object(objects: Release) -> None:
     with connected(objects) as client:
         assert {bucket["Name"] for bucket in client.list_buckets()["Buckets"]} == {"data", "versions"}
         client.put_object(Bucket="data", Key="a/word", Body=b"first")
@@ -53,7 +53,7 @@ def test_what_is_declared_is_there_and_an_object_is_kept(objects: Release) -> No
         assert client.get_bucket_versioning(Bucket="versions")["Status"] == "Enabled"
 
 
-def test_a_large_object_in_parts_is_put_together(objects: Release) -> None:
+def test_a_multipart_upload_is_assembled(objects: Release) -> None:
     parts = [bytes([number]) * (5 * 2**20 + number) for number in (1, 2, 3)]
     with connected(objects) as client:
         upload = {"Bucket": "data", "Key": "large"}
@@ -66,7 +66,7 @@ def test_a_large_object_in_parts_is_put_together(objects: Release) -> None:
         assert client.get_object(Bucket="data", Key="large")["Body"].read() == b"".join(parts)
 
 
-def test_earlier_versions_are_kept_where_it_is_declared(objects: Release) -> None:
+def test_earlier_object_versions_are_kept_where_versioning_is_declared(objects: Release) -> None:
     with connected(objects) as client:
         first = client.put_object(Bucket="versions", Key="word", Body=b"one")["VersionId"]
         client.put_object(Bucket="versions", Key="word", Body=b"two")
@@ -79,7 +79,7 @@ def test_earlier_versions_are_kept_where_it_is_declared(objects: Release) -> Non
         assert len(client.list_object_versions(Bucket="data", Prefix="word")["Versions"]) == 1
 
 
-def test_a_wrong_key_an_unknown_one_and_none_are_refused(objects: Release) -> None:
+def test_wrong_unknown_and_missing_keys_are_refused(objects: Release) -> None:
     for login, error_code in (
         ({"secret_access_key": "wrong"}, "SignatureDoesNotMatch"),
         ({"access_key_id": "NOBODY"}, "InvalidAccessKeyId"),
@@ -90,7 +90,7 @@ def test_a_wrong_key_an_unknown_one_and_none_are_refused(objects: Release) -> No
         urllib.request.urlopen(f"http://{objects.pods()[0].status.pod_ip}:8333/data/a/word", timeout=10)
 
 
-def test_a_user_may_what_is_declared_and_no_more(objects: Release) -> None:
+def test_a_user_has_only_the_declared_permissions(objects: Release) -> None:
     with connected(objects, "auditor-binding") as client:
         assert client.get_object(Bucket="data", Key="a/word")["Body"].read() == b"first"
         assert code(lambda: client.put_object(Bucket="data", Key="a/word", Body=b"mine")) == "AccessDenied"
@@ -100,7 +100,7 @@ def test_a_user_may_what_is_declared_and_no_more(objects: Release) -> None:
         assert code(lambda: client.delete_bucket(Bucket="data")) == "AccessDenied"
 
 
-def test_a_signed_address_opens_one_object_to_those_who_have_it(objects: Release) -> None:
+def test_a_presigned_url_gives_access_to_one_object(objects: Release) -> None:
     with connected(objects) as client:
         address = client.generate_presigned_url("get_object", Params={"Bucket": "data", "Key": "a/word"}, ExpiresIn=60)
         assert urllib.request.urlopen(address, timeout=10).read() == b"first"
@@ -108,7 +108,7 @@ def test_a_signed_address_opens_one_object_to_those_who_have_it(objects: Release
             urllib.request.urlopen(address.replace("a/word", "large"), timeout=10)
 
 
-def test_only_s3_and_the_numbers_can_be_reached_from_outside_of_the_pod(objects: Release) -> None:
+def test_only_s3_and_metrics_are_reachable_from_outside_the_pod(objects: Release) -> None:
     listens = objects.execute("objects-0", "cat", "/proc/net/tcp", "/proc/net/tcp6").splitlines()
     outside = {
         int(line.split()[1].split(":")[1], 16) for line in listens if " 0A " in line and " 0100007F:" not in line
@@ -116,7 +116,7 @@ def test_only_s3_and_the_numbers_can_be_reached_from_outside_of_the_pod(objects:
     assert outside == {8333, 18333, 9327}
 
 
-def test_prometheus_finds_numbers_for_every_alert_and_panel(objects: Release) -> None:
+def test_metrics_exist_for_every_alert_and_panel(objects: Release) -> None:
     with connected(objects) as client:
         client.put_object(Bucket="data", Key="counted", Body=b"counted")
         assert client.get_object(Bucket="data", Key="counted")["Body"].read() == b"counted"
@@ -159,13 +159,13 @@ def test_a_new_bucket_and_a_new_user_are_made_and_the_others_keep_their_keys(obj
         assert code(lambda: client.list_objects_v2(Bucket="data")) == "AccessDenied"
 
 
-def test_one_server_does_not_become_several(objects: Release) -> None:
+def test_scaling_a_single_server_to_several_is_refused(objects: Release) -> None:
     message = objects.refused(DECLARED, plan="standard")
     assert "This object store was created as one server and cannot be changed to several servers" in message
 
 
 @pytest.mark.slow
-def test_uninstalled_and_installed_again_it_has_its_objects_and_its_keys(objects: Release) -> None:
+def test_a_reinstall_keeps_the_objects_and_keys(objects: Release) -> None:
     before = objects.binding()
     objects.uninstall()
     assert objects.claims() == {"data-objects-0"}

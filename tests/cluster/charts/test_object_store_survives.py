@@ -109,7 +109,7 @@ def test_helm_test_writes_and_reads_through_several_servers(objects: Release) ->
     assert "The object store passed the write and read test" in objects.test()
 
 
-def test_s3_servers_come_and_leave_and_nothing_is_lost(objects: Release) -> None:
+def test_scaling_s3_servers_up_and_down_loses_nothing(objects: Release) -> None:
     forget(objects)
     ledger = Ledger(writer(objects), keyed=True)
     with ledger.running():
@@ -129,7 +129,7 @@ def room(objects: Release) -> int:
     return int(found[1]) if found else 0
 
 
-def test_a_volume_server_comes_and_leaves_and_nothing_is_lost(objects: Release) -> None:
+def test_adding_and_removing_a_volume_server_loses_nothing(objects: Release) -> None:
     forget(objects)
     four = {**objects.external, "volume": {**objects.external["volume"], "replicas": 4}}
     before = room(objects)
@@ -160,7 +160,7 @@ def test_a_volume_server_comes_and_leaves_and_nothing_is_lost(objects: Release) 
 
 
 @pytest.mark.parametrize("where", ["outside", "on the volume servers"])
-def test_a_lost_volume_of_the_filer_is_made_good_from_the_saved_names(objects: Release, where: str) -> None:
+def test_a_lost_filer_volume_is_restored_from_saved_metadata(objects: Release, where: str) -> None:
     client = connected(objects)
     client.put_object(Bucket="data", Key="kept", Body=b"kept")
     filer = ["-n", objects.namespace, "exec", "-i", "many-filer-0", "--", "sh"]
@@ -229,7 +229,9 @@ def test_nothing_is_lost_when_a_machine_loses_power(
         ({"serverVersion": "4.47"}, "SeaweedFS 4.47 cannot read data written by"),
     ],
 )
-def test_what_would_lose_objects_is_refused_in_its_own_words(objects: Release, values: dict, words: str) -> None:
+def test_changes_that_would_lose_objects_are_refused_with_specific_messages(
+    objects: Release, values: dict, words: str
+) -> None:
     assert words in objects.refused(overlay([objects.external, values]), "standard")
 
 
@@ -243,7 +245,7 @@ def test_the_standard_plan_becomes_the_large_one_while_a_client_writes(objects: 
     assert [len(objects.pods(each)) for each in ("server", "volume", "filer", "master")] == [4, 6, 1, 3]
 
 
-def test_uninstalled_and_installed_again_it_has_its_objects_and_its_keys(objects: Release) -> None:
+def test_a_reinstall_keeps_the_objects_and_keys(objects: Release) -> None:
     connected(objects).put_object(Bucket="data", Key="numbers/1000000", Body=b"numbers/1000000")
     before, claims, found = objects.binding(), objects.claims(), numbers(connected(objects), "data")
     objects.uninstall()

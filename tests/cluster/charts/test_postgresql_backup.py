@@ -79,7 +79,7 @@ def kept(release: Callable[[str, str], Release]) -> Kept:
     return Kept(release)
 
 
-def test_all_data_and_the_log_are_stored_while_a_client_writes_and_the_primary_changes(kept: Kept) -> None:
+def test_a_base_backup_and_wal_are_stored_while_a_client_writes_and_the_primary_changes(kept: Kept) -> None:
     ledger = kept.ledger = Ledger(write=Writer(kept.orders))
     with ledger.running():
         kept.back_up()
@@ -106,7 +106,7 @@ def test_a_row_written_just_after_a_start_is_stored_in_time(kept: Kept) -> None:
     eventually(lambda: rows(kept.orders, stored, **kept.admin()) > before, "the first log after a start is stored", 60)
 
 
-def test_restored_as_of_a_moment_it_has_what_was_there_and_not_what_came_later(kept: Kept) -> None:
+def test_a_point_in_time_restore_has_earlier_rows_and_no_later_ones(kept: Kept) -> None:
     then = kept.restored("then", kept.moment)
     found = numbers(then)
     assert set(found) >= set(kept.before)
@@ -117,7 +117,7 @@ def test_restored_as_of_a_moment_it_has_what_was_there_and_not_what_came_later(k
     then.uninstall()
 
 
-def test_restored_to_the_end_of_the_log_it_has_every_acknowledged_row(kept: Kept) -> None:
+def test_a_restore_to_the_end_of_the_wal_has_every_acknowledged_row(kept: Kept) -> None:
     whole = kept.restored("whole", backup={"enabled": True})
     assert set(numbers(whole)) >= set(kept.ledger.acknowledged)
     look = ("bash", "-c", '. /etc/postgresql/conf/exchange.sh; keys "$BACKUP_PREFIX/log/"')
@@ -131,7 +131,7 @@ def test_restored_to_the_end_of_the_log_it_has_every_acknowledged_row(kept: Kept
     whole.uninstall()
 
 
-def test_the_schedule_makes_a_backup_and_the_oldest_goes(kept: Kept) -> None:
+def test_a_scheduled_backup_runs_and_the_oldest_is_deleted(kept: Kept) -> None:
     first = kept.listed()[0]
     name = ("create", "job", "by-hand", "--from=cronjob/orders-backup")
     answer = kept.orders.run(kept.orders.kubectl, "-n", kept.orders.namespace, *name)
@@ -173,7 +173,7 @@ def test_another_database_does_not_write_into_the_folder_of_this_one(kept: Kept)
     other.uninstall()
 
 
-def test_log_that_the_object_store_does_not_take_stays_and_is_stored_later(kept: Kept) -> None:
+def test_wal_that_the_object_store_rejects_is_kept_and_archived_later(kept: Kept) -> None:
     count = "SELECT failed_count FROM pg_stat_archiver"
     before = rows(kept.orders, count, **kept.admin())[0][0]
     kept.store.uninstall()
@@ -193,7 +193,7 @@ def test_keys_are_in_no_log_and_no_argument(kept: Kept) -> None:
         assert secret not in kept.orders.execute(pod, "sh", "-c", look, container=container)
 
 
-def test_the_exporter_has_the_numbers_of_every_alert_and_panel(kept: Kept) -> None:
+def test_the_exporter_serves_the_metrics_of_every_alert_and_panel(kept: Kept) -> None:
     metrics = ""
     for number in (0, 1):
         with kept.orders.forwarded(9187, f"pod/orders-{number}") as port:

@@ -34,7 +34,7 @@ def shop(release: Callable[[str, str], Release]) -> Iterator[tuple[Release, dict
 
 
 @pytest.mark.parametrize(("what", "back", "first"), [("off", "on", 0), ("cut", "heal", 100_000)])
-def test_a_replica_is_promoted_when_the_primarys_machine_is_away(
+def test_a_replica_is_promoted_when_the_primarys_machine_is_down(
     shop: tuple[Release, dict], power: Callable[[str, str], None], what: str, back: str, first: int
 ) -> None:
     release, values = shop

@@ -61,7 +61,7 @@ def test_a_killed_pod_comes_back_with_its_data(orders: Release) -> None:
     assert query(orders, "SELECT count(*) FROM word") == [(2,)]
 
 
-def test_indexes_of_text_are_made_anew_by_an_image_that_sorts_otherwise(orders: Release) -> None:
+def test_text_indexes_are_rebuilt_when_the_image_changes_the_collation(orders: Release) -> None:
     admin = {"user": "postgres", "password": orders.secret("auth")["admin-password"]}
     query(orders, "CREATE INDEX sorted ON word (text)")
     filenode = "SELECT pg_relation_filenode('sorted')"
@@ -85,12 +85,12 @@ def test_another_major_version_is_refused_before_anything_is_touched(orders: Rel
     assert query(orders, "SELECT count(*) FROM word") == [(2,)]
 
 
-def test_another_size_is_refused_with_the_way_to_do_it(orders: Release) -> None:
+def test_a_volume_size_change_is_refused_with_instructions(orders: Release) -> None:
     message = orders.refused({"persistence": {"size": "7Gi"}})
     assert "persistence.size is 5Gi and cannot be changed to 7Gi by an upgrade alone" in message
 
 
-def test_uninstalled_and_installed_again_it_has_its_data_and_its_password(orders: Release) -> None:
+def test_a_reinstall_keeps_the_data_and_password(orders: Release) -> None:
     password = orders.binding()["password"]
     before = query(orders, "SELECT * FROM word")
     orders.uninstall()
@@ -102,7 +102,7 @@ def test_uninstalled_and_installed_again_it_has_its_data_and_its_password(orders
     assert len(after) == 2
 
 
-def test_installed_again_with_another_password_that_one_works(orders: Release) -> None:
+def test_a_reinstall_with_a_new_password_accepts_it(orders: Release) -> None:
     orders.uninstall()
     orders.install({"auth": {"password": "Another.password/2", "adminPassword": "Admin.password/2"}})
     assert query(orders, "SELECT count(*) FROM word", password="Another.password/2") == [(2,)]
@@ -114,7 +114,7 @@ def test_installed_again_with_another_password_that_one_works(orders: Release) -
     ) == [(True,)]
 
 
-def test_a_replica_answers_reads_and_takes_over_when_it_is_declared(release: Callable[[str, str], Release]) -> None:
+def test_a_replica_serves_reads_and_takes_over_when_declared_primary(release: Callable[[str, str], Release]) -> None:
     pair = release("pair", "postgresql")
     values = {**reachable(pair), "replicas": 2}
     pair.install(values, pods=2)
@@ -135,7 +135,7 @@ def test_a_replica_answers_reads_and_takes_over_when_it_is_declared(release: Cal
 
 
 @pytest.mark.slow
-def test_data_of_17_are_safe_from_18_with_and_without_the_memory_of_the_chart(
+def test_data_of_17_is_protected_from_18_with_and_without_the_recorded_version(
     release: Callable[[str, str], Release],
 ) -> None:
     old = release("old", "postgresql")

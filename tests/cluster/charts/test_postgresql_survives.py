@@ -76,7 +76,7 @@ def test_replicas_answer_reads_and_refuse_writes(shop: Shop) -> None:
     assert len([address for part in read for address in part.addresses]) == 3
 
 
-def test_a_killed_replica_is_not_missed(shop: Shop) -> None:
+def test_a_killed_replica_does_not_affect_clients(shop: Shop) -> None:
     ledger = Ledger(write=Writer(shop.release))
     with ledger.running():
         started = time.monotonic()
@@ -101,7 +101,7 @@ def test_a_killed_primary_comes_back_with_all_that_was_acknowledged(shop: Shop) 
     wait_for_copies(shop.release, 2)
 
 
-def test_a_primary_whose_disk_is_lost_does_not_begin_anew_and_another_takes_its_place(shop: Shop) -> None:
+def test_a_primary_that_lost_its_disk_is_replaced_instead_of_starting_empty(shop: Shop) -> None:
     release = shop.release
     before = sorted(numbers(release))
     release.api.delete_namespaced_persistent_volume_claim("data-shop-0", release.namespace)
@@ -121,7 +121,7 @@ def test_a_primary_whose_disk_is_lost_does_not_begin_anew_and_another_takes_its_
     wait_for_copies(release, 2)
 
 
-def test_a_planned_switch_over_loses_nothing_and_back_again(shop: Shop) -> None:
+def test_a_planned_switchover_and_switchback_lose_nothing(shop: Shop) -> None:
     for number, first in ((1, 200_000), (0, 300_000)):
         ledger = Ledger(write=Writer(shop.release), first=first)
         with ledger.running():
@@ -134,7 +134,7 @@ def test_a_planned_switch_over_loses_nothing_and_back_again(shop: Shop) -> None:
         wait_for_copies(shop.release, 2)
 
 
-def test_servers_come_and_go_freely_but_not_the_primary(shop: Shop) -> None:
+def test_replicas_can_be_added_and_removed_but_not_the_primary(shop: Shop) -> None:
     ledger = Ledger(write=Writer(shop.release), first=400_000)
     with ledger.running():
         for number in (MOST, 2, 3):
@@ -157,7 +157,7 @@ def test_a_server_that_is_not_ready_does_not_become_the_primary(shop: Shop) -> N
     assert "shop-3 is not ready, so it cannot become the primary" in refused.stderr
 
 
-def test_a_replica_whose_log_is_gone_copies_all_anew(shop: Shop) -> None:
+def test_a_replica_whose_wal_is_gone_resyncs_fully(shop: Shop) -> None:
     release = shop.release
     admin = {"user": "postgres", "password": release.secret("auth")["admin-password"], "dbname": "postgres"}
     stays = "SELECT 1 FROM pg_replication_slots WHERE slot_name = 'server_2' AND active"
@@ -192,14 +192,14 @@ def test_a_later_minor_version_reaches_the_replicas_first(shop: Shop) -> None:
     assert started_at[0] == max(started_at), "the primary was last"
 
 
-def test_an_earlier_version_and_another_major_are_refused_with_the_way(shop: Shop) -> None:
+def test_a_downgrade_and_another_major_version_are_refused_with_instructions(shop: Shop) -> None:
     earlier = shop.release.apply({**shop.values, "serverVersion": "17.10"})
     assert "The data was used by PostgreSQL 17.12, and 17.10 is older" in earlier.stderr
     later = shop.release.apply({**shop.values, "serverVersion": "18.6"})
     assert "Install 18 under another name, copy the data with pg_dump and pg_restore" in later.stderr
 
 
-def test_uninstalled_and_installed_again_every_server_finds_its_data(shop: Shop) -> None:
+def test_a_reinstall_keeps_the_data_of_every_server(shop: Shop) -> None:
     before = sorted(numbers(shop.release))
     shop.release.uninstall()
     assert shop.release.claims() == {f"data-shop-{number}" for number in range(MOST)}

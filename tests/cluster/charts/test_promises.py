@@ -88,7 +88,7 @@ def made(request: pytest.FixtureRequest, release: Callable[[str, str], Release])
     made.uninstall()
 
 
-def test_it_is_shut_to_other_namespaces(made: Release, elsewhere: str) -> None:
+def test_a_release_is_unreachable_from_other_namespaces(made: Release, elsewhere: str) -> None:
     chart = made.chart.name
     doors = [(f"{name}.{made.namespace}.svc.cluster.local", port) for name, port in ends(made)]
     assert doors
@@ -144,7 +144,7 @@ def inner_ports(made: Release) -> set[tuple[str, int, str]]:
     return found
 
 
-def test_its_inner_ports_are_shut(made: Release, elsewhere: str) -> None:
+def test_internal_ports_are_unreachable(made: Release, elsewhere: str) -> None:
     for namespace in (made.namespace, elsewhere):
         knock(made, namespace)
     inner = inner_ports(made)
@@ -153,7 +153,7 @@ def test_its_inner_ports_are_shut(made: Release, elsewhere: str) -> None:
         assert not [(port, whose) for ip, port, whose in inner if reaches(made, namespace, ip, port, seconds=2)]
 
 
-def test_its_nodes_say_what_they_are(made: Release) -> None:
+def test_pods_report_their_role_and_lag(made: Release) -> None:
     asked = 0
     for node in package(made.chart.name)["nodes"]:
         for what in {"role", "lag"} & node.keys():
@@ -163,7 +163,7 @@ def test_its_nodes_say_what_they_are(made: Release) -> None:
     assert asked or made.chart.name in {"model-server", "monitoring", "object-store"}, "these nodes are all alike"
 
 
-def test_an_earlier_series_is_refused_once_a_later_one_runs(made: Release) -> None:
+def test_a_downgrade_to_an_earlier_release_series_is_refused(made: Release) -> None:
     chart = made.chart.name
     later = {"jupyter": "2099-01-01", "monitoring": "v99.9.9", "postgresql": "18.99"}.get(chart, "99.9.9")
     with made.written_by(later, "the-model-server-version-2" if chart == "model-server" else ""):
@@ -191,7 +191,7 @@ def secrets(made: Release) -> dict[str, dict]:
     return {item.metadata.name: item.data for item in found}
 
 
-def test_its_secrets_stay_whoever_applies(made: Release) -> None:
+def test_secrets_are_kept_whichever_tool_applies_the_chart(made: Release) -> None:
     before, given = secrets(made), values(made.chart.name)
     assert before
     for _ in range(2):
@@ -206,7 +206,7 @@ def test_its_secrets_stay_whoever_applies(made: Release) -> None:
     assert secrets(made) == before
 
 
-def test_helm_alone_keeps_its_guards(made: Release) -> None:
+def test_guards_are_enforced_with_plain_helm(made: Release) -> None:
     chart = made.chart.name
     tried = guarded(chart, made.values())
     assert "fullnameOverride" in tried
@@ -224,7 +224,7 @@ time.sleep(3600)
 """
 
 
-def test_a_job_that_runs_is_shut_to_others_and_keeps_its_guard(
+def test_a_running_job_is_network_isolated_and_enforces_its_guard(
     release: Callable[[str, str], Release], elsewhere: str
 ) -> None:
     job = release("the-job", "spark-job")
@@ -263,7 +263,7 @@ def test_a_job_that_runs_is_shut_to_others_and_keeps_its_guard(
         ("model-server", {"bindings": {"objectStore": "nowhere"}}, "bindings.objectStore"),
     ],
 )
-def test_a_secret_that_is_named_and_not_there_is_refused(
+def test_a_reference_to_a_missing_secret_is_refused(
     release: Callable[[str, str], Release], chart: str, named: dict, path: str
 ) -> None:
     wanted = release(f"no-{chart}", chart)

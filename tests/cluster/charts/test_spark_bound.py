@@ -96,7 +96,7 @@ def taken_to_cassandra_and_the_object_store(spark: Release, views: Release, name
     assert rows(views, name) == {number: f"n{number}" for number in range(RECORDS)}
 
 
-def test_a_job_takes_them_with_the_same_credentials_and_shows_in_the_history(
+def test_a_job_moves_records_with_the_same_credentials_and_shows_in_the_history(
     spark: Release, views: Release, lake: Release, release: Callable[[str, str], Release]
 ) -> None:
     job = release("copy", "spark-job")
@@ -169,7 +169,7 @@ def test_spark_connect_of_the_official_image_fetches_the_connectors_for_all_thre
     made.uninstall()
 
 
-def test_no_bound_secret_stands_on_a_command_line_or_in_the_configuration(
+def test_no_bound_secret_appears_on_a_command_line_or_in_the_configuration(
     spark: Release, events: Release, views: Release, lake: Release
 ) -> None:
     bound = [events.binding()["password"], views.binding()["password"], lake.binding()["secret-access-key"]]
@@ -179,7 +179,7 @@ def test_no_bound_secret_stands_on_a_command_line_or_in_the_configuration(
         assert not [secret for secret in bound if secret in commands or secret in told]
 
 
-def test_the_pages_of_spark_connect_do_not_show_them(spark: Release, views: Release, lake: Release) -> None:
+def test_the_spark_connect_ui_shows_no_bound_secret(spark: Release, views: Release, lake: Release) -> None:
     address = spark.pods("connect")[0].status.pod_ip
     with urllib.request.urlopen(f"http://{address}:4040/environment/", timeout=60) as answer:
         page = answer.read().decode()

@@ -82,7 +82,7 @@ def test_a_program_in_the_values_runs_on_an_executor(release: Callable[[str, str
 
 
 @pytest.mark.slow
-def test_prometheus_finds_numbers_for_every_alert_and_panel_while_a_job_runs(
+def test_metrics_exist_for_every_alert_and_panel_while_a_job_runs(
     release: Callable[[str, str], Release],
 ) -> None:
     job = release("counted", "spark-job")
@@ -137,7 +137,7 @@ def test_helm_test_reads_and_writes_with_what_the_job_is_bound_to(
     assert "Spark passed the write and read test." in answer.stdout
 
 
-def test_a_program_that_fails_is_tried_again_and_then_given_up(release: Callable[[str, str], Release]) -> None:
+def test_a_failing_program_is_retried_and_then_fails_the_job(release: Callable[[str, str], Release]) -> None:
     job = release("broken", "spark-job")
     values = {**SMALL, "main": {"text": "print('once')\nraise SystemExit(3)\n"}, "retries": 1}
     assert job.apply(values).returncode == 0
@@ -146,7 +146,7 @@ def test_a_program_that_fails_is_tried_again_and_then_given_up(release: Callable
     assert log(job).count("once") == 2
 
 
-def test_another_number_runs_it_once_more(release: Callable[[str, str], Release]) -> None:
+def test_a_new_run_number_reruns_the_job(release: Callable[[str, str], Release]) -> None:
     job = release("broken", "spark-job")
     before = finished(job).metadata.name
     assert job.apply({**SMALL, "main": {"text": "print('again')\n"}, "run": 2}).returncode == 0

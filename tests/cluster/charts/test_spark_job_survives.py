@@ -79,7 +79,7 @@ def kill(job: Release, pod: str) -> None:
     job.api.delete_namespaced_pod(pod, job.namespace, grace_period_seconds=0)
 
 
-def test_a_job_that_is_done_goes_after_its_time_and_the_next_change_runs_it_once_more(
+def test_a_finished_job_is_deleted_after_its_ttl_and_the_next_change_reruns_it(
     release: Callable[[str, str], Release],
 ) -> None:
     job = release("brief", "spark-job")
@@ -94,7 +94,7 @@ def test_a_job_that_is_done_goes_after_its_time_and_the_next_change_runs_it_once
     assert finished(job).metadata.uid != ended.metadata.uid
 
 
-def test_a_driver_that_is_killed_is_tried_again_and_ends_well(release: Callable[[str, str], Release]) -> None:
+def test_a_killed_driver_is_retried_and_succeeds(release: Callable[[str, str], Release]) -> None:
     job = started(release, "driver", retries=1)
     in_the_middle(job)
     old = job.pods("driver")[0].metadata
@@ -120,7 +120,7 @@ def test_a_driver_that_is_evicted_costs_no_retry(release: Callable[[str, str], R
     assert "done" in log(job)
 
 
-def test_an_executor_is_killed_and_what_it_had_is_done_again(release: Callable[[str, str], Release]) -> None:
+def test_the_tasks_of_a_killed_executor_are_rerun(release: Callable[[str, str], Release]) -> None:
     job = started(release, "executor", retries=0)
     in_the_middle(job)
     (old,) = job.pods("executor")
@@ -131,7 +131,7 @@ def test_an_executor_is_killed_and_what_it_had_is_done_again(release: Callable[[
     assert RIGHT in log(job)
 
 
-def test_a_machine_with_an_executor_loses_power_and_the_job_ends_well(
+def test_a_job_succeeds_when_an_executors_machine_loses_power(
     release: Callable[[str, str], Release], power: Callable[[str, str], None]
 ) -> None:
     job = started(release, "power", executors=2, retries=0)

@@ -67,9 +67,7 @@ def test_three_workers_on_three_machines_share_a_query(sums: Release) -> None:
     assert busy(sums) == 3
 
 
-def test_the_machine_of_the_master_loses_power_and_it_remembers(
-    sums: Release, power: Callable[[str, str], None]
-) -> None:
+def test_the_master_recovers_its_state_after_a_power_loss(sums: Release, power: Callable[[str, str], None]) -> None:
     before = {app["id"] for app in master(sums)["activeapps"]}
     (lost,) = sums.places("master")
     writer = Numbers(sums, "s3a://data/master")
@@ -109,7 +107,7 @@ def large(lake: Release, release: Callable[[str, str], Release]) -> Release:
     return made
 
 
-def test_workers_come_with_the_load_and_go_when_it_is_over(large: Release) -> None:
+def test_workers_autoscale_up_and_down_with_the_load(large: Release) -> None:
     writer = Numbers(large, "s3a://data/load")
     ledger = Ledger(writer, between=8.0)
     rows: list[int] = []

@@ -34,7 +34,7 @@ def test_a_client_gets_the_right_sums(sums: Release) -> None:
 
 
 @pytest.mark.parametrize(("token", "words"), [("", "No authentication token"), ("wrong", "Invalid authentication")])
-def test_nobody_gets_in_without_the_token(sums: Release, token: str, words: str) -> None:
+def test_access_without_the_token_is_refused(sums: Release, token: str, words: str) -> None:
     with pytest.raises(SparkConnectGrpcException, match=words), connected(sums, token) as session:
         session.range(1).collect()
 
@@ -43,7 +43,7 @@ def test_helm_test_computes_through_spark_connect(sums: Release) -> None:
     assert "Spark Connect responds, and the workers computed the correct result." in sums.test()
 
 
-def test_no_secret_stands_on_a_command_line_or_in_the_configuration(sums: Release) -> None:
+def test_no_secret_appears_on_a_command_line_or_in_the_configuration(sums: Release) -> None:
     kept = sums.secret("auth")
     told = sums.api.read_namespaced_config_map(sums.name, sums.namespace).data
     for component in ("master", "worker", "connect"):
@@ -52,7 +52,7 @@ def test_no_secret_stands_on_a_command_line_or_in_the_configuration(sums: Releas
         assert not [key for key, value in kept.items() if value in commands or value in str(told)]
 
 
-def test_the_pages_of_the_master_lead_to_those_of_spark_connect(sums: Release) -> None:
+def test_the_master_ui_links_to_the_spark_connect_ui(sums: Release) -> None:
     [pod] = sums.pods("master")
 
     def page(path: str) -> str:
@@ -75,20 +75,20 @@ def test_the_pages_of_the_master_lead_to_those_of_spark_connect(sums: Release) -
         ("connect", 4040, "metrics_connect_driver_DAGScheduler_job_allJobs_Value"),
     ],
 )
-def test_each_part_has_its_numbers_for_prometheus(sums: Release, component: str, port: int, number: str) -> None:
+def test_each_component_serves_prometheus_metrics(sums: Release, component: str, port: int, number: str) -> None:
     address = sums.pods(component)[0].status.pod_ip
     with urllib.request.urlopen(f"http://{address}:{port}/metrics/prometheus/", timeout=20) as answer:
         samples = dict(line.rsplit(" ", 1) for line in answer.read().decode().splitlines() if line)
     assert float(samples[number + '{type="gauges"}']) >= 1
 
 
-def test_prometheus_finds_numbers_for_every_alert_and_panel(sums: Release) -> None:
+def test_metrics_exist_for_every_alert_and_panel(sums: Release) -> None:
     ports = {"master": 8080, "worker": 8081, "connect": 4040}
     pages = [sums.numbers(component, port, "/metrics/prometheus/") for component, port in ports.items()]
     assert not sums.without_numbers(*pages)
 
 
-def test_each_part_says_what_it_is(sums: Release) -> None:
+def test_each_component_reports_its_role(sums: Release) -> None:
     for component, word in (("master", "alive"), ("worker", "busy")):
         pod = sums.pods(component)[0].metadata.name
         command = ("python3", "/etc/spark/settings/role.py", component)
@@ -110,14 +110,14 @@ def test_a_query_goes_on_when_its_only_worker_is_killed(sums: Release) -> None:
     wait_for_workers(sums, 1)
 
 
-def test_it_is_refused_to_mix_versions(sums: Release) -> None:
+def test_mixing_versions_is_refused(sums: Release) -> None:
     answer = sums.apply({**TINY, "image": {"tag": "4.0.5"}})
     assert answer.returncode != 0
     assert "set serverVersion to 4.0.5" in answer.stderr
 
 
 @pytest.mark.slow
-def test_uninstalled_and_installed_again_clients_get_in_with_the_same_token(sums: Release) -> None:
+def test_a_reinstall_keeps_the_token(sums: Release) -> None:
     token = sums.binding()["token"]
     sums.uninstall()
     assert sums.claims() == {"data-sums-master-0"}

@@ -60,7 +60,7 @@ def written(release: Release, what: str, event: Callable[[], None], healthy: Cal
     assert report.lost == 0
 
 
-def test_a_new_series_comes_while_a_client_writes(sums: Release) -> None:
+def test_an_upgrade_succeeds_while_a_client_writes(sums: Release) -> None:
     def upgrade() -> None:
         assert sums.apply(values()).returncode == 0
 
@@ -95,7 +95,7 @@ def test_a_worker_is_killed_while_a_client_writes(sums: Release) -> None:
     written(sums, "a worker is killed", lambda: kill(sums, "worker"), healthy)
 
 
-def test_the_master_is_killed_and_knows_workers_and_applications_again(sums: Release) -> None:
+def test_a_killed_master_recovers_its_workers_and_applications(sums: Release) -> None:
     before = {app["id"] for app in master(sums)["activeapps"]}
     old = {pod.metadata.uid for pod in sums.pods("master")}
 
@@ -108,7 +108,7 @@ def test_the_master_is_killed_and_knows_workers_and_applications_again(sums: Rel
     assert {app["id"] for app in master(sums)["activeapps"]} == before
 
 
-def test_executors_that_are_lost_with_the_master_come_again(sums: Release) -> None:
+def test_executors_killed_with_the_master_are_replaced(sums: Release) -> None:
     old = {pod.metadata.uid for pod in sums.pods("master")}
 
     def both() -> None:
@@ -124,7 +124,7 @@ def test_executors_that_are_lost_with_the_master_come_again(sums: Release) -> No
     written(sums, "the master and all executors are killed", both, healthy)
 
 
-def test_workers_come_and_go_while_a_query_runs(sums: Release) -> None:
+def test_workers_scale_up_and_down_while_a_query_runs(sums: Release) -> None:
     def scale() -> None:
         assert sums.apply(values(workers=3)).returncode == 0
         sums.wait_for_all(SLOW)

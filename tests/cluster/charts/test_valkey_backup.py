@@ -36,12 +36,12 @@ def single(release: Callable[[str, str], Release]) -> Release:
     return made
 
 
-def test_without_a_snapshot_nothing_is_read(single: Release) -> None:
+def test_a_restore_without_a_snapshot_fails(single: Release) -> None:
     with pytest.raises(AssertionError, match="kept-0 has no snapshot"):
         single.procedure("restore")
 
 
-def test_what_was_kept_comes_back_and_what_came_since_stays(single: Release) -> None:
+def test_a_restore_brings_back_snapshot_keys_and_keeps_newer_keys(single: Release) -> None:
     fill(raw(single))
     raw(single, db=3).set("elsewhere", "in three")
     expires = raw(single).pexpiretime("session")
@@ -65,13 +65,13 @@ def test_what_was_kept_comes_back_and_what_came_since_stays(single: Release) -> 
     assert store.dbsize() == 255
 
 
-def test_what_was_read_again_is_on_the_disk(single: Release) -> None:
+def test_restored_keys_are_persisted(single: Release) -> None:
     assert raw(single).waitaof(1, 0, 5000)[0] == 1
     single.delete_pod(grace=0)
     assert raw(single).dbsize() == 255
 
 
-def test_a_damaged_snapshot_is_not_read(single: Release) -> None:
+def test_a_damaged_snapshot_is_not_restored(single: Release) -> None:
     single.execute("kept-0", "sh", "-c", "cp /data/snapshot.rdb /tmp/s && head -c 2000 /tmp/s >/data/snapshot.rdb")
     before = raw(single).dbsize()
     with pytest.raises(AssertionError, match=r"/data/snapshot.rdb is corrupt and was not read"):
@@ -79,7 +79,7 @@ def test_a_damaged_snapshot_is_not_read(single: Release) -> None:
     assert raw(single).dbsize() == before
 
 
-def test_where_there_is_no_room_nothing_is_read(single: Release) -> None:
+def test_a_restore_without_enough_memory_is_refused(single: Release) -> None:
     room = int(raw(single).info("memory")["maxmemory"])
     store = raw(single)
     for number in range(room // 3 // 100_000):
@@ -92,7 +92,7 @@ def test_where_there_is_no_room_nothing_is_read(single: Release) -> None:
 
 
 @pytest.mark.slow
-def test_with_replicas_all_have_what_was_kept(release: Callable[[str, str], Release]) -> None:
+def test_a_restore_reaches_all_replicas(release: Callable[[str, str], Release]) -> None:
     three = release("three", "valkey")
     three.bring_up(THREE, plan="standard")
     store = by_proxy(three)
@@ -108,7 +108,9 @@ def test_with_replicas_all_have_what_was_kept(release: Callable[[str, str], Rele
 
 
 @pytest.mark.slow
-def test_in_a_cluster_each_key_goes_where_its_slot_is_now(release: Callable[[str, str], Release]) -> None:
+def test_a_cluster_restore_sends_each_key_to_the_current_owner_of_its_slot(
+    release: Callable[[str, str], Release],
+) -> None:
     six = release("six", "valkey")
     six.bring_up(SIX, plan="cluster")
     store = by_cluster(six)

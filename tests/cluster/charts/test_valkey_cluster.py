@@ -72,13 +72,13 @@ def test_three_primaries_share_the_slots_and_replicas_are_on_other_machines(six:
     assert [node.split(".")[0] for node in nodes] == [f"six-{number}" for number in range(6)]
 
 
-def test_the_exporter_tells_of_slots_without_a_server(six: Release) -> None:
+def test_the_exporter_reports_slots_without_a_server(six: Release) -> None:
     page = six.numbers("server", 9121)
     assert "redis_cluster_slots_fail 0" in page
     assert "redis_cluster_slots_assigned 16384" in page
 
 
-def test_nobody_gets_in_without_the_password(six: Release) -> None:
+def test_access_without_the_password_is_refused(six: Release) -> None:
     address = six.pods()[0].status.pod_ip
     with pytest.raises(redis.RedisError, match="uthenticat"):
         redis.Redis(host=address).get("word")
@@ -116,14 +116,14 @@ def test_a_new_version_rolls_through(six: Release) -> None:
     assert {pod.spec.containers[0].image for pod in six.pods()} == {"docker.io/valkey/valkey:9.1.2"}
 
 
-def test_others_become_the_primaries_when_asked(six: Release) -> None:
+def test_a_manual_failover_replaces_every_primary(six: Release) -> None:
     before = set(shards(six))
     with written(six, "other primaries chosen by a person"):
         six.execute("six-0", "sh", "/settings/node.sh", "switch", container="valkey")
     assert before.isdisjoint(shards(six))
 
 
-def test_six_become_eight_and_six_again(six: Release) -> None:
+def test_scaling_from_six_servers_to_eight_and_back(six: Release) -> None:
     with written(six, "6 to 8 servers, and a move that is broken off", 8) as facts:
         started = time.monotonic()
         six.bring_up(EIGHT, plan="cluster")
@@ -147,7 +147,7 @@ def test_six_become_eight_and_six_again(six: Release) -> None:
         six.api.delete_namespaced_persistent_volume_claim(f"data-six-{number}", six.namespace)
 
 
-def test_a_primary_that_lost_its_disk_gets_all_back(six: Release) -> None:
+def test_a_primary_that_lost_its_disk_recovers_all_data(six: Release) -> None:
     lost = a_primary(six)
     with written(six, "a primary and its disk lost") as facts:
         started = time.monotonic()
@@ -158,7 +158,7 @@ def test_a_primary_that_lost_its_disk_gets_all_back(six: Release) -> None:
     assert lost not in shards(six)
 
 
-def test_two_servers_that_lost_their_disks_take_the_places_that_are_free(six: Release) -> None:
+def test_two_servers_that_lost_their_disks_rejoin_in_the_vacant_positions(six: Release) -> None:
     primaries = sorted(shards(six))
     replica = direct(six, primaries[1]).info("replication")["slave0"]["ip"]
     other = next(number for number, pod in enumerate(six.pods()) if pod.status.pod_ip == replica)
@@ -172,7 +172,7 @@ def test_two_servers_that_lost_their_disks_take_the_places_that_are_free(six: Re
         shards(six)
 
 
-def test_what_is_on_the_disks_is_there_when_all_servers_are_killed_at_once(six: Release) -> None:
+def test_persisted_data_survives_killing_all_servers_at_once(six: Release) -> None:
     store = by_cluster(six)
     first = max(numbers(store), default=0) + 1
     for number in range(first, first + 500):
@@ -183,7 +183,7 @@ def test_what_is_on_the_disks_is_there_when_all_servers_are_killed_at_once(six: 
     assert sorted(numbers(by_cluster(six), first)) == list(range(first, first + 500))
 
 
-def test_installed_again_it_has_its_data_and_its_passwords(six: Release) -> None:
+def test_a_reinstall_keeps_the_data_and_passwords(six: Release) -> None:
     before, binding = sorted(numbers(by_cluster(six))), six.binding()
     six.uninstall()
     assert six.claims() == {f"data-six-{number}" for number in range(6)}
@@ -196,7 +196,7 @@ def test_installed_again_it_has_its_data_and_its_passwords(six: Release) -> None
     assert after == before
 
 
-def test_another_kind_is_refused_once_there_are_data(six: Release) -> None:
+def test_changing_the_topology_is_refused_once_data_exists(six: Release) -> None:
     answer = six.apply({**SIX, "cluster": {"enabled": False}, "replicas": 7}, plan="cluster")
     assert answer.returncode != 0 and "was a cluster when the data was created" in answer.stderr
     answer = six.apply({**SIX, "cluster": {"enabled": True, "copies": 0}}, plan="cluster")

@@ -45,7 +45,7 @@ def test_passwords_stay_when_another_tool_takes_over_from_helm(cache: Release) -
 
 
 @pytest.mark.parametrize("server_side", ["true", "false", "true"])
-def test_passwords_stay_over_upgrades_by_each_way_to_apply(cache: Release, server_side: str) -> None:
+def test_passwords_stay_over_upgrades_with_each_apply_method(cache: Release, server_side: str) -> None:
     before = kept(cache)
     plan = cache.chart / "plans/small.yaml"
     forced = ["--force-conflicts"] if server_side == "true" else []

@@ -33,7 +33,7 @@ def connected(release: Release, **login: str | None) -> Iterator[redis.Redis]:
             store.close()
 
 
-def test_it_answers_to_the_password_alone_as_well(sessions: Release) -> None:
+def test_a_password_without_a_username_is_accepted(sessions: Release) -> None:
     with connected(sessions, username=None) as store:
         store.set("word", "first")
         assert store.get("word") == "first"
@@ -41,7 +41,7 @@ def test_it_answers_to_the_password_alone_as_well(sessions: Release) -> None:
         assert store.config_get("maxmemory") == {"maxmemory": str(96 * 1024 * 1024)}
 
 
-def test_nobody_gets_in_without_the_password(sessions: Release) -> None:
+def test_access_without_the_password_is_refused(sessions: Release) -> None:
     with connected(sessions, password="wrong-password") as store, pytest.raises(redis.AuthenticationError):
         store.get("word")
     with connected(sessions, username=None, password=None) as store, pytest.raises(redis.AuthenticationError):
@@ -57,7 +57,7 @@ def test_a_killed_pod_comes_back_with_its_data(sessions: Release) -> None:
         assert store.get("word") == "second"
 
 
-def test_the_later_series_reads_the_data_and_going_back_is_refused(sessions: Release) -> None:
+def test_an_upgrade_keeps_the_data_and_a_downgrade_is_refused(sessions: Release) -> None:
     sessions.install({"settings": {"evictionPolicy": "allkeys-lru"}})
     with connected(sessions) as store:
         assert store.info("server")["valkey_version"] == "9.1.2"
@@ -68,7 +68,7 @@ def test_the_later_series_reads_the_data_and_going_back_is_refused(sessions: Rel
 
 
 @pytest.mark.slow
-def test_a_leap_over_a_series_and_another_volume_are_refused(sessions: Release) -> None:
+def test_skipping_a_major_version_and_changing_the_volume_are_refused(sessions: Release) -> None:
     sessions.install()
     with sessions.written_by("7.2.11"):
         message = sessions.refused({})
@@ -83,7 +83,7 @@ def test_a_leap_over_a_series_and_another_volume_are_refused(sessions: Release) 
 
 
 @pytest.mark.slow
-def test_a_version_that_never_ran_does_not_bar_the_way_back(sessions: Release) -> None:
+def test_a_version_that_never_ran_does_not_block_a_downgrade(sessions: Release) -> None:
     assert sessions.apply({"serverVersion": "9.9.99"}).returncode == 0
     eventually(
         lambda: not sessions.ready(), "the pod of the version that does not exist takes the place of the old one"
@@ -127,7 +127,7 @@ def test_declared_users_may_do_what_is_declared_and_a_change_restarts_nothing(se
     assert before == [(pod.metadata.uid, pod.status.container_statuses[0].restart_count) for pod in sessions.pods()]
 
 
-def test_numbers_for_prometheus_come_from_a_user_that_reads_no_key(sessions: Release) -> None:
+def test_metrics_come_from_a_user_that_can_read_no_key(sessions: Release) -> None:
     sessions.install({"metrics": {"enabled": True}})
     with (
         sessions.forwarded(9121, "pod/sessions-0") as port,
@@ -148,7 +148,7 @@ def test_helm_test_writes_and_reads(sessions: Release) -> None:
     assert "Valkey passed the write and read test." in sessions.test()
 
 
-def test_uninstalled_and_installed_again_it_has_its_data_and_its_password(sessions: Release) -> None:
+def test_a_reinstall_keeps_the_data_and_password(sessions: Release) -> None:
     password = sessions.binding()["password"]
     sessions.uninstall()
     assert sessions.claims() == {"data-sessions-0"}

@@ -119,7 +119,7 @@ def test_a_proxy_is_killed(three: Release) -> None:
         three.wait_for_all()
 
 
-def test_another_server_becomes_the_primary_when_asked(three: Release) -> None:
+def test_a_manual_failover_changes_the_primary(three: Release) -> None:
     old = primary(three)
     with written(three, "another primary chosen by a person"):
         three.procedure("switch-over")
@@ -134,7 +134,7 @@ def test_another_server_becomes_the_primary_when_asked(three: Release) -> None:
     }
 
 
-def test_three_become_five_and_three_again(three: Release) -> None:
+def test_scaling_from_three_servers_to_five_and_back(three: Release) -> None:
     with written(three, "3 to 5 servers", 5) as facts:
         facts["seconds"] = three.bring_up(FIVE, plan="standard")
         three.steps("afterOut", 3, 5)
@@ -154,7 +154,7 @@ def test_three_become_five_and_three_again(three: Release) -> None:
         three.api.delete_namespaced_persistent_volume_claim(f"data-{three.name}-{number}", three.namespace)
 
 
-def test_the_primary_that_lost_its_disk_gets_all_back(three: Release) -> None:
+def test_a_primary_that_lost_its_disk_recovers_all_data(three: Release) -> None:
     make_primary(three, 0)
     with written(three, "the primary and its disk lost"):
         three.api.delete_namespaced_persistent_volume_claim(f"data-{three.name}-0", three.namespace)
@@ -163,7 +163,7 @@ def test_the_primary_that_lost_its_disk_gets_all_back(three: Release) -> None:
     assert sorted(numbers(direct(three, 0))) == sorted(numbers(by_proxy(three)))
 
 
-def test_what_is_on_the_disks_is_there_when_all_servers_are_killed_at_once(three: Release) -> None:
+def test_persisted_data_survives_killing_all_servers_at_once(three: Release) -> None:
     store = by_proxy(three)
     first = max(numbers(store), default=0) + 1
     for number in range(first, first + 500):
@@ -176,7 +176,7 @@ def test_what_is_on_the_disks_is_there_when_all_servers_are_killed_at_once(three
     assert by_sentinel(three).get("last") == "one"
 
 
-def test_installed_again_it_has_its_data_and_its_passwords(three: Release) -> None:
+def test_a_reinstall_keeps_the_data_and_passwords(three: Release) -> None:
     make_primary(three, 1)
     before, binding = sorted(numbers(by_proxy(three))), three.binding()
     three.uninstall()
@@ -190,7 +190,7 @@ def test_installed_again_it_has_its_data_and_its_passwords(three: Release) -> No
     assert [sorted(numbers(direct(three, number))) for number in range(3)] == [before] * 3
 
 
-def test_one_server_becomes_three_and_one_again(release: Callable[[str, str], Release]) -> None:
+def test_scaling_from_one_server_to_three_and_back(release: Callable[[str, str], Release]) -> None:
     grown = release("grown", "valkey")
     one = {**THREE, "replicas": 1}
     grown.bring_up(one)

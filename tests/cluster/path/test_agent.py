@@ -85,7 +85,7 @@ def aw(
         kubectl("-n", manifest.NAMESPACE, "delete", kinds, name, "--ignore-not-found")
 
 
-def test_a_service_is_installed_watched_and_looked_into(aw: CommandLine, name: str, behind: Portal):
+def test_install_logs_and_exec_work_through_the_agent(aw: CommandLine, name: str, behind: Portal):
     aw.json("install", "valkey", name, "--cluster", "hidden", "--namespace", name, "--wait")
     aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 60)
     assert "Ready to accept connections" in aw.run("logs", name)
@@ -121,7 +121,7 @@ def test_an_install_survives_a_gate_that_is_killed(aw: CommandLine, name: str, b
     aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 60)
 
 
-def test_the_agent_leaves_after_the_portals_account(aw: CommandLine, kubectl: Kubectl, behind: Portal):
+def test_the_agent_is_removed_after_the_portals_account(aw: CommandLine, kubectl: Kubectl, behind: Portal):
     cluster = next(one for one in aw.json("clusters", "list") if one["name"] == "hidden")
     with behind.client() as client:
         wait_for(client, client.delete(f"/api/v1/clusters/{cluster['id']}/", params={"forget": "true"}))

@@ -92,7 +92,9 @@ def agent(
     aw.wait_for(lambda: agent not in kubectl("-n", space, "get", "deployments"), 90, "the agent is removed")
 
 
-def test_the_command_stops_at_a_portal_with_another_key(company: Company, aw: CommandLine, tmp_path: Path) -> None:
+def test_the_join_command_fails_when_the_pinned_key_does_not_match(
+    company: Company, aw: CommandLine, tmp_path: Path
+) -> None:
     pinned = company.certificate.read_bytes()
     company.certificate.write_bytes(make_certificates(tmp_path, HOST)[1].read_bytes())
     try:
@@ -102,7 +104,7 @@ def test_the_command_stops_at_a_portal_with_another_key(company: Company, aw: Co
     assert "curl: (90)" in done.stderr and "Connecting" not in done.stderr
 
 
-def test_an_earlier_agent_is_replaced_through_its_own_tunnel_and_keeps_its_way_out(
+def test_an_older_agent_is_upgraded_through_its_own_tunnel_and_keeps_its_proxy_settings(
     aw: CommandLine, kubectl: Kubectl, agent: tuple[str, str], name: str
 ) -> None:
     space, called = agent

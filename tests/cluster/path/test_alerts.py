@@ -48,7 +48,7 @@ def name(kubectl: Callable[..., str]) -> Iterator[str]:
 
 
 @pytest.mark.slow  # a crash takes minutes to raise an alert
-def test_a_crash_is_told_once_and_its_repair_once(
+def test_a_crash_and_its_recovery_each_send_one_notice(
     kubeconfig: str, kubectl: Callable[..., str], name: str, tmp_path: Path
 ) -> None:
     with telling_portal(kubeconfig, tmp_path) as told:

@@ -103,7 +103,7 @@ def actions(operation: dict[str, Any]) -> list[str]:
     return [way["action"] for way in operation["error"]["next"]]
 
 
-def test_an_object_that_is_there_is_adopted_when_asked(
+def test_an_existing_object_is_adopted_on_request(
     chart: Any, aw: CommandLine, kubectl: Kubectl, kubeconfig: str, name: str
 ) -> None:
     kubectl("create", "namespace", name)
@@ -120,7 +120,7 @@ def test_an_object_that_is_there_is_adopted_when_asked(
     assert_one_release(kubeconfig, name)
 
 
-def test_a_finished_job_that_cannot_change_is_made_anew_when_asked(
+def test_an_immutable_finished_job_is_recreated_on_request(
     chart: Any, aw: CommandLine, kubectl: Kubectl, kubeconfig: str, name: str
 ) -> None:
     aw.json("install", chart(JOB), name, "--cluster", "real", "--wait")
@@ -134,7 +134,7 @@ def test_a_finished_job_that_cannot_change_is_made_anew_when_asked(
 
 
 @pytest.mark.parametrize("policy", ["before-hook-creation", "hook-failed"])
-def test_a_failed_hook_tells_its_last_words_and_can_be_left_out(
+def test_a_failed_hook_shows_its_log_tail_and_can_be_skipped(
     chart: Any, aw: CommandLine, kubeconfig: str, name: str, policy: str
 ) -> None:
     script = "echo moving users; sleep 4; echo there is no table users >&2; sleep 3; exit 3"
@@ -147,7 +147,7 @@ def test_a_failed_hook_tells_its_last_words_and_can_be_left_out(
     assert_one_release(kubeconfig, name)
 
 
-def test_a_hook_has_the_time_that_was_set_for_it(chart: Any, aw: CommandLine, kubeconfig: str, name: str) -> None:
+def test_a_hook_gets_its_configured_timeout(chart: Any, aw: CommandLine, kubeconfig: str, name: str) -> None:
     package = chart(HOOK.replace("HOOK_POLICY", "before-hook-creation"), SETTINGS)
     slow = ("--set", "migrate=echo begun; sleep 12; echo done", "--wait")
     late = aw.json("install", package, name, "--cluster", "real", "--hook-timeout", "5", *slow, code=1)
@@ -169,7 +169,7 @@ def test_a_hook_of_five_minutes_passes_with_the_default_limit(
     assert_one_release(kubeconfig, name)
 
 
-def test_a_release_last_applied_by_the_client_is_changed_all_the_same(
+def test_a_release_last_applied_client_side_can_be_changed(
     chart: Any, aw: CommandLine, api: Api, kubectl: Kubectl, kubeconfig: str, name: str, tmp_path: Path
 ) -> None:
     package = chart(SETTINGS)
@@ -181,7 +181,7 @@ def test_a_release_last_applied_by_the_client_is_changed_all_the_same(
     assert kubectl("-n", name, "get", "configmap", "settings", "-o", "jsonpath={.data.size}") == "3"
 
 
-def test_an_autoscaler_keeps_its_number_and_begins_at_the_one_there_is(
+def test_an_autoscaler_starts_from_the_current_replica_count_and_keeps_its_own(
     chart: Any, aw: CommandLine, kubectl: Kubectl, name: str
 ) -> None:
     def replicas() -> int:

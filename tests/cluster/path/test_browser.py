@@ -20,7 +20,7 @@ pytestmark = [pytest.mark.cluster, pytest.mark.browser]
 MINUTE = 60_000
 
 
-def test_postgresql_from_the_kubeconfig_to_a_row(
+def test_postgresql_is_installed_in_the_browser_and_stores_a_row(
     fresh: Portal, kubeconfig: str, forward: Any, kubectl: Callable[..., str]
 ) -> None:
     name = f"b-{fresh.port}"

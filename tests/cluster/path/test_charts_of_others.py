@@ -158,7 +158,7 @@ def test_the_folder_has_two_versions_of_every_chart() -> None:
 
 @pytest.mark.skipif(not CHARTS, reason="ANYWHERE_FOREIGN_CHARTS names no folder with charts of others")
 @pytest.mark.parametrize("chart", CHARTS, ids=lambda chart: chart.reference)
-def test_a_chart_of_others_by_the_browser(
+def test_a_third_party_chart_is_managed_in_the_browser(
     chart: Chart,
     desk: Seat,
     repositories: dict[str, HttpRepository],

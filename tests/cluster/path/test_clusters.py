@@ -66,7 +66,7 @@ def test_the_context_is_chosen_and_the_cluster_read_and_removed(
     assert command.json("clusters", "list") == []
 
 
-def test_a_kubeconfig_from_powershell_with_a_tunnel_and_two_credentials_is_taken(
+def test_a_kubeconfig_from_powershell_with_a_tunnel_and_two_credentials_is_accepted(
     command: CommandLine, kubeconfig: str, kubectl: Callable[..., str], tmp_path: Path
 ) -> None:
     source = yaml.safe_load(Path(kubeconfig).read_text())
@@ -79,7 +79,7 @@ def test_a_kubeconfig_from_powershell_with_a_tunnel_and_two_credentials_is_taken
         assert command.json("clusters", "remove", "far")["state"] == "succeeded"
 
 
-def test_a_kubeconfig_that_runs_a_program_is_refused_with_a_way_out(
+def test_a_kubeconfig_that_runs_a_program_is_refused_with_an_alternative(
     command: CommandLine, kubeconfig: str, tmp_path: Path
 ) -> None:
     source = yaml.safe_load(Path(kubeconfig).read_text())

@@ -64,7 +64,7 @@ def test_a_domain_is_checked_shown_clicked_and_answers(aw: CommandLine, api: Api
     assert kubectl("-n", store, "get", "ingress", "-o", "name") == ""
 
 
-def test_the_certificate_of_a_domain_is_asked_of_the_chosen_issuer(
+def test_the_certificate_of_a_domain_is_requested_from_the_chosen_issuer(
     aw: CommandLine, kubectl: Kubectl, store: str, issuer: str
 ) -> None:
     host = f"{store}.test"

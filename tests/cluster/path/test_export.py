@@ -51,7 +51,7 @@ def remove(obj: Any, pointer: str) -> None:
     obj.pop(last, None)
 
 
-def test_an_exported_service_goes_on(
+def test_an_exported_service_can_be_managed_with_plain_helm(
     aw: CommandLine, kubectl: Kubectl, shell: Shell, name: str, tmp_path: Path
 ) -> None:
     aw.json("install", "postgresql", name, "--cluster", "real", "--namespace", name, "--plan", "small", "--wait")

@@ -28,7 +28,7 @@ def seconds_after(operation: dict[str, Any], moment: str) -> float:
     return (end - start).total_seconds()
 
 
-def test_an_image_that_does_not_exist(aw: CommandLine, kubectl: Callable[..., str], name: str) -> None:
+def test_a_missing_image_fails_the_install(aw: CommandLine, kubectl: Callable[..., str], name: str) -> None:
     error = (operation := failed(aw, name, "--set", "image.tag=no-such-tag"))["error"]
     assert error["code"] == "image.not_found" and "no-such-tag" in error["title"]
     assert error["cause"]["kind"] == "Pod"
@@ -42,19 +42,19 @@ def test_an_image_that_does_not_exist(aw: CommandLine, kubectl: Callable[..., st
     aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 30)
 
 
-def test_more_memory_than_any_node_has(aw: CommandLine, name: str) -> None:
+def test_more_memory_than_any_node_has_fails_preflight(aw: CommandLine, name: str) -> None:
     error = failed(aw, name, "--set", "resources.memory=900Gi")["error"]
     assert error["code"] == "preflight.pod_too_large"
     assert "0/3" in error["detail"] and "900 GiB" in error["detail"]
 
 
-def test_a_storage_class_that_is_not_there(aw: CommandLine, name: str) -> None:
+def test_a_missing_storage_class_fails_preflight(aw: CommandLine, name: str) -> None:
     error = failed(aw, name, "--set", "persistence.storageClass=golden")["error"]
     assert error["code"] == "preflight.storage_class_missing" and "golden" in error["title"]
     assert "standard" in error["detail"]
 
 
-def test_a_namespace_with_a_quota(aw: CommandLine, kubectl: Callable[..., str], name: str) -> None:
+def test_an_exceeded_quota_fails_preflight(aw: CommandLine, kubectl: Callable[..., str], name: str) -> None:
     kubectl("create", "namespace", name)
     kubectl("-n", name, "create", "quota", "tight", "--hard=requests.memory=1Mi,limits.memory=1Mi")
     error = failed(aw, name)["error"]
@@ -69,7 +69,7 @@ def test_a_wrong_value_is_refused_before_anything_begins(aw: CommandLine, name: 
     assert name not in {service["name"] for service in aw.json("services", "list", "--state", "all")}
 
 
-def test_names_that_are_not_there_end_with_code_3(aw: CommandLine) -> None:
+def test_unknown_names_exit_with_code_3(aw: CommandLine) -> None:
     aw.run("services", "show", "no-such-service", code=3)
     aw.run("clusters", "show", "no-such-cluster", code=3)
     aw.run("install", "no-such-package", "x", "--cluster", "real", code=3)

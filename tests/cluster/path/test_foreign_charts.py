@@ -33,7 +33,7 @@ def assert_gone(kubectl: Kubectl, name: str) -> None:
 
 
 @pytest.mark.slow
-def test_a_shop_with_hooks_an_own_kind_and_a_subchart(
+def test_lifecycle_of_a_chart_with_hooks_a_crd_and_a_subchart(
     package: Any, aw: CommandLine, api: Api, kubectl: Kubectl, kubeconfig: str, name: str
 ) -> None:
     chart = package(foreign.shop)
@@ -65,7 +65,7 @@ def test_a_shop_with_hooks_an_own_kind_and_a_subchart(
     assert_gone(kubectl, name)
 
 
-def test_a_queue_with_volumes_jobs_and_hooks(
+def test_lifecycle_of_a_chart_with_volumes_jobs_and_hooks(
     package: Any, aw: CommandLine, api: Api, kubectl: Kubectl, kubeconfig: str, name: str
 ) -> None:
     chart = package(foreign.queue)
@@ -88,7 +88,7 @@ def test_a_queue_with_volumes_jobs_and_hooks(
     assert_gone(kubectl, name)
 
 
-def test_a_helm_killed_in_a_hook_before_the_install_runs_the_hook_again(
+def test_a_pre_install_hook_reruns_after_helm_is_killed_in_it(
     package: Any, portal: Portal, api: Api, kubectl: Kubectl, kubeconfig: str, name: str
 ) -> None:
     operation = api.install(package(foreign.shop), name)

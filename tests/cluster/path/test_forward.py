@@ -43,7 +43,7 @@ def forwarded(
     assert running.wait(20) == 0, running.stderr.read()
 
 
-def test_a_database_is_on_this_machine(
+def test_a_database_is_forwarded_to_a_local_port(
     portal: Portal, aw: CommandLine, kubectl: Callable[..., str], name: str, viewer: str
 ) -> None:
     aw.run("install", "postgresql", name, "--cluster", "real", "--namespace", name, "--wait")
@@ -129,7 +129,7 @@ def write_and_read(aw: CommandLine, name: str) -> None:
 
 
 @pytest.mark.slow  # three nodes take minutes to start
-def test_kafka_sends_its_clients_to_ports_of_this_machine(aw: CommandLine, name: str) -> None:
+def test_kafka_advertises_the_forwarded_local_ports(aw: CommandLine, name: str) -> None:
     small = (
         "--set",
         "controllers=0",
@@ -145,7 +145,7 @@ def test_kafka_sends_its_clients_to_ports_of_this_machine(aw: CommandLine, name:
 
 
 @pytest.mark.slow  # not every test cluster has the Cassandra image
-def test_cassandra_answers_the_program_that_the_command_shows(
+def test_the_shown_cassandra_snippet_works_through_the_forward(
     aw: CommandLine, portal: Portal, name: str, tmp_path: Path
 ) -> None:
     small = ("--set", "replicas=2", "--set", "resources.cpu=200m")

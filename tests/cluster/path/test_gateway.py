@@ -61,7 +61,7 @@ def gateway(kubectl: Kubectl, name: str, port: int) -> Iterator[str]:
     kubectl("delete", "namespace", home, "--wait=false")
 
 
-def test_a_gateway_leads_a_domain_to_the_service(
+def test_a_gateway_routes_a_domain_to_the_service(
     aw: CommandLine, kubectl: Kubectl, name: str, gateway: str, port: int
 ) -> None:
     aw.json("install", "object-store", name, "--cluster", "real", "--namespace", name, "--plan", "small", "--wait")

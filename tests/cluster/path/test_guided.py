@@ -47,7 +47,7 @@ def claims(kubectl: Kubectl, name: str) -> list[str]:
     return sorted(one.removeprefix("persistentvolumeclaim/") for one in found)
 
 
-def test_nodes_come_and_go_by_commands(
+def test_guided_scaling_adds_and_removes_pods_with_the_packages_commands(
     package: Any,
     portal: Portal,
     aw: CommandLine,
@@ -99,7 +99,7 @@ def test_nodes_come_and_go_by_commands(
     assert "confirmed" not in json.dumps(api.call("GET", f"services/{values['id']}/values/")["values"])
 
 
-def test_a_command_that_fails_takes_nothing_away_and_says_why(
+def test_a_failed_command_removes_no_pod_and_reports_why(
     package: Any,
     aw: CommandLine,
     api: Api,

@@ -107,7 +107,7 @@ def alarms(api: Api, name: str) -> list[str]:
     return [item["title"] for item in found if name in item["title"]]
 
 
-def test_an_install_that_works_late_gets_its_address_and_clears_the_alarm(
+def test_an_install_that_becomes_healthy_late_gets_its_address_and_clears_the_alert(
     package: Any, aw: CommandLine, api: Api, kubectl: Kubectl, name: str
 ) -> None:
     late = package(partial(chart, {"service.yaml": SERVICE, "main.yaml": NEEDS_SETTINGS}, "a: 1\n"))
@@ -123,7 +123,7 @@ def test_an_install_that_works_late_gets_its_address_and_clears_the_alarm(
     wait_for(lambda: last(aw, name)["state"] == "succeeded" and not alarms(api, name), "the alarm is cleared", 10)
 
 
-def test_a_backup_that_failed_once_is_forgotten_after_a_good_one(
+def test_a_backup_failure_is_cleared_by_a_successful_backup(
     package: Any, aw: CommandLine, kubectl: Kubectl, name: str
 ) -> None:
     kept = package(partial(chart, {"backup.yaml": BACKUP, "main.yaml": RUNS}, "a: 1\n"))
@@ -163,7 +163,7 @@ def stubborn(api: Api, kubectl: Kubectl, name: str) -> Iterator[str]:
     kubectl("delete", "storageclass", name, check=False)
 
 
-def test_a_volume_that_does_not_grow_is_no_success(
+def test_a_volume_that_does_not_expand_is_not_reported_as_success(
     package: Any, aw: CommandLine, kubectl: Kubectl, name: str, stubborn: str
 ) -> None:
     grows = package(partial(chart, {"main.yaml": GROWS}, f"size: 1Gi\nstorageClass: {stubborn}\n"))

@@ -68,7 +68,7 @@ def test_the_agent_is_the_only_way_to_the_cluster(
     assert cluster["reachability"]["reachable"] is True
 
 
-def test_kafka_is_installed_while_the_portal_starts_anew_then_watched_scaled_and_used(
+def test_kafka_is_installed_during_a_portal_restart_then_watched_scaled_and_used(
     aw: CommandLine, apart: tuple[Portal, Inside], kubectl: Kubectl, name: str
 ) -> None:
     portal, network = apart

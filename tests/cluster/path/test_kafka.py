@@ -102,7 +102,7 @@ def kafka(aw: CommandLine, kubectl: Kubectl, name: str) -> Iterator[Client]:
     aw.run("services", "uninstall", name, "--delete-data", "--confirm", name, "--wait", code=None)
 
 
-def test_no_acknowledged_record_is_lost_with_a_pod_and_three_do_not_become_one(
+def test_a_lost_pod_loses_no_acknowledged_record_and_scaling_three_to_one_is_refused(
     aw: CommandLine, kubectl: Kubectl, kafka: Client, name: str
 ) -> None:
     seen: list[str] = []

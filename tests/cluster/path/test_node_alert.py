@@ -41,7 +41,7 @@ spec:
 """
 
 
-def test_a_node_that_is_off_is_told_once(
+def test_a_node_that_is_down_is_reported_once(
     kubeconfig: str, kubectl: Callable[..., str], name: str, tmp_path: Path  # noqa: F811
 ) -> None:  # fmt: skip
     node = kubectl("get", "nodes", "-o", "name").split()[-1].removeprefix("node/")

@@ -94,7 +94,7 @@ def test_an_install_outlasts_a_minute_without_the_api_server(
     outlast(portal, kubeconfig, name, practice, begins=begins, lasts=60)
 
 
-def test_what_runs_is_unknown_while_the_cluster_is_away_and_known_again_after(
+def test_health_is_unknown_while_the_cluster_is_unreachable_and_recovers_afterwards(
     portal: Portal, aw: CommandLine, kubeconfig: str, name: str
 ) -> None:
     api = Api(portal)

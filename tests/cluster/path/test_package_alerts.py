@@ -166,7 +166,7 @@ def courses(request: pytest.FixtureRequest, told: Told, kubectl: Callable[..., s
 
 
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.package)
-def test_panels_fill_and_a_fault_is_told(courses: Courses, fault: Fault) -> None:
+def test_panels_get_data_and_a_fault_fires_an_alert(courses: Courses, fault: Fault) -> None:
     courses[fault.package].result()
 
 

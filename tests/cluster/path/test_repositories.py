@@ -43,7 +43,7 @@ def repository(request: pytest.FixtureRequest) -> Iterator[tuple[tuple[str, ...]
     yield (place, "--plain-http"), push
 
 
-def test_a_package_of_a_repository_lives_and_outlives_it(
+def test_a_service_from_a_repository_is_upgraded_and_outlives_the_repository(
     aw: CommandLine, name: str, repository: tuple[tuple[str, ...], Publish], tmp_path: Path
 ) -> None:
     address, publish = repository

@@ -103,7 +103,7 @@ def test_files_of_an_object_store_are_listed_downloaded_and_uploaded(
         assert refused and refused.status == 403
 
 
-def test_spark_leads_from_its_master_to_a_worker_and_an_application(aw: CommandLine, name: str, tmp_path: Path) -> None:
+def test_the_spark_master_ui_links_to_a_worker_and_an_application(aw: CommandLine, name: str, tmp_path: Path) -> None:
     install(aw, "spark", name, name, tmp_path)
     with opened(aw, name, tmp_path) as page:
         page.get_by_role("heading", name="Spark Master at").wait_for()
@@ -117,7 +117,7 @@ def test_spark_leads_from_its_master_to_a_worker_and_an_application(aw: CommandL
             page.wait_for_function("() => typeof jQuery === 'function'")  # its scripts load the same way
 
 
-def test_a_model_is_asked_from_the_page_of_its_server(aw: CommandLine, name: str, s3: Any, tmp_path: Path) -> None:
+def test_a_model_is_queried_from_the_page_of_its_server(aw: CommandLine, name: str, s3: Any, tmp_path: Path) -> None:
     s3.put_object(Bucket="data", Key="model/rules.py", Body=RULES.encode())
     model = {"version": "1", "weight": 100, "uri": "s3://data/model/", "implementation": "rules.Rules"}
     values = {"models": [{**model, "extra": {"factor": 21}}], "bindings": {"objectStore": f"{name}-binding"}}

@@ -65,7 +65,7 @@ def test_a_stack_from_install_to_uninstall(aw: CommandLine, kubectl: Kubectl, na
     assert kubectl("-n", name, "get", "pvc", "-o", "name") == ""
 
 
-def test_a_stack_that_does_not_fit_makes_nothing(aw: CommandLine, kubectl: Kubectl, name: str, offered: None) -> None:
+def test_a_stack_that_does_not_fit_creates_nothing(aw: CommandLine, kubectl: Kubectl, name: str, offered: None) -> None:
     values = ("--set", "db.resources.memory=900Gi")
     ended: dict[str, Any] = aw.json("install", "shop-stack", name, "--cluster", "real", *values, "--wait", code=1)
     assert ended["error"]["code"] == "preflight.pod_too_large" and ended["error"]["title"].startswith("Database: ")

@@ -24,7 +24,7 @@ def chart(kubectl: Kubectl) -> Iterator[str]:
     kubectl("delete", "crd", f"gadgets.{name}.example.com", "--ignore-not-found", check=False)
 
 
-def test_a_database_that_nobody_curated(
+def test_an_uncurated_database_chart_gets_a_form_endpoints_and_credentials(
     chart: str, aw: CommandLine, api: Api, kubectl: Kubectl, name: str, tmp_path: Path
 ) -> None:
     publish(api, uncurated.database(tmp_path, chart))

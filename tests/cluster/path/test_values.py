@@ -68,7 +68,7 @@ def published(package: Any, kubectl: Callable[..., str]) -> Iterator[str]:
     kubectl("delete", "-f", "-", stdin=allowed)
 
 
-def test_values_arrive_as_with_helm_and_the_kinds_of_a_chart_come_first(
+def test_values_are_passed_as_with_helm_and_crds_are_installed_first(
     published: str, aw: CommandLine, kubectl: Callable[..., str], name: str
 ) -> None:
     options = ("--cluster", "real", "-f", "-", "--set", "auth.password=12345678", "--wait")

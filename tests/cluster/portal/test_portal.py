@@ -138,12 +138,12 @@ def test_the_browser_app_is_served_through_the_ingress(client: httpx.Client) -> 
     assert page.status_code == 200 and '<div id="root">' in page.text
 
 
-def test_it_registers_the_very_cluster_it_runs_on(cluster: dict[str, Any]) -> None:
+def test_the_portal_connects_the_cluster_it_runs_on(cluster: dict[str, Any]) -> None:
     assert cluster["state"] == "registered"
     assert len(cluster["inventory"]["nodes"]) >= 1
 
 
-def test_it_installs_valkey_there_and_a_real_client_uses_it(
+def test_the_portal_installs_valkey_on_its_own_cluster_and_a_client_uses_it(
     client: httpx.Client, cluster: dict[str, Any], organization: str, portal: Place
 ) -> None:
     name, space = f"cache-{secrets.token_hex(3)}", f"services-{secrets.token_hex(3)}"
