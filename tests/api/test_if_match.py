@@ -123,7 +123,7 @@ def test_every_change_refuses_a_stale_etag_and_takes_the_current_one(world, path
 @pytest.mark.django_db
 def test_a_plan_ignores_if_match(world):
     address = address_of("services/<uuid:service>/plan/", world.names)
-    assert factories.client(world.people["owner"]).post(address, {}, headers={"If-Match": '"0"'}).status_code != 412
+    assert factories.client(world.people["owner"]).post(address, {}, headers={"If-Match": '"0"'}).status_code == 202
 
 
 @pytest.mark.django_db

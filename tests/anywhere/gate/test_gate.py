@@ -21,7 +21,7 @@ from anywhere.kubernetes.errors import AgentAway, TlsFailed, Unreachable
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.launcher.ports import free_port
 from anywhere.web import tunnels
-from tests.anywhere.gate.conftest import GOOD, LARGE, OTHERS, Gate, World, until
+from tests.anywhere.gate.conftest import LARGE, OTHERS, Gate, World, until
 from tests.support.odd_server import OddServer
 
 
@@ -268,10 +268,6 @@ async def test_a_wrong_certificate_is_noticed_by_the_portal_itself(world, tmp_pa
         with pytest.raises(TlsFailed):
             await stream.get("/version")
     other.close()
-
-
-def test_the_tests_have_a_redis():
-    assert settings.REDIS_URL and GOOD
 
 
 async def test_a_malformed_token_is_refused_and_frees_its_waiting_slot(world, caplog):

@@ -40,7 +40,7 @@ def test_a_missing_log_is_no_error(tmp_path: Path) -> None:
     assert last_lines(tmp_path / "none.log") == []
 
 
-def test_the_last_lines_come_without_reading_the_whole_file(tmp_path: Path) -> None:
+def test_the_last_lines_of_a_long_file_are_returned(tmp_path: Path) -> None:
     log = tmp_path / "worker.log"
     log.write_text("\n".join(str(number) for number in range(10_000)) + "\n")
     assert last_lines(log, 3) == ["9997", "9998", "9999"]

@@ -23,8 +23,10 @@ def test_each_call_has_its_own_values_and_the_queryset_is_built_once(django_asse
     @compiled
     def members(slug):
         built.append(slug)
-        return Membership.objects.select_related("organization").annotate(loud=Upper("organization__slug")).filter(
-            organization__slug=slug
+        return (
+            Membership.objects.select_related("organization")
+            .annotate(loud=Upper("organization__slug"))
+            .filter(organization__slug=slug)
         )
 
     for one in (first, second, first):
@@ -46,9 +48,11 @@ def test_keyword_arguments_choose_the_statement():
     def named(wanted, *, by):
         return Organization.objects.filter(**{by: wanted}).values("slug")
 
-    assert list(named(organization.pk, by="pk")) == list(named(organization.slug, by="slug")) == [
-        {"slug": organization.slug}
-    ]
+    assert (
+        list(named(organization.pk, by="pk"))
+        == list(named(organization.slug, by="slug"))
+        == [{"slug": organization.slug}]
+    )
 
 
 def test_one_of_takes_lists_of_any_length():

@@ -79,8 +79,9 @@ def test_a_log_line_is_one_json_object_whatever_is_in_it():
 
 
 @pytest.mark.parametrize("line", ["x" * 2_000_000, "eyJ" * 700_000, "a://b:" * 300_000, "token " * 300_000])
-def test_a_long_line_is_read_once(line: str) -> None:
-    assert redact.text(line, limit=20)[:3] == line[:3]
+def test_a_long_line_is_cut_to_the_limit(line: str) -> None:
+    cut = redact.text(line, limit=20)
+    assert cut[:3] == line[:3] and len(cut) <= 20
 
 
 def test_a_token_in_an_encoded_address_is_hidden() -> None:

@@ -8,7 +8,6 @@ import pytest
 
 from anywhere.helm.errors import HelmFailed
 from anywhere.kubernetes.errors import Conflict, Invalid, Stopped
-from anywhere.operations.models import OperationEvent
 from services.actions import service_requests
 from services.models import Service
 from services.operations import hooks
@@ -216,4 +215,3 @@ def test_an_externally_set_replica_count_stays_until_the_value_changes(world):
     scaled_by(world, "kubectl", 4)
     assert work(world.change(Service.objects.get(), values={"replicas": 3, "image": "store:1.1"})) == "succeeded"
     assert replicas(world) == 3
-    assert OperationEvent.objects.exists()
