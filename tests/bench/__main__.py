@@ -6,6 +6,7 @@ import importlib
 import logging
 import sys
 import time
+import traceback
 
 from tests.support import embedded
 
@@ -37,9 +38,13 @@ def main(names: list[str]) -> int:
     met = True
     for name in names or BENCHES:
         started = time.monotonic()
-        for result in importlib.import_module(f"tests.bench.bench_{name}").measure():
-            print(result.line(), flush=True)
-            met = met and result.met
+        try:
+            for result in importlib.import_module(f"tests.bench.bench_{name}").measure():
+                print(result.line(), flush=True)
+                met = met and result.met
+        except Exception:  # the other measurements still run
+            print(f"✗ {name} could not be measured:", traceback.format_exc(), sep="\n", flush=True)
+            met = False
         print(f"   ({name}: {time.monotonic() - started:.0f} s)", flush=True)
     return 0 if met else 1
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 import hashlib
 import json
 import os
-import re
 import subprocess
 import sys
 import tempfile
@@ -20,6 +19,7 @@ from urllib.parse import urlsplit
 
 import django
 
+from tests.bench.memory import peak_mib
 from tests.bench.result import Result
 
 PACKAGES, VERSIONS = 10_000, 3
@@ -160,20 +160,13 @@ def refresh(url: str) -> dict[str, float]:
         provider = factories.provider()
         row = Repository.objects.create(organization=provider.organization, provider=provider, name="bench", url=url)
     ticks = [_ticks(connection.connection.info.backend_pid)]
-    memory, began = _peak(), process_time()
+    memory, began = peak_mib(), process_time()
     report = refreshing.refresh(row)
-    seconds, peak = process_time() - began, _peak()
+    seconds, peak = process_time() - began, peak_mib()
     assert (report.packages, report.versions) == (PACKAGES, PACKAGES * VERSIONS)
     ticks.append(_ticks(connection.connection.info.backend_pid))
     database = (ticks[1] - ticks[0]) / os.sysconf("SC_CLK_TCK")
     return {"seconds": seconds, "memory": peak - memory, "database": database}
-
-
-def _peak() -> float:
-    """Return the peak memory of this process, in MB."""
-    found = re.search(r"VmHWM:\s+(\d+) kB", Path("/proc/self/status").read_text())
-    assert found
-    return int(found[1]) / 1024
 
 
 def _ticks(pid: int) -> int:

@@ -6,12 +6,12 @@ On the cluster of $KUBECONFIG. Each client runs in a process of its own; the fig
 from __future__ import annotations
 
 import os
-import resource
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
 
 from tests.bench.cluster import direct_access, kubectl, some_namespace
+from tests.bench.memory import peak_mib
 from tests.bench.result import Result
 
 MEGABYTES, GOAL_MIB = 20, 10
@@ -56,14 +56,14 @@ def _official(space: str) -> Run:
     return run
 
 
-def _peak_mib(run: Run, size: int) -> float:
+def _peak_after(run: Run, size: int) -> float:
     assert run(["sh", "-c", f"yes {'x' * 99} | head -c {size}"]) == 0
-    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
+    return peak_mib()
 
 
 CLIENTS = {"ours": _ours, "official": _official}
 
 if __name__ == "__main__":
     chosen = CLIENTS[sys.argv[2]](sys.argv[1])
-    at_rest = _peak_mib(chosen, 100)
-    print(_peak_mib(chosen, MEGABYTES * 10**6) - at_rest)
+    at_rest = _peak_after(chosen, 100)
+    print(_peak_after(chosen, MEGABYTES * 10**6) - at_rest)

@@ -6,7 +6,6 @@ Each measurement runs in a process of its own, so processor time and memory are 
 from __future__ import annotations
 
 import json
-import resource
 import subprocess
 import sys
 import tempfile
@@ -15,6 +14,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
+from tests.bench.memory import peak_mib
 from tests.bench.result import Result
 
 PODS, LISTS, GETS, ROUNDS = 2000, 5, 300, 3
@@ -62,7 +62,7 @@ def _figures(name: str, kubeconfig: Path) -> dict[str, float]:
         for _ in range(count):
             call()
         figures[f"{what}, CPU"] = (time.process_time() - started) / count * 1000
-    return figures | {"memory": resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024}
+    return figures | {"memory": peak_mib()}
 
 
 Calls = tuple[Callable[[], Any], Callable[[], Any]]

@@ -25,6 +25,7 @@ import yaml
 
 from tests.bench.cluster import direct_access, kubectl
 from tests.bench.gate import cluster_id
+from tests.bench.memory import resident_mib
 from tests.bench.result import Result
 from tests.support.odd_server import Conversation, OddServer
 from tests.support.portal import free_ports
@@ -200,7 +201,7 @@ def _idle_agents() -> Iterator[Result]:
         before = _processor_seconds(gate.pid)
         time.sleep(IDLE_SECONDS)
         share = (_processor_seconds(gate.pid) - before) / IDLE_SECONDS * 100
-        memory = _memory(gate.pid)
+        memory = resident_mib(gate.pid) * 2**20 / 1e6
     note = f"all joined after {joined:.1f} s"
     yield Result(f"Gate with {AGENTS} idle agents, memory", memory, None, "MB", "≤ 200 MB", memory <= 200, note)
     yield Result(f"Gate with {AGENTS} idle agents, processor", share, None, "% of a core", "≤ 1 %", share <= 1)
@@ -209,11 +210,6 @@ def _idle_agents() -> Iterator[Result]:
 def _processor_seconds(pid: int) -> float:
     fields = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
-
-def _memory(pid: int) -> float:
-    status = Path(f"/proc/{pid}/status").read_text().split("VmRSS:")[1]
-    return int(status.split()[0]) * 1024 / 1e6
 
 
 @contextmanager

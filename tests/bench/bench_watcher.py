@@ -22,6 +22,7 @@ from typing import Any
 import psutil
 import yaml
 
+from tests.bench.memory import peak_mib, resident_mib
 from tests.bench.result import Result
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -164,9 +165,7 @@ def _cold(server: Any, session: Any) -> list[Result]:
         idle = sum(seen.cpu_times()[:2])
         time.sleep(20)
         idle = (sum(seen.cpu_times()[:2]) - idle) / 20
-        status = Path(f"/proc/{process.pid}/status").read_text()
-        peak = int(status.split("VmHWM:")[1].split()[0]) / 1024
-        now = int(status.split("VmRSS:")[1].split()[0]) / 1024
+        peak, now = peak_mib(process.pid), resident_mib(process.pid)
     finally:
         process.terminate()
         process.wait(20)
