@@ -28,14 +28,15 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: account_change
-      description: Change the person's name or time zone; what is left out stays.
+      description: Change the person's name or time zone; omitted fields keep their
+        values.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       tags:
       - accounts
       requestBody:
@@ -62,14 +63,14 @@ paths:
   /api/v1/account/password/:
     post:
       operationId: account_change_password
-      description: Change the password; tokens and other sessions end.
+      description: Change the password; this revokes all tokens and ends other sessions.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       tags:
       - accounts
       requestBody:
@@ -105,7 +106,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       tags:
       - accounts
@@ -127,7 +128,7 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: tokens_create
-      description: Return a new token.
+      description: Create and return a token.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -142,8 +143,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       tags:
       - accounts
       requestBody:
@@ -170,7 +171,7 @@ paths:
   /api/v1/account/tokens/{id}/:
     get:
       operationId: tokens_show
-      description: Return the token's name and times.
+      description: Return the token's name and timestamps.
       parameters:
       - in: path
         name: id
@@ -204,8 +205,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -229,7 +230,7 @@ paths:
   /api/v1/alerts/{id}/:
     get:
       operationId: alerts_show
-      description: Return the alert with who was notified.
+      description: Return the alert with its notices.
       parameters:
       - in: path
         name: id
@@ -258,7 +259,8 @@ paths:
   /api/v1/alerts/{id}/acknowledge/:
     post:
       operationId: alerts_acknowledge
-      description: Return the alert; reminders end, "resolved" is still sent.
+      description: Acknowledge or unacknowledge the alert. Acknowledging stops reminders;
+        "resolved" is still sent.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -273,8 +275,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -308,7 +310,7 @@ paths:
   /api/v1/auth/session/:
     get:
       operationId: session_show
-      description: Return who is signed in, if anybody.
+      description: Return the signed-in user, if any.
       tags:
       - accounts
       security:
@@ -377,7 +379,7 @@ paths:
   /api/v1/auth/tokens/:
     post:
       operationId: tokens_sign_in
-      description: Return a new token.
+      description: Create and return a token.
       tags:
       - accounts
       requestBody:
@@ -403,10 +405,10 @@ paths:
     get:
       operationId: packages_list
       description: |-
-        Return a page of packages that fit the words and the filters.
+        Return a page of packages that match the search words and filters.
 
-        Grouped ones come by relevance unless `sort` says otherwise: without words, those of your organizations and
-        curated ones first, then by installs, deprecated ones last.
+        Grouped results are ordered by relevance unless `sort` is given. Without search words, your organizations'
+        packages and curated ones come first, then the rest by number of installs, and deprecated ones last.
       parameters:
       - in: query
         name: badge
@@ -419,7 +421,7 @@ paths:
             - deprecated
             - signed
             - verified
-        description: Repeat it for more of them.
+        description: Can be repeated.
       - in: query
         name: category
         schema:
@@ -449,13 +451,13 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: query
         name: name
         schema:
           type: string
-        description: The packages of exactly this name, of all their publishers.
+        description: Only packages with exactly this name, from any publisher.
       - in: query
         name: q
         schema:
@@ -491,7 +493,8 @@ paths:
   /api/v1/catalog/packages/{name}/:
     get:
       operationId: packages_show
-      description: Return the package, for its newest version or the one asked for.
+      description: Return the package with its newest version, or with the requested
+        version.
       parameters:
       - in: path
         name: name
@@ -539,8 +542,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -584,7 +587,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: name
@@ -611,8 +614,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: packages_move_channel
-      description: Point a channel, also a new one, to a version; an owner does it.
-        Services that follow it are offered that.
+      description: Create or move a channel. Services that follow the channel are
+        offered its version. Requires an owner.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -627,8 +630,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -693,14 +696,14 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: packages_remove_channel
-      description: Remove a channel; its version stays. An owner does it.
+      description: Remove a channel; its version stays. Requires an owner.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: channel
         schema:
@@ -728,8 +731,8 @@ paths:
   /api/v1/catalog/packages/{name}/decline/:
     post:
       operationId: packages_decline
-      description: List the package, also a public one, no longer for everybody; for
-        administrators of the portal.
+      description: Decline a listing request, or remove a public package's listing;
+        for administrators of the portal.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -744,8 +747,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -777,7 +780,8 @@ paths:
   /api/v1/catalog/packages/{name}/icon/:
     get:
       operationId: packages_icon
-      description: Return the SVG, which may do nothing.
+      description: Return the icon as an SVG, sandboxed by a Content-Security-Policy
+        header.
       parameters:
       - in: path
         name: name
@@ -810,7 +814,7 @@ paths:
   /api/v1/catalog/packages/{name}/organizations/:
     get:
       operationId: packages_shares
-      description: Return a page of organizations, the last added first.
+      description: Return a page of organizations, most recently added first.
       parameters:
       - in: query
         name: cursor
@@ -822,7 +826,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: name
@@ -865,8 +869,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -899,7 +903,7 @@ paths:
   /api/v1/catalog/packages/{name}/organizations/{org}/:
     get:
       operationId: packages_show_share
-      description: Return since when the organization finds the package.
+      description: Return when the package was shared with the organization.
       parameters:
       - in: path
         name: name
@@ -938,8 +942,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -974,7 +978,7 @@ paths:
         name: after
         schema:
           type: string
-        description: The installed version; all before `until` without it.
+        description: 'The installed version. Default: no lower bound.'
       - in: path
         name: name
         schema:
@@ -984,7 +988,7 @@ paths:
         name: until
         schema:
           type: string
-        description: The version to upgrade to; the newest without it.
+        description: 'The version to upgrade to. Default: the newest.'
       tags:
       - catalog
       security:
@@ -1006,8 +1010,8 @@ paths:
   /api/v1/catalog/packages/{name}/share/:
     post:
       operationId: packages_share
-      description: Ask the portal's administrators to list the package for everybody;
-        an owner of its organization does it.
+      description: Ask the portal's administrators to list the package for everybody.
+        Requires an owner.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -1022,8 +1026,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -1087,15 +1091,15 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: packages_describe_version
-      description: List, deprecate or withdraw a version, or write its release notes;
-        an owner of its organization does it.
+      description: List, deprecate or withdraw a version, or set its release notes.
+        Requires an owner.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -1132,8 +1136,8 @@ paths:
   /api/v1/catalog/packages/{name}/versions/{version}/corrections/:
     get:
       operationId: packages_corrections
-      description: Return card, install form and Connect page as people see them,
-        and what is corrected in them.
+      description: Return the card, install form and Connect page as users see them,
+        with the corrections in effect.
       parameters:
       - in: path
         name: name
@@ -1165,8 +1169,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: packages_preview_corrections
-      description: Return the same as it would be with these corrections; nothing
-        is kept.
+      description: Preview the card, install form and Connect page with these corrections;
+        nothing is saved.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -1212,15 +1216,15 @@ paths:
           description: A refusal, with a stable code.
     put:
       operationId: packages_correct
-      description: Keep these corrections in place of all that there were, for this
-        version and later ones; an owner does it.
+      description: Replace all corrections for this version and later ones. Requires
+        an owner.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -1258,7 +1262,7 @@ paths:
     get:
       operationId: packages_form
       description: Return the schema, the values with their comments, the plans, and
-        where the secrets are.
+        the paths of secret values.
       parameters:
       - in: path
         name: name
@@ -1304,7 +1308,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       tags:
       - catalog
@@ -1355,14 +1359,14 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: channels_change
-      description: Return the changed channel; what is left out stays.
+      description: Update the channel; omitted fields keep their values.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -1394,14 +1398,14 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: channels_delete
-      description: Delete the channel with what waits for it.
+      description: Delete the channel and its pending notices.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -1459,7 +1463,7 @@ paths:
   /api/v1/clusters/{id}/:
     get:
       operationId: clusters_show
-      description: Return the cluster with its last known facts.
+      description: Return the cluster with its last inventory.
       parameters:
       - in: path
         name: id
@@ -1487,14 +1491,14 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: clusters_rename
-      description: Rename the cluster, or set the address of its log store.
+      description: Rename the cluster, or set the URL of its log store.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -1526,14 +1530,15 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: clusters_remove
-      description: 'Remove the cluster: our account there goes, nothing is uninstalled.'
+      description: Remove the cluster and delete the portal's account in it; nothing
+        is uninstalled.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: query
         name: forget
         schema:
@@ -1581,8 +1586,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -1616,7 +1621,8 @@ paths:
   /api/v1/clusters/{id}/monitoring/:
     get:
       operationId: clusters_monitoring
-      description: Return whether there is a Prometheus, and whether it can be asked.
+      description: Return whether the cluster has a Prometheus, and whether it can
+        be queried.
       parameters:
       - in: path
         name: id
@@ -1644,8 +1650,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: clusters_monitoring_set
-      description: Install the package `monitoring`, or use a Prometheus that is there,
-        which is checked at once.
+      description: Install the package `monitoring`, or use an existing Prometheus,
+        which is checked immediately.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -1660,8 +1666,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -1699,15 +1705,15 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: clusters_monitoring_forget
-      description: 'Forget the Prometheus that was named. An installed package stays:
-        uninstall it as any service.'
+      description: 'Stop using the configured Prometheus. An installed package stays:
+        uninstall it like any other service.'
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -1793,15 +1799,15 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: clusters_practice_configure
-      description: Tell the practice cluster to fail, to stop failing, or how fast
-        to be.
+      description: Start or stop a simulated failure, or set the speed of the practice
+        cluster.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -1849,8 +1855,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -1883,8 +1889,8 @@ paths:
   /api/v1/clusters/{id}/releases/:
     get:
       operationId: clusters_releases
-      description: Return the Helm releases that no portal manages, read from the
-        cluster just now.
+      description: Return the Helm releases that no portal manages, read live from
+        the cluster.
       parameters:
       - in: path
         name: id
@@ -1913,7 +1919,7 @@ paths:
   /api/v1/clusters/{id}/releases/adopt/:
     post:
       operationId: clusters_adopt_release
-      description: Make a service of a Helm release. Nothing restarts; the operation's
+      description: Adopt a Helm release as a service. Nothing restarts; the operation's
         result has the id of the service.
       parameters:
       - in: header
@@ -1929,8 +1935,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -1977,7 +1983,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       tags:
       - accounts
@@ -2044,8 +2050,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -2093,8 +2099,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -2157,8 +2163,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -2211,8 +2217,8 @@ paths:
   /api/v1/operations/{id}/cancel/:
     post:
       operationId: operations_cancel
-      description: Return the operation, stopped or asked to stop; 409 when it has
-        ended already.
+      description: Cancel the operation, or ask it to stop if it is running; 409 if
+        it has already ended.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -2227,8 +2233,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -2284,7 +2290,8 @@ paths:
         name: limit
         schema:
           type: integer
-        description: The most events of a page, 500 when left out; a stream has all.
+        description: The maximum number of events per page, 500 by default; a stream
+          has no limit.
       tags:
       - operations
       security:
@@ -2321,7 +2328,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       tags:
       - accounts
@@ -2343,7 +2350,7 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: organizations_create
-      description: Return a new organization; the person owns it.
+      description: Create an organization that the current user owns.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -2358,8 +2365,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       tags:
       - accounts
       requestBody:
@@ -2421,8 +2428,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: org
         schema:
@@ -2473,7 +2480,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -2527,9 +2534,9 @@ paths:
     post:
       operationId: alerts_receive
       description: |-
-        Take the alerts that fire, and the end of others.
+        Receive firing and resolved alerts.
 
-        Alertmanager repeats what was refused with a 4xx after its `group_interval`, after a 5xx it does at once.
+        Alertmanager resends a message after its `group_interval` on a 4xx response, and at once on a 5xx response.
       parameters:
       - in: path
         name: org
@@ -2574,7 +2581,7 @@ paths:
           type: array
           items:
             type: string
-        description: E-mail of who did it. May be repeated.
+        description: E-mail address of the actor. May be repeated.
       - in: query
         name: cursor
         schema:
@@ -2585,7 +2592,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -2598,15 +2605,15 @@ paths:
           type: array
           items:
             type: string
-        description: Words that must all be found in who did it, what was done, the
-          name it was done to, or the detail. May be repeated.
+        description: Words that must all occur in the actor, action, target name or
+          detail. May be repeated.
       - in: query
         name: subject
         schema:
           type: array
           items:
             type: string
-        description: Kind of thing it was done to, such as `service`. May be repeated.
+        description: Kind of the target, such as `service`. May be repeated.
       tags:
       - accounts
       security:
@@ -2628,7 +2635,8 @@ paths:
   /api/v1/organizations/{org}/channel-kinds/:
     get:
       operationId: channels_kinds
-      description: Return each way, and why this portal does not offer it.
+      description: Return each kind of channel and, if this portal does not offer
+        it, the reason.
       parameters:
       - in: path
         name: org
@@ -2670,7 +2678,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -2697,8 +2705,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: channels_create
-      description: Return the new channel. A secret that was made for it is shown
-        this once.
+      description: Create a channel. A secret that was generated for it is shown only
+        once.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -2713,8 +2721,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: org
         schema:
@@ -2759,7 +2767,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -2790,7 +2798,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: clusters_register
-      description: Connect a cluster by a kubeconfig, which is used once and forgotten.
+      description: Connect a cluster with a kubeconfig, which is used once and then
+        deleted.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -2805,8 +2814,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: org
         schema:
@@ -2839,8 +2848,8 @@ paths:
   /api/v1/organizations/{org}/clusters/inspect/:
     post:
       operationId: clusters_inspect
-      description: Return what would be taken and created; nothing is stored and nothing
-        is connected to.
+      description: Preview the settings used and the objects created; nothing is stored
+        and the cluster is not contacted.
       parameters:
       - in: path
         name: org
@@ -2890,8 +2899,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: org
         schema:
@@ -2923,8 +2932,8 @@ paths:
   /api/v1/organizations/{org}/clusters/join/{id}/:
     get:
       operationId: clusters_join_show
-      description: Return whether the cluster has come, and the operation that connects
-        it.
+      description: Return whether the command has been run, and the operation that
+        connects the cluster.
       parameters:
       - in: path
         name: id
@@ -2957,14 +2966,14 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: clusters_join_cancel
-      description: Make the command worthless; one that was run stays as it is.
+      description: Invalidate the command; this has no effect if it was already run.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -2993,7 +3002,7 @@ paths:
   /api/v1/organizations/{org}/clusters/practice/:
     post:
       operationId: clusters_practice
-      description: Make a simulated cluster and connect it.
+      description: Create a simulated cluster and connect it.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -3008,8 +3017,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: org
         schema:
@@ -3095,8 +3104,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: org
         schema:
@@ -3129,8 +3138,7 @@ paths:
   /api/v1/organizations/{org}/invitations/:
     get:
       operationId: organizations_invitations
-      description: Return a page of the invitations that nobody has answered yet,
-        newest first.
+      description: Return a page of pending invitations, newest first.
       parameters:
       - in: query
         name: cursor
@@ -3142,7 +3150,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -3182,7 +3190,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -3209,8 +3217,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: members_add
-      description: Invite a person, who is a member once they accept (`state` says
-        which of both they are).
+      description: Invite a person, who becomes a member on accepting; `state` says
+        whether they are invited or a member.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -3225,8 +3233,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: org
         schema:
@@ -3298,8 +3306,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -3344,8 +3352,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -3386,7 +3394,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -3413,7 +3421,7 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: mutes_create
-      description: 'Return the new mute: matching alerts send nothing until its end.'
+      description: 'Create a mute: matching alerts send no notices until it ends.'
       parameters:
       - in: header
         name: Idempotency-Key
@@ -3428,8 +3436,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: org
         schema:
@@ -3462,8 +3470,8 @@ paths:
   /api/v1/organizations/{org}/operations/:
     get:
       operationId: operations_list
-      description: Return a page of operations; questions (preflight, plan) are left
-        out.
+      description: Return a page of operations; preflight, plan and fetch operations
+        are left out.
       parameters:
       - in: query
         name: cluster
@@ -3505,7 +3513,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -3558,8 +3566,8 @@ paths:
   /api/v1/organizations/{org}/operations/summaries/:
     get:
       operationId: operations_summaries
-      description: Return a page of operations in short, newest first; questions (preflight,
-        plan) are left out.
+      description: Return a page of operation summaries, newest first; preflight,
+        plan and fetch operations are left out.
       parameters:
       - in: query
         name: cluster
@@ -3601,7 +3609,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -3654,7 +3662,8 @@ paths:
   /api/v1/organizations/{org}/overview/:
     get:
       operationId: organizations_overview
-      description: Return what needs a person, what runs, what happened.
+      description: Return the items that need attention, service and alert counts,
+        and recent operations.
       parameters:
       - in: path
         name: org
@@ -3682,7 +3691,8 @@ paths:
   /api/v1/organizations/{org}/preflight/:
     post:
       operationId: services_preflight
-      description: Return the question's operation; its result has the answer.
+      description: Return the preflight operation; its result has the findings for
+        each cluster.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -3738,7 +3748,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -3765,8 +3775,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: repositories_add
-      description: 'Add a repository, and return the operation that reads it: its
-        result says what came and what was refused.'
+      description: Add a repository and return its first refresh operation, whose
+        result reports what was added or refused.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -3781,8 +3791,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: org
         schema:
@@ -3835,14 +3845,14 @@ paths:
           type: array
           items:
             type: string
-        description: '`name=value`, or a name alone for any value. Those of different
-          names must all match. May be repeated.'
+        description: '`name=value`, or a name alone for any value. Filters on different
+          labels must all match. May be repeated.'
       - in: query
         name: limit
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: query
         name: namespace
@@ -3941,7 +3951,7 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: services_install
-      description: Return the operation that installs it.
+      description: Return the operation that installs the service.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -3956,8 +3966,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: org
         schema:
@@ -3990,8 +4000,8 @@ paths:
   /api/v1/organizations/{org}/services/bindable/:
     get:
       operationId: services_bindable
-      description: 'Return the services that publish a binding: of the namespace,
-        or of the whole cluster as seen from it.'
+      description: Return the services that publish a binding, in the namespace or,
+        with `scope=cluster`, the whole cluster.
       parameters:
       - in: query
         name: cluster
@@ -4039,7 +4049,8 @@ paths:
   /api/v1/organizations/{org}/services/names/:
     post:
       operationId: services_names
-      description: Return a suggestion and what stands against what was typed.
+      description: Return a suggested name and any problems with the given name and
+        namespace.
       parameters:
       - in: path
         name: org
@@ -4072,8 +4083,8 @@ paths:
   /api/v1/organizations/{org}/services/summaries/:
     get:
       operationId: services_summaries
-      description: Return a page of services in short, worst first unless `sort` says
-        otherwise.
+      description: Return a page of service summaries, worst health first unless `sort`
+        says otherwise.
       parameters:
       - in: query
         name: cluster
@@ -4093,14 +4104,14 @@ paths:
           type: array
           items:
             type: string
-        description: '`name=value`, or a name alone for any value. Those of different
-          names must all match. May be repeated.'
+        description: '`name=value`, or a name alone for any value. Filters on different
+          labels must all match. May be repeated.'
       - in: query
         name: limit
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: query
         name: namespace
@@ -4246,7 +4257,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -4302,8 +4313,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: org
         schema:
@@ -4336,14 +4347,14 @@ paths:
   /api/v1/organizations/{org}/usage/:
     get:
       operationId: usage_show
-      description: Return hours of plans, CPU, memory and storage by service, with
-        their costs; the dearest first.
+      description: Return plan hours, CPU, memory and storage by service, with their
+        costs; the most expensive first.
       parameters:
       - in: query
         name: month
         schema:
           type: string
-        description: Such as 2026-12, in UTC; the current one without it.
+        description: 'Such as 2026-12, in UTC. Default: the current month.'
       - in: path
         name: org
         schema:
@@ -4376,7 +4387,7 @@ paths:
         name: month
         schema:
           type: string
-        description: Such as 2026-12, in UTC; the current one without it.
+        description: 'Such as 2026-12, in UTC. Default: the current month.'
       - in: path
         name: org
         schema:
@@ -4403,7 +4414,7 @@ paths:
   /api/v1/organizations/{org}/volumes/:
     get:
       operationId: volumes_list
-      description: Return a page of volumes, the one kept last first.
+      description: Return a page of volumes, most recently kept first.
       parameters:
       - in: query
         name: cluster
@@ -4420,7 +4431,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: org
@@ -4453,8 +4464,8 @@ paths:
   /api/v1/providers/:
     get:
       operationId: providers_list
-      description: 'Return a page of providers, without those of repositories: nobody
-        publishes there.'
+      description: Return a page of providers. Providers of repositories are excluded,
+        since nobody publishes to them.
       parameters:
       - in: query
         name: cursor
@@ -4466,7 +4477,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       tags:
       - catalog
@@ -4488,7 +4499,7 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: providers_create
-      description: Return a new provider; an owner of the organization makes it.
+      description: Create a provider. Requires an owner of the organization.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -4503,8 +4514,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       tags:
       - catalog
       requestBody:
@@ -4532,7 +4543,8 @@ paths:
   /api/v1/providers/{provider}/packages/{name}/:
     get:
       operationId: provider_packages_show
-      description: Return the package, for its newest version or the one asked for.
+      description: Return the package with its newest version, or with the requested
+        version.
       parameters:
       - in: path
         name: name
@@ -4585,8 +4597,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -4635,7 +4647,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: name
@@ -4667,8 +4679,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: provider_packages_move_channel
-      description: Point a channel, also a new one, to a version; an owner does it.
-        Services that follow it are offered that.
+      description: Create or move a channel. Services that follow the channel are
+        offered its version. Requires an owner.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -4683,8 +4695,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -4759,14 +4771,14 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: provider_packages_remove_channel
-      description: Remove a channel; its version stays. An owner does it.
+      description: Remove a channel; its version stays. Requires an owner.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: channel
         schema:
@@ -4799,8 +4811,8 @@ paths:
   /api/v1/providers/{provider}/packages/{name}/decline/:
     post:
       operationId: provider_packages_decline
-      description: List the package, also a public one, no longer for everybody; for
-        administrators of the portal.
+      description: Decline a listing request, or remove a public package's listing;
+        for administrators of the portal.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -4815,8 +4827,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -4853,7 +4865,8 @@ paths:
   /api/v1/providers/{provider}/packages/{name}/icon/:
     get:
       operationId: provider_packages_icon
-      description: Return the SVG, which may do nothing.
+      description: Return the icon as an SVG, sandboxed by a Content-Security-Policy
+        header.
       parameters:
       - in: path
         name: name
@@ -4891,7 +4904,7 @@ paths:
   /api/v1/providers/{provider}/packages/{name}/organizations/:
     get:
       operationId: provider_packages_shares
-      description: Return a page of organizations, the last added first.
+      description: Return a page of organizations, most recently added first.
       parameters:
       - in: query
         name: cursor
@@ -4903,7 +4916,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: name
@@ -4951,8 +4964,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -4990,7 +5003,7 @@ paths:
   /api/v1/providers/{provider}/packages/{name}/organizations/{org}/:
     get:
       operationId: provider_packages_show_share
-      description: Return since when the organization finds the package.
+      description: Return when the package was shared with the organization.
       parameters:
       - in: path
         name: name
@@ -5034,8 +5047,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -5068,8 +5081,7 @@ paths:
   /api/v1/providers/{provider}/packages/{name}/prices/:
     get:
       operationId: prices_list
-      description: 'Return a page of prices by plan: those to come, the one that holds,
-        and those before.'
+      description: 'Return a page of prices by plan: future, current and past.'
       parameters:
       - in: query
         name: cursor
@@ -5081,7 +5093,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: name
@@ -5114,9 +5126,9 @@ paths:
     post:
       operationId: prices_set
       description: |-
-        Set the price of a plan from now on or later; an owner of the provider's organization does it.
+        Set the price of a plan from now or a later time. Requires an owner of the provider's organization.
 
-        For packages of a repository for everybody, it is an administrator of the portal.
+        For packages from a repository shared with everybody, it requires an administrator of the portal.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -5131,8 +5143,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -5208,15 +5220,15 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: prices_remove
-      description: Remove a price that is not in effect yet; who may set one does
-        it.
+      description: Remove a price that is not in effect yet. Requires the same permission
+        as setting a price.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -5257,7 +5269,7 @@ paths:
         name: after
         schema:
           type: string
-        description: The installed version; all before `until` without it.
+        description: 'The installed version. Default: no lower bound.'
       - in: path
         name: name
         schema:
@@ -5272,7 +5284,7 @@ paths:
         name: until
         schema:
           type: string
-        description: The version to upgrade to; the newest without it.
+        description: 'The version to upgrade to. Default: the newest.'
       tags:
       - catalog
       security:
@@ -5294,8 +5306,8 @@ paths:
   /api/v1/providers/{provider}/packages/{name}/share/:
     post:
       operationId: provider_packages_share
-      description: Ask the portal's administrators to list the package for everybody;
-        an owner of its organization does it.
+      description: Ask the portal's administrators to list the package for everybody.
+        Requires an owner.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -5310,8 +5322,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -5385,15 +5397,15 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: provider_packages_describe_version
-      description: List, deprecate or withdraw a version, or write its release notes;
-        an owner of its organization does it.
+      description: List, deprecate or withdraw a version, or set its release notes.
+        Requires an owner.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -5435,8 +5447,8 @@ paths:
   /api/v1/providers/{provider}/packages/{name}/versions/{version}/corrections/:
     get:
       operationId: provider_packages_corrections
-      description: Return card, install form and Connect page as people see them,
-        and what is corrected in them.
+      description: Return the card, install form and Connect page as users see them,
+        with the corrections in effect.
       parameters:
       - in: path
         name: name
@@ -5473,8 +5485,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: provider_packages_preview_corrections
-      description: Return the same as it would be with these corrections; nothing
-        is kept.
+      description: Preview the card, install form and Connect page with these corrections;
+        nothing is saved.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -5525,15 +5537,15 @@ paths:
           description: A refusal, with a stable code.
     put:
       operationId: provider_packages_correct
-      description: Keep these corrections in place of all that there were, for this
-        version and later ones; an owner does it.
+      description: Replace all corrections for this version and later ones. Requires
+        an owner.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: name
         schema:
@@ -5576,7 +5588,7 @@ paths:
     get:
       operationId: provider_packages_form
       description: Return the schema, the values with their comments, the plans, and
-        where the secrets are.
+        the paths of secret values.
       parameters:
       - in: path
         name: name
@@ -5643,7 +5655,7 @@ paths:
   /api/v1/providers/{slug}/charts/{file_name}:
     get:
       operationId: providers_chart
-      description: Return the archive that the index calls so.
+      description: Download a chart archive by its file name in the index.
       parameters:
       - in: path
         name: file_name
@@ -5716,7 +5728,7 @@ paths:
         name: affected
         schema:
           type: boolean
-        description: '`true`: those that have a withdrawn version.'
+        description: '`true`: only services on a withdrawn version.'
       - in: query
         name: cursor
         schema:
@@ -5727,7 +5739,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: query
         name: package
@@ -5803,7 +5815,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: slug
@@ -5846,8 +5858,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: slug
         schema:
@@ -5920,8 +5932,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -5962,7 +5974,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: slug
@@ -6002,7 +6014,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: slug
@@ -6029,8 +6041,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: providers_start_rollout
-      description: Offer a version to a growing share of the services; an owner does
-        it. A version on hold is listed by it.
+      description: Offer a version to a growing share of the services, listing it
+        if it is not listed yet. Requires an owner.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -6045,8 +6057,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: slug
         schema:
@@ -6091,7 +6103,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: slug
@@ -6119,8 +6131,8 @@ paths:
   /api/v1/providers/{slug}/support/{id}/:
     get:
       operationId: providers_support_status
-      description: Return its status and events. Each call is recorded, and its organization
-        sees that.
+      description: Return the service's status and events. Each call is recorded and
+        visible to the service's organization.
       parameters:
       - in: path
         name: id
@@ -6154,8 +6166,8 @@ paths:
   /api/v1/providers/{slug}/support/{id}/logs/:
     get:
       operationId: providers_support_logs
-      description: Return the last 1000 lines, with secrets masked. Each call is recorded,
-        and its organization sees that.
+      description: Return the last 1000 lines, with secrets masked. Each call is recorded
+        and visible to the organization.
       parameters:
       - in: path
         name: id
@@ -6194,7 +6206,7 @@ paths:
   /api/v1/providers/{slug}/support/{id}/messages/:
     get:
       operationId: providers_support_messages
-      description: Return a page of what both sides wrote, newest first.
+      description: Return a page of messages from both sides, newest first.
       parameters:
       - in: query
         name: cursor
@@ -6212,7 +6224,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: slug
@@ -6239,7 +6251,7 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: providers_support_write
-      description: Write to who asked for support.
+      description: Write to the organization that asked for support.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -6254,8 +6266,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -6294,8 +6306,8 @@ paths:
   /api/v1/providers/{slug}/token/:
     post:
       operationId: providers_run_token
-      description: Return a token that publishes for this provider for 15 minutes,
-        for the OIDC token of a trusted CI job.
+      description: Exchange a trusted CI job's OIDC token for a token that can publish
+        for this provider for 15 minutes.
       parameters:
       - in: path
         name: slug
@@ -6326,8 +6338,8 @@ paths:
   /api/v1/providers/{slug}/uploads/{id}/:
     get:
       operationId: providers_upload
-      description: Return how far it is, and what was found in it; `id` is that of
-        the operation that publishes it.
+      description: Return the upload's state and findings; `id` is the ID of its publish
+        operation.
       parameters:
       - in: path
         name: id
@@ -6369,7 +6381,7 @@ paths:
         name: month
         schema:
           type: string
-        description: Such as 2026-12, in UTC; the current one without it.
+        description: 'Such as 2026-12, in UTC. Default: the current month.'
       - in: path
         name: slug
         schema:
@@ -6402,7 +6414,7 @@ paths:
         name: month
         schema:
           type: string
-        description: Such as 2026-12, in UTC; the current one without it.
+        description: 'Such as 2026-12, in UTC. Default: the current month.'
       - in: path
         name: slug
         schema:
@@ -6473,8 +6485,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: slug
         schema:
@@ -6518,7 +6530,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       - in: path
         name: slug
@@ -6546,8 +6558,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: providers_publish
-      description: Publish a chart's archive; an owner does it. Hostile and broken
-        archives are refused at once.
+      description: Publish a chart archive. Malicious and broken archives are rejected
+        immediately. Requires an owner.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -6562,8 +6574,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: slug
         schema:
@@ -6628,14 +6640,14 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: repositories_change
-      description: Return the changed repository; what is left out stays.
+      description: Update the repository and return it; omitted fields are unchanged.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -6674,8 +6686,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -6699,8 +6711,8 @@ paths:
   /api/v1/repositories/{id}/refresh/:
     post:
       operationId: repositories_refresh
-      description: Read the repository now, and return the operation whose result
-        says what was found.
+      description: Refresh the repository now and return the operation, whose result
+        reports what was found.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -6715,8 +6727,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -6749,8 +6761,7 @@ paths:
   /api/v1/repositories/suggestions/:
     get:
       operationId: repositories_suggestions
-      description: Return well-known public repositories, to be added by who wants
-        them.
+      description: Return well-known public repositories that can be added.
       tags:
       - catalog
       security:
@@ -6774,7 +6785,7 @@ paths:
   /api/v1/rollouts/{id}/:
     get:
       operationId: rollouts_show
-      description: Return how far it is, and why upgrades failed.
+      description: Return the rollout's progress, and why upgrades failed.
       parameters:
       - in: path
         name: id
@@ -6818,8 +6829,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -6852,7 +6863,7 @@ paths:
   /api/v1/rollouts/{id}/everybody/:
     post:
       operationId: rollouts_offer_to_everybody
-      description: Go to the last stage now; failures still stop it.
+      description: Skip to the last stage; failures still stop the rollout.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -6867,8 +6878,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -6901,7 +6912,8 @@ paths:
   /api/v1/rollouts/{id}/pause/:
     post:
       operationId: rollouts_pause
-      description: Offer the version to nobody until it continues. An owner does it.
+      description: 'Pause a rollout: the version is not offered until it continues.
+        Owners only.'
       parameters:
       - in: header
         name: Idempotency-Key
@@ -6916,8 +6928,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -6950,7 +6962,7 @@ paths:
   /api/v1/rollouts/{id}/stop/:
     post:
       operationId: rollouts_stop
-      description: 'End it: nobody is offered the version any more; waiting upgrades
+      description: 'Stop a rollout: the version is no longer offered; waiting upgrades
         are cancelled.'
       parameters:
       - in: header
@@ -6966,8 +6978,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -7046,7 +7058,7 @@ paths:
           type: string
         description: The ETag of the service or of its values as you saw them, or
           the generation in quotes. When the service was changed since, the response
-          is 412 and lists the changes. Without the header no state is required.
+          is 412 and lists the changes. Without the header the request is unconditional.
       - in: path
         name: id
         schema:
@@ -7088,8 +7100,8 @@ paths:
   /api/v1/services/{id}/alert-rules/:
     get:
       operationId: services_alert_rules
-      description: Return the alert rules that the service's package brings, and which
-        of them hold.
+      description: Return the alert rules of the service's package, and the state
+        of each.
       parameters:
       - in: path
         name: id
@@ -7118,7 +7130,7 @@ paths:
   /api/v1/services/{id}/change/:
     post:
       operationId: services_change
-      description: Return the operation that changes it.
+      description: Return the operation that changes the service.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -7135,7 +7147,7 @@ paths:
           type: string
         description: The ETag of the service or of its values as you saw them, or
           the generation in quotes. When the service was changed since, the response
-          is 412 and lists the changes. Without the header no state is required.
+          is 412 and lists the changes. Without the header the request is unconditional.
       - in: path
         name: id
         schema:
@@ -7218,8 +7230,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -7282,7 +7294,7 @@ paths:
   /api/v1/services/{id}/connect/reveal/:
     post:
       operationId: services_reveal
-      description: Return the credentials; asking is audited.
+      description: Return the credentials; the request is audited.
       parameters:
       - in: path
         name: id
@@ -7317,10 +7329,10 @@ paths:
     get:
       operationId: services_consoles
       description: |
-        Return what can be opened, and where: the programs that the package names, and a shell of any container.
+        Return the available consoles and where they run: the programs that the package declares, and a shell in any container.
 
         A console is a WebSocket at `services/{id}/console/?console=psql`, also with `pod`, `container`, `cols`, `rows`, and
-        `tty=false` for piped input. The manual has its messages.
+        `tty=false` for piped input. The documentation describes its messages.
       parameters:
       - in: path
         name: id
@@ -7378,8 +7390,8 @@ paths:
   /api/v1/services/{id}/export/:
     get:
       operationId: services_export
-      description: Return the file with which the tool takes the release over as it
-        is; secrets are left out and named.
+      description: Return the file with which the tool takes over the release unchanged;
+        secrets are omitted and listed.
       parameters:
       - in: path
         name: id
@@ -7420,10 +7432,11 @@ paths:
     get:
       operationId: services_forward
       description: |
-        Return the ports of a service that can be forwarded to the local machine, and the clients that its package names.
+        Return the ports of a service that can be forwarded to the local machine, and the clients that its package declares.
 
-        A WebSocket at `services/{id}/forward/?endpoint=NAME` is one TCP connection to it, also with `node` where a port has
-        one, and with a `session` (a UUID) for all connections that the audit trail counts as one. The manual has its messages.
+        A WebSocket at `services/{id}/forward/?endpoint=NAME` carries one TCP connection to the endpoint. Add `node` if the port
+        has one. Connections with the same `session` (a UUID) count as one in the audit trail. The documentation describes
+        the WebSocket's messages.
       parameters:
       - in: path
         name: id
@@ -7452,8 +7465,8 @@ paths:
   /api/v1/services/{id}/gateways/:
     get:
       operationId: services_gateways
-      description: Return the Gateways that take routes from the service's namespace,
-        read from the cluster just now.
+      description: Return the Gateways that accept routes from the service's namespace,
+        read live from the cluster.
       parameters:
       - in: path
         name: id
@@ -7500,7 +7513,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       tags:
       - services
@@ -7523,8 +7536,8 @@ paths:
   /api/v1/services/{id}/issuers/:
     get:
       operationId: services_issuers
-      description: Return the issuers of cert-manager, read from the cluster just
-        now; none where it is not installed.
+      description: Return the cert-manager issuers, read live from the cluster; empty
+        if cert-manager is not installed.
       parameters:
       - in: path
         name: id
@@ -7581,14 +7594,15 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: services_label
-      description: Return the service with its labels; nothing is changed on the cluster.
+      description: Update the labels and return the service; nothing is changed on
+        the cluster.
       parameters:
       - in: header
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -7626,29 +7640,30 @@ paths:
     get:
       operationId: services_logs
       description: |
-        Return the logs of all containers of a service as one, in order of time.
+        Return the logs of all containers of a service, merged in chronological order.
 
         With `Accept: application/json` this is a page: the last lines, or with `after` those that follow an earlier page. With
-        `Accept: text/event-stream` it is a stream: the lines that are there, then each as it comes. Its events are `containers`
+        `Accept: text/event-stream` it is a stream: the existing lines, then new ones as they come. Its events are `containers`
         (first, and whenever one of them starts, ends or fails), `lines`, `problem` while the cluster cannot be read (the stream
         stays open and continues) and `end`. A client whose connection was cut sends the last `id` as `Last-Event-ID` and gets
         what follows, without repeats and as far as the node still has it. With `download` it is a text file.
 
-        Secrets of the service, and what looks like one, are masked. A line longer than 16384 bytes is cut, and says so. Up to
-        50 containers are read at once. A cluster keeps only the last lines of a container, and none of a deleted pod.
+        The service's secrets, and text that looks like a secret, are masked. A line longer than 16384 bytes is truncated and
+        marked as such. Up to 50 containers are read at once. A cluster keeps only the last lines of a container, and none of a
+        deleted pod.
       parameters:
       - in: query
         name: after
         schema:
           type: string
-        description: 'The `id` of a page or event: only what follows it.'
+        description: Return only the lines after the page or event with this `id`.
       - in: query
         name: container
         schema:
           type: array
           items:
             type: string
-        description: Only of containers of this name.
+        description: Filter by container name.
       - in: query
         name: download
         schema:
@@ -7676,21 +7691,21 @@ paths:
             - error
             - info
             - warning
-        description: Only of this level. May be repeated.
+        description: Filter by level. May be repeated.
       - in: query
         name: limit
         schema:
           type: integer
           minimum: 1
-        description: 'How many of the existing lines, the newest ones: 10000 at most.
-          1000 when left out, and all with `since`, `after` or `download`.'
+        description: 'How many of the newest existing lines to return: 10000 at most.
+          Defaults to 1000, or to all lines with `since`, `after` or `download`.'
       - in: query
         name: pod
         schema:
           type: array
           items:
             type: string
-        description: Only of this pod. May be repeated.
+        description: Filter by pod. May be repeated.
       - in: query
         name: previous
         schema:
@@ -7733,13 +7748,13 @@ paths:
   /api/v1/services/{id}/metrics/:
     get:
       operationId: services_metrics
-      description: Return plots of a time, and what is used now.
+      description: Return the plots for a time range, and current usage.
       parameters:
       - in: query
         name: from
         schema:
           type: string
-        description: A time as `2026-01-31T12:00:00Z`, in place of `range`.
+        description: Start time, such as `2026-01-31T12:00:00Z`, instead of `range`.
       - in: path
         name: id
         schema:
@@ -7763,12 +7778,12 @@ paths:
           - 30d
           - 6h
           - 7d
-        description: Until now. `1h` when left out.
+        description: A time range that ends now. Defaults to `1h`.
       - in: query
         name: to
         schema:
           type: string
-        description: A time, with `from`; now when left out.
+        description: End time; requires `from`. Defaults to now.
       tags:
       - services
       security:
@@ -7790,8 +7805,7 @@ paths:
   /api/v1/services/{id}/nodes/:
     get:
       operationId: services_nodes
-      description: Return each node with its role and how far it is behind, asked
-        just now.
+      description: Return each pod with its role and replication lag, queried live.
       parameters:
       - in: path
         name: id
@@ -7820,7 +7834,7 @@ paths:
   /api/v1/services/{id}/objects/:
     get:
       operationId: services_objects
-      description: Return workloads, pods and volumes as they were seen last.
+      description: Return workloads, pods and volumes as last observed.
       parameters:
       - in: path
         name: id
@@ -7879,8 +7893,8 @@ paths:
   /api/v1/services/{id}/pages/{name}/open/:
     post:
       operationId: services_open_page
-      description: Return the page once it is known that something answers there;
-        open its `url` in a browser.
+      description: Check that the page responds and return it; open its `url` in a
+        browser.
       parameters:
       - in: path
         name: id
@@ -7919,7 +7933,7 @@ paths:
   /api/v1/services/{id}/plan/:
     post:
       operationId: services_plan
-      description: Return the question's operation; its result has changes and refusals.
+      description: Return the plan operation; its result has the changes and refusals.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -7962,7 +7976,7 @@ paths:
   /api/v1/services/{id}/procedures/:
     get:
       operationId: services_procedures
-      description: Return the procedures of its package.
+      description: Return the procedures of the service's package.
       parameters:
       - in: path
         name: id
@@ -7991,7 +8005,7 @@ paths:
   /api/v1/services/{id}/procedures/{name}/:
     post:
       operationId: services_run
-      description: Return the operation that runs it.
+      description: Return the operation that runs the procedure.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -8008,7 +8022,7 @@ paths:
           type: string
         description: The ETag of the service or of its values as you saw them, or
           the generation in quotes. When the service was changed since, the response
-          is 412 and lists the changes. Without the header no state is required.
+          is 412 and lists the changes. Without the header the request is unconditional.
       - in: path
         name: id
         schema:
@@ -8052,8 +8066,8 @@ paths:
   /api/v1/services/{id}/restart/:
     post:
       operationId: services_restart
-      description: Return the operation that replaces its pods and waits until it
-        works.
+      description: Return the operation that replaces the service's pods and waits
+        until they are ready.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -8070,7 +8084,7 @@ paths:
           type: string
         description: The ETag of the service or of its values as you saw them, or
           the generation in quotes. When the service was changed since, the response
-          is 412 and lists the changes. Without the header no state is required.
+          is 412 and lists the changes. Without the header the request is unconditional.
       - in: path
         name: id
         schema:
@@ -8109,7 +8123,7 @@ paths:
   /api/v1/services/{id}/retry/:
     post:
       operationId: services_retry
-      description: Return the operation that applies it again.
+      description: Return the operation that applies the service's desired state again.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -8126,7 +8140,7 @@ paths:
           type: string
         description: The ETag of the service or of its values as you saw them, or
           the generation in quotes. When the service was changed since, the response
-          is 412 and lists the changes. Without the header no state is required.
+          is 412 and lists the changes. Without the header the request is unconditional.
       - in: path
         name: id
         schema:
@@ -8182,7 +8196,7 @@ paths:
           type: string
         description: The ETag of the service or of its values as you saw them, or
           the generation in quotes. When the service was changed since, the response
-          is 412 and lists the changes. Without the header no state is required.
+          is 412 and lists the changes. Without the header the request is unconditional.
       - in: path
         name: id
         schema:
@@ -8222,7 +8236,7 @@ paths:
   /api/v1/services/{id}/scale/:
     post:
       operationId: services_scale
-      description: Return the operation that scales it.
+      description: Return the operation that scales the service.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -8239,7 +8253,7 @@ paths:
           type: string
         description: The ETag of the service or of its values as you saw them, or
           the generation in quotes. When the service was changed since, the response
-          is 412 and lists the changes. Without the header no state is required.
+          is 412 and lists the changes. Without the header the request is unconditional.
       - in: path
         name: id
         schema:
@@ -8279,8 +8293,8 @@ paths:
   /api/v1/services/{id}/sizes/:
     get:
       operationId: services_sizes
-      description: Return the sizes in the service's custom values that stand against
-        a plan.
+      description: Return the sizes in the service's custom values that override a
+        plan.
       parameters:
       - in: path
         name: id
@@ -8337,7 +8351,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-        description: Rows a page, 50 when left out. More than 200 means 200; `limit`
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
           of the page is the value used.
       tags:
       - support
@@ -8360,7 +8374,7 @@ paths:
     post:
       operationId: support_ask
       description: 'Ask the provider of the package for support: it sees status and
-        events, and the logs if you say so.'
+        events, and the logs if you allow it.'
       parameters:
       - in: header
         name: Idempotency-Key
@@ -8375,8 +8389,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -8411,18 +8425,19 @@ paths:
     get:
       operationId: services_timeline
       description: |
-        Return what happened to a service in a span of time, newest first: health, operations, alerts (also those of its whole
-        cluster), Kubernetes events, and restarts of containers. Events of one reason that came close together are one entry
-        with their number. Of health, operations, alerts, and events with restarts there are at most 300 entries each; `cut`
-        names the kinds that had more: ask for a shorter span.
+        Return what happened to a service in a time range, newest first: health, operations, alerts (also those of its whole
+        cluster), Kubernetes events, and restarts of containers. Events with the same reason that are close in time are merged
+        into one entry with a count. Health, operations, alerts, and events together with restarts are limited to 300 entries
+        each; `cut` lists the kinds that were truncated: request a shorter range.
 
-        `kind=log` adds how many lines and errors the service logged. Only this asks the cluster, and may take some seconds.
+        `kind=log` adds how many lines and errors the service logged. Only this kind queries the cluster, which may take
+        some seconds.
       parameters:
       - in: query
         name: from
         schema:
           type: string
-        description: A time as `2026-01-31T12:00:00Z`, in place of `range`.
+        description: Start time, such as `2026-01-31T12:00:00Z`, instead of `range`.
       - in: path
         name: id
         schema:
@@ -8453,12 +8468,12 @@ paths:
           - 30d
           - 6h
           - 7d
-        description: Until now. `1h` when left out.
+        description: A time range that ends now. Defaults to `1h`.
       - in: query
         name: to
         schema:
           type: string
-        description: A time, with `from`; now when left out.
+        description: End time; requires `from`. Defaults to now.
       tags:
       - services
       security:
@@ -8480,8 +8495,8 @@ paths:
   /api/v1/services/{id}/uninstall/:
     get:
       operationId: services_removal
-      description: Return what an uninstall would delete and what it would leave,
-        read from the cluster just now.
+      description: Return what an uninstall would delete and what it would keep, read
+        live from the cluster.
       parameters:
       - in: path
         name: id
@@ -8509,7 +8524,7 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: services_uninstall
-      description: Return the operation that uninstalls it.
+      description: Return the operation that uninstalls the service.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -8526,7 +8541,7 @@ paths:
           type: string
         description: The ETag of the service or of its values as you saw them, or
           the generation in quotes. When the service was changed since, the response
-          is 412 and lists the changes. Without the header no state is required.
+          is 412 and lists the changes. Without the header the request is unconditional.
       - in: path
         name: id
         schema:
@@ -8565,8 +8580,8 @@ paths:
   /api/v1/services/{id}/updates/:
     get:
       operationId: services_updates
-      description: Return whether updates are installed automatically, and what became
-        of the last one that was rolled out.
+      description: Return whether updates are installed automatically, and the outcome
+        of the last rolled-out update.
       parameters:
       - in: path
         name: id
@@ -8610,8 +8625,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -8645,7 +8660,7 @@ paths:
   /api/v1/services/{id}/values/:
     get:
       operationId: services_values
-      description: Return the values; secrets are masks.
+      description: Return the values; secrets are masked.
       parameters:
       - in: path
         name: id
@@ -8702,8 +8717,8 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: stacks_patch
-      description: Return the one operation that changes what the body names of the
-        stack's services.
+      description: Return the single operation that applies the changes in the body
+        to the stack's services.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -8720,7 +8735,7 @@ paths:
           type: string
         description: The ETag of the stack as you saw it, or its generation in quotes.
           When one of its services was changed since, the response is 412 and lists
-          the changes. Without the header no state is required.
+          the changes. Without the header the request is unconditional.
       - in: path
         name: id
         schema:
@@ -8762,8 +8777,8 @@ paths:
   /api/v1/stacks/{id}/plan/:
     post:
       operationId: stacks_plan
-      description: Return the question's operation; its result has the changes and
-        refusals of all services.
+      description: Return the plan operation; its result has the changes and refusals
+        of all services.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -8806,7 +8821,7 @@ paths:
   /api/v1/stacks/{id}/retry/:
     post:
       operationId: stacks_retry
-      description: Return the operation that installs what is not installed.
+      description: Return the operation that installs the remaining services.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -8823,7 +8838,7 @@ paths:
           type: string
         description: The ETag of the stack as you saw it, or its generation in quotes.
           When one of its services was changed since, the response is 412 and lists
-          the changes. Without the header no state is required.
+          the changes. Without the header the request is unconditional.
       - in: path
         name: id
         schema:
@@ -8862,8 +8877,8 @@ paths:
   /api/v1/stacks/{id}/uninstall/:
     get:
       operationId: stacks_removal
-      description: Return what an uninstall of all its services would delete and leave,
-        read from the cluster just now.
+      description: Return what an uninstall of all its services would delete and keep,
+        read live from the cluster.
       parameters:
       - in: path
         name: id
@@ -8908,7 +8923,7 @@ paths:
           type: string
         description: The ETag of the stack as you saw it, or its generation in quotes.
           When one of its services was changed since, the response is 412 and lists
-          the changes. Without the header no state is required.
+          the changes. Without the header the request is unconditional.
       - in: path
         name: id
         schema:
@@ -9005,8 +9020,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -9045,8 +9060,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -9124,8 +9139,8 @@ paths:
         name: If-Match
         schema:
           type: string
-        description: The ETag of this address, or for an action of the one above it.
-          With another one now, it is 412.
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -9191,7 +9206,7 @@ components:
       - outdated
     AccountRequest:
       type: object
-      description: What a person may change of their account.
+      description: The account fields that a person can change.
       properties:
         name:
           type: string
@@ -9204,7 +9219,7 @@ components:
       additionalProperties: false
     AcknowledgeRequest:
       type: object
-      description: Whether somebody takes care of it.
+      description: Whether the alert is acknowledged.
       properties:
         acknowledged:
           type: boolean
@@ -9250,7 +9265,7 @@ components:
       additionalProperties: false
     Adoption:
       type: object
-      description: How far the newest version of a package has come.
+      description: The adoption of a package's newest version.
       properties:
         package:
           type: string
@@ -9282,7 +9297,7 @@ components:
       - results
     AdoptionWeek:
       type: object
-      description: How many services had which version.
+      description: The number of services on each version at one point in time.
       properties:
         at:
           type: string
@@ -9296,8 +9311,8 @@ components:
       - versions
     AgentOptionsRequest:
       type: object
-      description: 'How an agent gets from its cluster to the portal: by an HTTP proxy,
-        or with a CA of your own.'
+      description: 'Options for the agent''s connection to the portal: an HTTP proxy,
+        or a custom CA.'
       properties:
         proxy:
           oneOf:
@@ -9315,8 +9330,8 @@ components:
       additionalProperties: false
     Alert:
       type: object
-      description: One cause that needs somebody. An alert of a whole cluster has
-        no service, and lists some it covers.
+      description: One cause that needs attention. A cluster-wide alert has no service
+        and lists some of the affected services.
       properties:
         id:
           type: string
@@ -9347,11 +9362,11 @@ components:
           readOnly: true
         page:
           type: string
-          description: Path of the page about it, if not that of its service or cluster.
+          description: Path of the alert's page, unless that is the page of its service
+            or cluster.
         link:
           type: string
-          description: Address outside of the portal where an Alertmanager's alert
-            comes from.
+          description: For an alert from Alertmanager, the external URL of its source.
         affected:
           type: array
           items:
@@ -9380,7 +9395,7 @@ components:
           type: string
           format: date-time
           nullable: true
-          description: Return when the last mute that matches ends.
+          description: Return when the last matching mute ends.
           readOnly: true
         unsteady:
           type: boolean
@@ -9413,7 +9428,7 @@ components:
       - unsteady
     AlertDetail:
       type: object
-      description: An alert with who was notified.
+      description: An alert with its notices.
       properties:
         id:
           type: string
@@ -9444,11 +9459,11 @@ components:
           readOnly: true
         page:
           type: string
-          description: Path of the page about it, if not that of its service or cluster.
+          description: Path of the alert's page, unless that is the page of its service
+            or cluster.
         link:
           type: string
-          description: Address outside of the portal where an Alertmanager's alert
-            comes from.
+          description: For an alert from Alertmanager, the external URL of its source.
         affected:
           type: array
           items:
@@ -9477,7 +9492,7 @@ components:
           type: string
           format: date-time
           nullable: true
-          description: Return when the last mute that matches ends.
+          description: Return when the last matching mute ends.
           readOnly: true
         unsteady:
           type: boolean
@@ -9516,7 +9531,7 @@ components:
       - unsteady
     AlertMetrics:
       type: object
-      description: The part of a service's metrics around the begin of an alert.
+      description: The time range of a service's metrics around the start of an alert.
       properties:
         from:
           type: string
@@ -9543,7 +9558,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -9551,7 +9566,7 @@ components:
       - results
     AlertRule:
       type: object
-      description: An alert rule. `detail` says for what it holds, or why it is not
+      description: An alert rule. `detail` says what triggered it, or why it is not
         evaluated.
       properties:
         name:
@@ -9562,7 +9577,7 @@ components:
           $ref: '#/components/schemas/AlertSeverityEnum'
         seconds:
           type: integer
-          description: How long it holds before the alert opens.
+          description: How long the expression must be true before the alert opens.
         state:
           $ref: '#/components/schemas/AlertRuleStateEnum'
         detail:
@@ -9584,8 +9599,8 @@ components:
       type: string
     AlertRules:
       type: object
-      description: The alert rules of a service. `detail` says why they are not evaluated,
-        where they are not.
+      description: The alert rules of a service. If they are not evaluated, `detail`
+        says why.
       properties:
         state:
           $ref: '#/components/schemas/AlertRulesStateEnum'
@@ -9653,8 +9668,8 @@ components:
       - name
     Amounts:
       type: object
-      description: What the service's pods use, request and are limited to, all together;
-        null where it is not known.
+      description: The total usage, requests and limits of the service's pods; null
+        where unknown.
       properties:
         used:
           type: number
@@ -9693,7 +9708,8 @@ components:
       additionalProperties: false
     Audit:
       type: object
-      description: Who did what, when, to which thing.
+      description: 'An entry of the audit trail: who did what to which object, and
+        when.'
       properties:
         id:
           type: string
@@ -9721,7 +9737,7 @@ components:
       - subject
     AuditActor:
       type: object
-      description: Who did it.
+      description: The person who performed the action.
       properties:
         email:
           type: string
@@ -9744,7 +9760,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -9752,7 +9768,7 @@ components:
       - results
     AuditSubject:
       type: object
-      description: What it was done to.
+      description: The object of the action.
       properties:
         type:
           type: string
@@ -9768,7 +9784,7 @@ components:
       - type
     Badge:
       type: object
-      description: A badge with the number of packages found that have it.
+      description: A badge with the number of matching packages that have it.
       properties:
         name:
           type: string
@@ -9792,7 +9808,7 @@ components:
       description: |-
         A service that another one can be bound to: `secret` is the value that binds it.
 
-        `namespace` is where it is, given with `scope=cluster`. Its Secret is copied from another namespace by the portal.
+        `namespace` is its namespace, returned with `scope=cluster`. The portal copies a Secret from another namespace.
       properties:
         service:
           type: string
@@ -9884,7 +9900,7 @@ components:
       type: string
     Cause:
       type: object
-      description: The object at fault and the cluster's own words.
+      description: The object at fault and the message that the cluster reported.
       properties:
         kind:
           type: string
@@ -9918,8 +9934,8 @@ components:
       additionalProperties: false
     ChangeRequest:
       type: object
-      description: A change of values, plan or version. The values take the place
-        of all there are.
+      description: A change of values, plan or version. The values replace all existing
+        values.
       properties:
         values:
           oneOf:
@@ -9950,8 +9966,8 @@ components:
       additionalProperties: false
     ChangedMeanwhile:
       type: object
-      description: The refusal of a change to a service that is not as its asker saw
-        it, with what was changed since.
+      description: The error for a change to a service that was modified since the
+        client read it, with the edits made since.
       properties:
         type:
           type: string
@@ -9979,7 +9995,7 @@ components:
             additionalProperties: {}
         generation:
           type: integer
-          description: For the next If-Match.
+          description: Send it as If-Match with the next change.
         edits:
           type: array
           items:
@@ -9994,8 +10010,8 @@ components:
       - type
     Changes:
       type: object
-      description: What changed after a moment, by ids; with `everything` read all
-        lists again. Continue from `id`.
+      description: The ids of changed objects; if `everything` is true, reload all
+        lists. Pass `id` as `after` to continue.
       properties:
         id:
           type: string
@@ -10037,7 +10053,7 @@ components:
           items:
             type: string
             format: uuid
-          description: Of the organization's providers.
+          description: Rollouts of the organization's providers.
         support:
           type: array
           items:
@@ -10055,7 +10071,7 @@ components:
           items:
             type: string
             format: uuid
-          description: Those that were refreshed.
+          description: Repositories that were refreshed.
         joins:
           type: array
           items:
@@ -10072,7 +10088,7 @@ components:
           items:
             type: string
             format: uuid
-          description: Operations within another one whose steps have advanced.
+          description: Child operations whose steps have advanced.
       required:
       - alerts
       - audit
@@ -10091,8 +10107,8 @@ components:
       - support
     Channel:
       type: object
-      description: 'A channel. Secrets are not shown: `secrets_set` names those that
-        are there.'
+      description: 'A channel. Secrets are not shown: `secrets_set` lists the names
+        of the secrets that are set.'
       properties:
         id:
           type: string
@@ -10106,8 +10122,8 @@ components:
         settings:
           type: object
           additionalProperties: {}
-          description: 'Return the settings: a secret is "", unless it was made for
-            the channel right now.'
+          description: Return the settings; a secret is "" unless this request generated
+            it.
           readOnly: true
         secrets_set:
           type: array
@@ -10116,7 +10132,7 @@ components:
           readOnly: true
         secrets_version:
           type: string
-          description: Return a text that changes with the secrets.
+          description: Return an opaque string that changes whenever the secrets change.
           readOnly: true
         severities:
           type: array
@@ -10168,8 +10184,8 @@ components:
       - severities
     ChannelChangeRequest:
       type: object
-      description: What changes of a channel; what is left out stays, also among the
-        settings.
+      description: Changes to a channel; omitted fields and omitted settings keep
+        their values.
       properties:
         name:
           type: string
@@ -10210,7 +10226,7 @@ components:
       additionalProperties: false
     ChannelKind:
       type: object
-      description: A way of sending, and why this portal does not offer it.
+      description: A kind of channel and, if this portal does not offer it, the reason.
       properties:
         kind:
           $ref: '#/components/schemas/ChannelKindEnum'
@@ -10249,7 +10265,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -10304,15 +10320,14 @@ components:
       additionalProperties: false
     ChartFinding:
       type: object
-      description: Something that was found in a chart, with its place as far as it
-        is known.
+      description: An error or warning about a chart, with its location if known.
       properties:
         level:
           $ref: '#/components/schemas/ChartFindingLevelEnum'
         file:
           type: string
-          description: Below the chart's folder; empty when it is about the whole
-            chart.
+          description: Relative to the chart's folder; empty when it concerns the
+            whole chart.
         line:
           type: integer
           nullable: true
@@ -10330,7 +10345,7 @@ components:
       type: string
     ChartSecret:
       type: object
-      description: A Secret that the chart makes.
+      description: A Secret that the chart creates.
       properties:
         name:
           type: string
@@ -10343,7 +10358,7 @@ components:
       - name
     ChartService:
       type: object
-      description: A Service that the chart makes.
+      description: A Service that the chart creates.
       properties:
         name:
           type: string
@@ -10374,7 +10389,7 @@ components:
       additionalProperties: false
     Chosen:
       type: object
-      description: What is taken from a kubeconfig; no secret among it.
+      description: The settings used from a kubeconfig, without secrets.
       properties:
         context:
           type: string
@@ -10479,7 +10494,7 @@ components:
       - state
     ClusterName:
       type: object
-      description: A cluster, in short.
+      description: A summary of a cluster.
       properties:
         id:
           type: string
@@ -10508,7 +10523,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -10516,7 +10531,7 @@ components:
       - results
     ClusterRef:
       type: object
-      description: A cluster, named.
+      description: A reference to a cluster.
       properties:
         id:
           type: string
@@ -10566,8 +10581,8 @@ components:
       - state
     Connect:
       type: object
-      description: How to connect; credentials are null until they are asked for,
-        `public` has those of them that are no secret.
+      description: How to connect; `credentials` is null until revealed, and `public`
+        has the entries that are not secret.
       properties:
         endpoints:
           type: array
@@ -10598,8 +10613,8 @@ components:
           description: null where the package cannot be shared under a domain.
         is_found:
           type: boolean
-          description: Whether address and login were found by rules, since the package
-            names none.
+          description: Whether the address and login were auto-detected because the
+            package declares none.
       required:
       - credential_keys
       - credentials
@@ -10611,7 +10626,7 @@ components:
       - snippets
     Console:
       type: object
-      description: A program that a person talks to.
+      description: An interactive program in a container.
       properties:
         name:
           type: string
@@ -10644,7 +10659,7 @@ components:
       - running
     Consoles:
       type: object
-      description: The consoles of a service. `refusal` says why the person who asks
+      description: The consoles of a service. `refusal` says why the requesting user
         may not open them.
       properties:
         results:
@@ -10696,7 +10711,7 @@ components:
         corrections:
           type: object
           additionalProperties: {}
-          description: As they are sent; empty when there are none.
+          description: In the request format; empty when there are none.
         since:
           type: string
           description: The version that they were made for.
@@ -10736,8 +10751,7 @@ components:
       - version
     CorrectionsRequest:
       type: object
-      description: 'All corrections of a version: what is left out is as the chart
-        says.'
+      description: All corrections of a version. Omitted fields keep the chart's settings.
       properties:
         title:
           type: string
@@ -10765,12 +10779,13 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/FieldCorrectionRequest'
-          description: In their order; what else the chart asks for comes after them.
+          description: Form fields in display order; the chart's other fields follow
+            them.
         defaults:
           type: object
           additionalProperties: {}
-          description: Values that new services have unless the plan or the person
-            says otherwise.
+          description: Default values for new services; the plan and the user override
+            them.
         address:
           $ref: '#/components/schemas/AddressRequest'
         login:
@@ -10778,7 +10793,8 @@ components:
       additionalProperties: false
     Cost:
       type: object
-      description: 'What a service asks for: so much of what, so many times.'
+      description: 'A resource request of a service: `each` is the amount of `unit`,
+        requested `times` times.'
       properties:
         unit:
           $ref: '#/components/schemas/CostUnitEnum'
@@ -10799,7 +10815,8 @@ components:
       type: string
     Credential:
       type: object
-      description: 'The portal''s credential: its kind and its life, never itself.'
+      description: The kind, expiry and last renewal of the portal's credential; never
+        the secret itself.
       properties:
         kind:
           type: string
@@ -10822,7 +10839,7 @@ components:
       type: string
     CustomerUsage:
       type: object
-      description: What an organization used of a plan of a package.
+      description: An organization's usage of one plan of a package.
       properties:
         hours:
           type: number
@@ -10877,8 +10894,7 @@ components:
       type: string
     DeclineRequest:
       type: object
-      description: Why a package is not listed for everybody; its publisher reads
-        it.
+      description: The reason for declining a public listing, shown to the publisher.
       properties:
         message:
           type: string
@@ -10887,7 +10903,8 @@ components:
       additionalProperties: false
     DeleteVolumeRequest:
       type: object
-      description: The name of the volume, typed, for its data is deleted permanently.
+      description: The name of the volume as confirmation, since its data is deleted
+        permanently.
       properties:
         confirm:
           type: string
@@ -10898,7 +10915,7 @@ components:
       additionalProperties: false
     Delivered:
       type: object
-      description: What became of a test message.
+      description: The delivery result of a test message.
       properties:
         delivered:
           type: boolean
@@ -10909,7 +10926,8 @@ components:
       - detail
     DescribeVersionRequest:
       type: object
-      description: What a publisher says of a version. What is left out stays.
+      description: Changes to a version's state or release notes. Omitted fields are
+        unchanged.
       properties:
         state:
           $ref: '#/components/schemas/VersionStateEnum'
@@ -10925,7 +10943,7 @@ components:
       additionalProperties: false
     Described:
       type: object
-      description: A version with all that its publisher says of it.
+      description: A version with its state and release notes.
       properties:
         version:
           type: string
@@ -10969,7 +10987,7 @@ components:
       - version
     Desired:
       type: object
-      description: What was asked for.
+      description: The desired state of a service.
       properties:
         version:
           type: string
@@ -10988,7 +11006,7 @@ components:
       - version
     Disk:
       type: object
-      description: The disk of the data folder, as the process that answers sees it.
+      description: The disk of the data folder, as seen by the responding process.
       properties:
         path:
           type: string
@@ -11031,9 +11049,9 @@ components:
     DomainRequest:
       type: object
       description: |-
-        A domain, and its certificate: of an issuer of cert-manager, in a Secret of the namespace, or none.
+        A domain and its certificate: from a cert-manager issuer, from a Secret in the namespace, or none.
 
-        With a `gateway` ("namespace/name") an HTTPRoute takes the place of the Ingress; the Gateway has the certificate.
+        With a `gateway` ("namespace/name") an HTTPRoute replaces the Ingress, and the Gateway provides the certificate.
       properties:
         host:
           type: string
@@ -11109,7 +11127,7 @@ components:
           type: string
         url:
           type: string
-          description: What a browser opens from outside; empty without a page.
+          description: External URL for a browser; empty if there is no web page.
       required:
       - host
       - name
@@ -11156,7 +11174,7 @@ components:
       - to
     ExportCommand:
       type: object
-      description: Something to run in a shell, and why.
+      description: A shell command and its purpose.
       properties:
         title:
           type: string
@@ -11167,7 +11185,7 @@ components:
       - title
     Facets:
       type: object
-      description: How the found packages divide.
+      description: Counts of the matching packages by category and badge.
       properties:
         categories:
           type: array
@@ -11238,14 +11256,14 @@ components:
       additionalProperties: false
     FieldChange:
       type: object
-      description: One thing that a request changes; `to_default` says that an own
-        value is gone, and plan or chart decide.
+      description: One field that a request changes; `to_default` means an override
+        was removed and the plan or chart applies.
       properties:
         what:
           $ref: '#/components/schemas/FieldChangeWhatEnum'
         path:
           type: string
-          description: 'Of a value: auth.username.'
+          description: The path of a changed value, such as auth.username.
         before:
           nullable: true
         after:
@@ -11266,8 +11284,8 @@ components:
       type: string
     FieldCorrectionRequest:
       type: object
-      description: A value of the chart in the install form. What is left out stays
-        as the chart has it.
+      description: A chart value in the install form. Omitted attributes keep the
+        chart's settings.
       properties:
         path:
           type: string
@@ -11291,7 +11309,7 @@ components:
       additionalProperties: false
     Finding:
       type: object
-      description: A sentence worth saying before something is done.
+      description: An error, warning or note reported before an action.
       properties:
         level:
           $ref: '#/components/schemas/FindingLevelEnum'
@@ -11340,7 +11358,7 @@ components:
       - channel
     Form:
       type: object
-      description: What an install form is made of.
+      description: The data needed to build an install form.
       properties:
         schema:
           type: object
@@ -11393,8 +11411,8 @@ components:
       - title
     ForwardedPort:
       type: object
-      description: A port. Where it is fixed, clients are sent to this very port of
-        their own machine.
+      description: A port. If it is fixed, clients are directed to exactly this port
+        on their own machine.
       properties:
         endpoint:
           type: string
@@ -11415,8 +11433,8 @@ components:
       - port
     Forwarding:
       type: object
-      description: What can be forwarded; {host} and {port} stand in the snippets.
-        On a practice cluster nothing real answers.
+      description: What can be forwarded. Snippets contain {host} and {port} placeholders.
+        A practice cluster has no real server.
       properties:
         ports:
           type: array
@@ -11439,8 +11457,8 @@ components:
       - snippets
     FoundRelease:
       type: object
-      description: A Helm release of a cluster. Chart and health are empty and unknown
-        where they could not be read.
+      description: A Helm release on a cluster. If they could not be read, the chart
+        is empty and the health is unknown.
       properties:
         name:
           type: string
@@ -11477,7 +11495,7 @@ components:
       - version
     FoundReleases:
       type: object
-      description: All of them.
+      description: The Helm releases found on a cluster.
       properties:
         results:
           type: array
@@ -11487,8 +11505,8 @@ components:
       - results
     Gateway:
       type: object
-      description: 'A Gateway of the Gateway API: the domains it answers to (none:
-        any), and whether all of it is encrypted.'
+      description: 'A Gateway of the Gateway API: the domains it serves (empty: any),
+        and whether all its traffic is encrypted.'
       properties:
         name:
           type: string
@@ -11504,8 +11522,8 @@ components:
       - name
     Gateways:
       type: object
-      description: The Gateways that lead to the service's namespace; `preferred`
-        is empty where an Ingress is the usual way.
+      description: The Gateways that route to the service's namespace; `preferred`
+        is empty where an Ingress is the default.
       properties:
         results:
           type: array
@@ -11545,7 +11563,7 @@ components:
       - verdict
     HealthSummary:
       type: object
-      description: What is seen, in short.
+      description: A summary of the observed health.
       properties:
         verdict:
           $ref: '#/components/schemas/VerdictEnum'
@@ -11607,7 +11625,7 @@ components:
       - will_create
     InspectRequest:
       type: object
-      description: A kubeconfig to look at.
+      description: A kubeconfig to inspect.
       properties:
         kubeconfig:
           type: string
@@ -11675,8 +11693,8 @@ components:
       additionalProperties: false
     Inventory:
       type: object
-      description: What a cluster had when it was last read; lists that may not be
-        seen are empty and named under `unseen`.
+      description: The cluster's last inventory; lists that the portal may not read
+        are empty and named in `unseen`.
       properties:
         observed_at:
           type: string
@@ -11737,8 +11755,8 @@ components:
       - version
     Invitation:
       type: object
-      description: An invitation that nobody has answered yet. It can be answered
-        only by the account with this address.
+      description: A pending invitation. Only the account with this e-mail address
+        can answer it.
       properties:
         id:
           type: string
@@ -11786,7 +11804,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -11810,7 +11828,7 @@ components:
       type: string
     Issuers:
       type: object
-      description: The issuers that a service can have its certificate from.
+      description: The issuers that can issue a certificate for a service.
       properties:
         results:
           type: array
@@ -11820,7 +11838,7 @@ components:
       - results
     Join:
       type: object
-      description: A cluster that is expected, and what became of it.
+      description: A request to connect a cluster with a command, and its status.
       properties:
         id:
           type: string
@@ -11862,8 +11880,8 @@ components:
       - state
     JoinRefusal:
       type: object
-      description: Why the last attempt of a join was refused; `cluster` is the one
-        that is connected already.
+      description: Why the last attempt of a join was refused; `cluster` is the id
+        of the existing connection, if any.
       properties:
         code:
           type: string
@@ -11880,8 +11898,8 @@ components:
       - title
     JoinRequest:
       type: object
-      description: A cluster that a command is to connect; `cluster` names one by
-        its id that gets another credential.
+      description: A cluster to connect with a command; set `cluster` to the id of
+        an existing one to replace its credential.
       properties:
         name:
           type: string
@@ -11936,7 +11954,7 @@ components:
       type: string
     KubeconfigRequest:
       type: object
-      description: A kubeconfig and the context that is meant.
+      description: A kubeconfig and the context to use.
       properties:
         kubeconfig:
           type: string
@@ -11975,7 +11993,7 @@ components:
       - labels
     LabelsRequest:
       type: object
-      description: Labels to set; null removes one, and those that are not named stay.
+      description: Labels to set; null removes a label, and omitted labels are kept.
       properties:
         labels:
           type: object
@@ -11988,7 +12006,7 @@ components:
       additionalProperties: false
     Lag:
       type: object
-      description: How far a node is behind.
+      description: The replication lag of a pod.
       properties:
         value:
           type: number
@@ -12022,8 +12040,8 @@ components:
       - node
     LastOffer:
       type: object
-      description: What became of the version that a rollout offered to the service
-        last.
+      description: The outcome of the latest version that a rollout offered to the
+        service.
       properties:
         version:
           type: string
@@ -12041,7 +12059,7 @@ components:
           type: string
           format: uuid
           nullable: true
-          description: The operation by which the portal rolled it back.
+          description: The operation of the automatic rollback.
         revision:
           type: integer
           nullable: true
@@ -12066,8 +12084,8 @@ components:
       type: string
     LeftOut:
       type: object
-      description: A secret value that is not in the file, and the Secret of the release
-        that has it; empty when none is known.
+      description: A secret value omitted from the file, and the release's Secret
+        that contains it (empty if unknown).
       properties:
         path:
           type: string
@@ -12092,8 +12110,8 @@ components:
       - url
     Listing:
       type: object
-      description: 'Who finds a package: its provider''s organization, everybody,
-        or (requested) everybody after an approval.'
+      description: 'A package''s visibility: its provider''s organization, everybody,
+        or `requested` while awaiting approval.'
       properties:
         name:
           type: string
@@ -12145,7 +12163,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -12153,7 +12171,8 @@ components:
       - results
     LoadBalancer:
       type: object
-      description: Whether services of type LoadBalancer get an address, as seen.
+      description: Whether Services of type LoadBalancer get an address, judging by
+        existing ones.
       properties:
         supported:
           type: boolean
@@ -12165,8 +12184,8 @@ components:
       - supported
     LocalClient:
       type: object
-      description: A program on the person's machine. {host}, {port}, {file} and entries
-        of the binding stand in its words.
+      description: A client on the user's machine. {host}, {port}, {file} and entries
+        of the binding appear as placeholders.
       properties:
         name:
           type: string
@@ -12229,8 +12248,8 @@ components:
       type: string
     LogCounts:
       type: object
-      description: 'Lines by time, null where they are not known: no node keeps them,
-        or there are too many to count.'
+      description: 'Log line counts over time; null where unknown: no node keeps the
+        lines, or there are too many to count.'
       properties:
         state:
           $ref: '#/components/schemas/LogCountsStateEnum'
@@ -12238,7 +12257,7 @@ components:
           type: string
         step:
           type: integer
-          description: Seconds between two times.
+          description: Interval between the points of `times`, in seconds.
         times:
           type: array
           items:
@@ -12273,11 +12292,11 @@ components:
       type: string
     LogLine:
       type: object
-      description: A line of a log. `level` is empty where the line names none.
+      description: A log line. `level` is empty if the line has no level.
       properties:
         time:
           type: string
-          description: As its node wrote it; clocks of nodes may differ.
+          description: The node's timestamp; node clocks may differ.
         pod:
           type: string
         container:
@@ -12303,8 +12322,8 @@ components:
       type: string
     LogMessage:
       type: object
-      description: 'The data of an event: `skipped` lines came too fast; the rotated
-        logs in `gaps` may lack some.'
+      description: 'The data of an event: `skipped` lines came too fast; the logs
+        in `gaps` were rotated and may be missing lines.'
       properties:
         lines:
           type: array
@@ -12322,7 +12341,7 @@ components:
             $ref: '#/components/schemas/LogContainer'
     LoginEntry:
       type: object
-      description: 'An entry of the login: a text, or a key of a Secret or ConfigMap.'
+      description: 'A login entry: a literal value, or a key of a Secret or ConfigMap.'
       properties:
         name:
           type: string
@@ -12336,7 +12355,8 @@ components:
           type: string
         entry:
           type: string
-          description: Its name in the configuration file that the key has; else empty.
+          description: Its name within the key's configuration file, if any; else
+            empty.
       required:
       - config_map
       - entry
@@ -12346,7 +12366,7 @@ components:
       - value
     LoginEntryRequest:
       type: object
-      description: 'A user or a database: the text itself, or a key of a Secret.'
+      description: 'A user name or database name: a literal value, or a key of a Secret.'
       properties:
         value:
           type: string
@@ -12363,7 +12383,8 @@ components:
       additionalProperties: false
     LoginRequest:
       type: object
-      description: Where the login is. An empty one says that there is none.
+      description: Where to find the login credentials. An empty object means that
+        there is no login.
       properties:
         username:
           $ref: '#/components/schemas/LoginEntryRequest'
@@ -12393,7 +12414,7 @@ components:
       - lines
     Mark:
       type: object
-      description: Something that happened meanwhile.
+      description: An operation or a change of health in the plotted time range.
       properties:
         time:
           type: integer
@@ -12427,7 +12448,7 @@ components:
       type: string
     Me:
       type: object
-      description: The person who asks.
+      description: The current user.
       properties:
         id:
           type: string
@@ -12453,7 +12474,7 @@ components:
           readOnly: true
         invitations:
           type: integer
-          description: Return how many invitations wait for an answer.
+          description: Return the number of pending invitations.
           readOnly: true
       required:
       - email
@@ -12466,8 +12487,8 @@ components:
       - time_zone
     Member:
       type: object
-      description: A person in an organization, or one who is invited and has not
-        answered yet.
+      description: A member of an organization, or an invited person who has not answered
+        yet.
       properties:
         id:
           type: string
@@ -12517,7 +12538,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -12525,7 +12546,8 @@ components:
       - results
     MemberPlan:
       type: object
-      description: What a member of a stack is with one plan of the stack.
+      description: A stack member's own plan and resource requests under one plan
+        of the stack.
       properties:
         plan:
           type: string
@@ -12541,8 +12563,8 @@ components:
       - requests
     MemberRequest:
       type: object
-      description: A person to invite; `password` makes the account of a new person,
-        for administrators of the portal.
+      description: A person to invite. Administrators of the portal can pass `password`
+        to create an account for a new person.
       properties:
         email:
           type: string
@@ -12568,7 +12590,7 @@ components:
       type: string
     Metrics:
       type: object
-      description: Plots on one grid of times, and what is used now, which needs no
+      description: Plots on a shared time axis, and current usage, which needs no
         monitoring in the cluster.
       properties:
         state:
@@ -12582,7 +12604,7 @@ components:
           format: date-time
         step:
           type: integer
-          description: Seconds between two times.
+          description: Interval between the points of `times`, in seconds.
         times:
           type: array
           items:
@@ -12661,8 +12683,8 @@ components:
       - currency
     Monitoring:
       type: object
-      description: Where the series of a cluster come from. `found` lists what looks
-        like a Prometheus, while none is used.
+      description: The source of a cluster's metrics. While none is in use, `found`
+        lists Services that look like a Prometheus.
       properties:
         state:
           $ref: '#/components/schemas/MonitoringStateEnum'
@@ -12693,8 +12715,8 @@ components:
       - state
     MonitoringRequest:
       type: object
-      description: Nothing installs the package `monitoring`; an endpoint takes a
-        Prometheus that is there.
+      description: An empty body installs the package `monitoring`; `endpoint` selects
+        an existing Prometheus.
       properties:
         endpoint:
           $ref: '#/components/schemas/PrometheusRequest'
@@ -12729,7 +12751,7 @@ components:
           type: array
           items:
             type: string
-          description: Those that have usage, newest first.
+          description: Months with usage, newest first.
         lines:
           type: array
           items:
@@ -12738,7 +12760,7 @@ components:
           $ref: '#/components/schemas/UsedAmounts'
         cut:
           type: boolean
-          description: There are more lines than these; the export has all.
+          description: The lines are truncated; the export has all of them.
       required:
       - cut
       - lines
@@ -12820,7 +12842,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -12828,7 +12850,8 @@ components:
       - results
     MuteRequest:
       type: object
-      description: Which alerts send nothing until when. An empty field matches all.
+      description: Which alerts to mute, and until when. An empty field matches all
+        alerts.
       properties:
         until:
           type: string
@@ -12870,7 +12893,7 @@ components:
       - reason
     Names:
       type: object
-      description: Suggestions and checks while somebody types.
+      description: Name suggestions and checks for use while the user types.
       properties:
         suggested:
           type: string
@@ -12889,7 +12912,7 @@ components:
       - suggested
     NamesRequest:
       type: object
-      description: What has been typed so far.
+      description: The names that the user has typed so far.
       properties:
         package:
           type: string
@@ -12946,7 +12969,7 @@ components:
       - services
     NewJoin:
       type: object
-      description: A new join with its command, which is shown this once.
+      description: A new join with its command, which is shown only once.
       properties:
         id:
           type: string
@@ -12998,7 +13021,7 @@ components:
       - will_create
     NewToken:
       type: object
-      description: A new token; `token` is shown this once.
+      description: A new token; `token` is shown only once.
       properties:
         id:
           type: string
@@ -13032,7 +13055,7 @@ components:
       - token
     Node:
       type: object
-      description: A node; `requested` is null where pods are not seen.
+      description: A node; `requested` is null when the portal cannot list pods.
       properties:
         name:
           type: string
@@ -13062,8 +13085,7 @@ components:
       - zone
     Notice:
       type: object
-      description: 'One message about an alert: over which channel, and what became
-        of it.'
+      description: 'One message about an alert: its channel and its delivery state.'
       properties:
         channel:
           $ref: '#/components/schemas/NoticeChannel'
@@ -13118,7 +13140,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/FailingChannel'
-          description: Those of your organizations.
+          description: The failing channels of your organizations.
         failing_count:
           type: integer
       required:
@@ -13127,7 +13149,7 @@ components:
       - waiting
     Now:
       type: object
-      description: 'What is used now: CPU in cores, memory in bytes.'
+      description: 'Current usage: CPU in cores, memory in bytes.'
       properties:
         cpu:
           $ref: '#/components/schemas/Amounts'
@@ -13150,8 +13172,7 @@ components:
       - null
     Objects:
       type: object
-      description: The workloads, pods and volumes of a service as they were seen
-        last.
+      description: The workloads, pods and volumes of a service as last observed.
       properties:
         observed_at:
           type: string
@@ -13190,7 +13211,7 @@ components:
       - warning
     Operation:
       type: object
-      description: An operation, live or as it ended.
+      description: An operation, in progress or finished.
       properties:
         id:
           type: string
@@ -13249,8 +13270,8 @@ components:
           description: The newer request that superseded it.
         applied:
           type: boolean
-          description: Return whether what was asked for has been applied, whether
-            or not it works.
+          description: Return whether the requested change has been applied, whether
+            or not the result works.
           readOnly: true
         steps:
           type: array
@@ -13272,7 +13293,7 @@ components:
           readOnly: true
         can_cancel:
           type: boolean
-          description: Return whether it can still be stopped.
+          description: Return whether the operation can still be stopped.
           readOnly: true
       required:
       - applied
@@ -13359,8 +13380,8 @@ components:
       - step
     OperationLine:
       type: object
-      description: 'An operation as lists show it: a part of its document, with the
-        same names and meanings.'
+      description: 'An operation in a list: a subset of its fields, with the same
+        names and meanings.'
       properties:
         id:
           type: string
@@ -13426,7 +13447,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -13458,7 +13479,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -13487,7 +13508,7 @@ components:
       - results
     OperationSummary:
       type: object
-      description: An operation, in short.
+      description: A summary of an operation.
       properties:
         id:
           type: string
@@ -13505,7 +13526,7 @@ components:
       - summary
     Options:
       type: object
-      description: What the pickers of the install form offer.
+      description: The choices offered by the install form.
       properties:
         namespaces:
           type: array
@@ -13525,7 +13546,7 @@ components:
       - storage_classes
     Organization:
       type: object
-      description: An organization, with the role of the person who asks.
+      description: An organization, with the current user's role.
       properties:
         id:
           type: string
@@ -13536,7 +13557,7 @@ components:
           type: string
         role:
           type: string
-          description: Return the asker's role.
+          description: Return the current user's role.
           readOnly: true
         consoles:
           $ref: '#/components/schemas/ConsolesEnum'
@@ -13577,7 +13598,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -13601,7 +13622,8 @@ components:
       additionalProperties: false
     Overview:
       type: object
-      description: 'Home: what needs a person, what runs, what happened.'
+      description: 'The home page: items that need attention, service and alert counts,
+        and recent operations.'
       properties:
         needs_attention:
           type: array
@@ -13639,7 +13661,7 @@ components:
       - slug
     Package:
       type: object
-      description: All that the page of a package shows, for one version.
+      description: The details of a package, for one version.
       properties:
         kind:
           $ref: '#/components/schemas/PackageKindEnum'
@@ -13653,8 +13675,8 @@ components:
           type: string
         icon_url:
           type: string
-          description: Return the icon's address; it changes with the version and
-            with a corrected icon, so it can be kept.
+          description: Return the icon URL; it changes with the version and with a
+            corrected icon, so it can be cached.
           readOnly: true
         version:
           type: string
@@ -13662,7 +13684,7 @@ components:
           readOnly: true
         app_version:
           type: string
-          description: Return the version of the server in it.
+          description: Return the version of the packaged server.
           readOnly: true
         license:
           type: string
@@ -13712,7 +13734,7 @@ components:
           readOnly: true
         readme_html:
           type: string
-          description: Return the README as harmless HTML.
+          description: Return the README as sanitized HTML.
           readOnly: true
         creates:
           type: array
@@ -13744,7 +13766,7 @@ components:
           readOnly: true
         notes:
           type: string
-          description: Return what one should know before installing.
+          description: Return the notes to read before installing.
           readOnly: true
         keywords:
           type: array
@@ -13796,8 +13818,8 @@ components:
           type: string
         icon_url:
           type: string
-          description: Return the icon's address; it changes with the version and
-            with a corrected icon, so it can be kept.
+          description: Return the icon URL; it changes with the version and with a
+            corrected icon, so it can be cached.
           readOnly: true
         version:
           type: string
@@ -13876,7 +13898,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - did_you_mean
       - facets
@@ -13953,13 +13975,13 @@ components:
       - version
     PackageRef:
       type: object
-      description: A package, named.
+      description: A reference to a package.
       properties:
         name:
           type: string
         provider:
           type: string
-          description: With the name it is the reference provider/name.
+          description: The first part of the package reference provider/name.
         title:
           type: string
         icon_url:
@@ -13971,7 +13993,7 @@ components:
       - title
     PackageScaling:
       type: object
-      description: A part of a service whose number can be changed.
+      description: A component of a service that can be scaled.
       properties:
         component:
           type: string
@@ -14003,8 +14025,7 @@ components:
       - title
     PackageShare:
       type: object
-      description: An organization that finds a package although it is not listed
-        for everybody.
+      description: An organization that a package is shared with.
       properties:
         organization:
           type: string
@@ -14030,7 +14051,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -14066,14 +14087,16 @@ components:
           type: string
         found:
           type: boolean
-          description: 'No package names it: the port speaks HTTP by its name or number.'
+          description: 'Not declared by the package: detected from the port''s name
+            or number.'
         url:
           type: string
-          description: Where the page is. Whoever is not signed in there is sent to
-            the portal.
+          description: URL of the page. Visitors without a session are redirected
+            to the portal.
         open_path:
           type: string
-          description: Path in the portal that signs in there and leads to the page.
+          description: Portal path that signs the user in to the page and redirects
+            to it.
       required:
       - found
       - name
@@ -14156,8 +14179,8 @@ components:
       additionalProperties: false
     PatchRequest:
       type: object
-      description: 'A merge patch (RFC 7396): what is left out stays, and null removes
-        a value, so that its default holds again.'
+      description: 'A merge patch (RFC 7396): omitted values are kept, and null resets
+        a value to its default.'
       properties:
         values:
           oneOf:
@@ -14190,12 +14213,12 @@ components:
           allOf:
           - $ref: '#/components/schemas/DomainRequest'
           nullable: true
-          description: 'Share the service under a domain, or no longer (null): a change
-            of the values that its package names.'
+          description: Share the service under a domain; null stops sharing. Changes
+            the values that its package declares.
       additionalProperties: false
     Plan:
       type: object
-      description: 'A plan: values laid over the chart''s own.'
+      description: 'A plan: values that override the chart''s defaults.'
       properties:
         name:
           type: string
@@ -14221,7 +14244,7 @@ components:
       - values
     PlanRequest:
       type: object
-      description: 'A question: what would this do.'
+      description: A change to preview without applying it.
       properties:
         values:
           oneOf:
@@ -14254,13 +14277,12 @@ components:
           allOf:
           - $ref: '#/components/schemas/DomainRequest'
           nullable: true
-          description: 'Share the service under a domain, or no longer (null): a change
-            of the values that its package names.'
+          description: Share the service under a domain; null stops sharing. Changes
+            the values that its package declares.
         merge:
           type: boolean
           default: false
-          description: The values are a merge patch, as PATCH of the service takes
-            it.
+          description: Treat the values as a merge patch, as in PATCH of the service.
         revision:
           type: integer
           minimum: 1
@@ -14331,7 +14353,7 @@ components:
           description: web, events, gate, worker, watcher or beat
         version:
           type: string
-          description: Empty when an older version runs.
+          description: Empty when the process runs an older version.
         seen_at:
           type: string
           format: date-time
@@ -14367,7 +14389,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Watched'
-          description: At most 200, those seen longest ago first.
+          description: At most 200, least recently checked first.
         clusters_count:
           type: integer
         database:
@@ -14389,7 +14411,7 @@ components:
       - version
     PracticeRequest:
       type: object
-      description: A practice cluster to make.
+      description: A practice cluster to create.
       properties:
         name:
           type: string
@@ -14426,7 +14448,7 @@ components:
       additionalProperties: false
     PreflightRequest:
       type: object
-      description: 'A question: does it fit.'
+      description: 'A preflight request: checks whether a package fits on clusters.'
       properties:
         package:
           type: string
@@ -14452,7 +14474,7 @@ components:
             additionalProperties: {}
           - type: string
             description: The text of a values file.
-          description: Those of a stack are by member.
+          description: For a stack, the values are keyed by member.
         without:
           type: array
           items:
@@ -14471,14 +14493,14 @@ components:
       additionalProperties: false
     Price:
       type: object
-      description: What a plan costs from a moment on.
+      description: The price of a plan from a given time on.
       properties:
         id:
           type: string
           format: uuid
         plan:
           type: string
-          description: 'Empty: every plan that has no price of its own.'
+          description: If empty, applies to every plan without its own price.
         currency:
           type: string
         per_hour:
@@ -14489,17 +14511,17 @@ components:
           type: string
           format: decimal
           pattern: ^-?\d{0,8}(?:\.\d{0,6})?$
-          description: A requested core for an hour.
+          description: Per requested core-hour.
         per_memory_hour:
           type: string
           format: decimal
           pattern: ^-?\d{0,8}(?:\.\d{0,6})?$
-          description: A GiB for an hour.
+          description: Per GiB-hour.
         per_storage_month:
           type: string
           format: decimal
           pattern: ^-?\d{0,8}(?:\.\d{0,6})?$
-          description: A GiB for 730 hours.
+          description: Per GiB-month (730 hours).
         since:
           type: string
           format: date-time
@@ -14528,7 +14550,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -14536,7 +14558,7 @@ components:
       - results
     Problem:
       type: object
-      description: The shape of every refusal.
+      description: The shape of every error response.
       properties:
         type:
           type: string
@@ -14570,8 +14592,8 @@ components:
       - type
     Procedure:
       type: object
-      description: Something that can be done beside changing it; `danger` says what
-        it costs, and is asked about first.
+      description: A procedure, such as a backup; `danger` describes its risk, which
+        the user is asked to confirm first.
       properties:
         name:
           type: string
@@ -14588,7 +14610,7 @@ components:
       - title
     Procedures:
       type: object
-      description: What can be done with a service beside changing it.
+      description: The procedures that can be run on a service.
       properties:
         results:
           type: array
@@ -14598,7 +14620,7 @@ components:
       - results
     Prometheus:
       type: object
-      description: A Prometheus by its Service in the cluster.
+      description: A Prometheus, identified by its Service in the cluster.
       properties:
         namespace:
           type: string
@@ -14612,7 +14634,7 @@ components:
       - service
     PrometheusRequest:
       type: object
-      description: A Prometheus by its Service in the cluster.
+      description: A Prometheus, identified by its Service in the cluster.
       properties:
         namespace:
           type: string
@@ -14669,7 +14691,7 @@ components:
     ProviderInstall:
       type: object
       description: A service of one of the provider's packages, without its name,
-        its place and its values.
+        location and values.
       properties:
         organization:
           type: string
@@ -14685,7 +14707,7 @@ components:
           $ref: '#/components/schemas/VerdictEnum'
         cause:
           type: string
-          description: Return why it is not healthy, in fixed words.
+          description: Return why the service is not healthy, as a predefined text.
           readOnly: true
         since:
           type: string
@@ -14725,7 +14747,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -14741,7 +14763,7 @@ components:
           type: array
           items:
             type: string
-          description: Those that have usage, newest first.
+          description: Months with usage, newest first.
         lines:
           type: array
           items:
@@ -14750,7 +14772,7 @@ components:
           $ref: '#/components/schemas/UsedAmounts'
         cut:
           type: boolean
-          description: There are more lines than these; the export has all.
+          description: The lines are truncated; the export has all of them.
       required:
       - cut
       - lines
@@ -14815,7 +14837,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -14837,7 +14859,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -14876,7 +14898,7 @@ components:
           description: 'Check it without listing it: only the provider''s organization
             sees it.'
         channel:
-          description: A channel that points to it from now on.
+          description: A release channel to point at this version.
           oneOf:
           - type: string
             maxLength: 40
@@ -14885,7 +14907,7 @@ components:
             maxLength: 0
         release_notes:
           type: string
-          description: Markdown; those of the chart otherwise.
+          description: 'Markdown. Default: the chart''s release notes.'
           maxLength: 20000
         archive:
           type: string
@@ -14904,7 +14926,7 @@ components:
           description: 'Check it without listing it: only the provider''s organization
             sees it.'
         channel:
-          description: A channel that points to it from now on.
+          description: A release channel to point at this version.
           oneOf:
           - type: string
             maxLength: 40
@@ -14913,7 +14935,7 @@ components:
             maxLength: 0
         release_notes:
           type: string
-          description: Markdown; those of the chart otherwise.
+          description: 'Markdown. Default: the chart''s release notes.'
           maxLength: 20000
         archive:
           type: string
@@ -14923,7 +14945,7 @@ components:
         corrections:
           allOf:
           - $ref: '#/components/schemas/CorrectionsRequest'
-          description: Kept beside the chart, for this version and later ones.
+          description: Stored with the chart; apply to this and later versions.
       required:
       - archive
       additionalProperties: false
@@ -14998,7 +15020,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -15006,7 +15028,7 @@ components:
       - results
     Queue:
       type: object
-      description: What the workers have to do.
+      description: The queue of operations for the workers.
       properties:
         waiting:
           type: integer
@@ -15016,7 +15038,8 @@ components:
           type: string
           format: date-time
           nullable: true
-          description: Since when the first operation waits that only needs a worker.
+          description: When the oldest operation that only needs a worker began to
+            wait.
         kinds:
           type: array
           items:
@@ -15042,8 +15065,8 @@ components:
       - waiting
     QuietHoursRequest:
       type: object
-      description: 'When only critical messages arrive: in the time zone of `person`,
-        else in `time_zone`, else in your own.'
+      description: 'Hours when only critical messages are sent: in the time zone of
+        `person`, else `time_zone`, else your own.'
       properties:
         from:
           type: string
@@ -15059,7 +15082,7 @@ components:
           type: string
           format: email
           minLength: 1
-          description: A member; the hours follow their account.
+          description: A member; the quiet hours use the time zone of their account.
       required:
       - from
       - to
@@ -15130,8 +15153,8 @@ components:
       - status
     ReceivedAlertsRequest:
       type: object
-      description: The message that an Alertmanager sends to a webhook, version 4.
-        Other fields of it are not read.
+      description: The payload of an Alertmanager webhook, version 4. Other fields
+        are ignored.
       properties:
         alerts:
           type: array
@@ -15161,7 +15184,7 @@ components:
       type: string
     RefreshRequest:
       type: object
-      description: How a repository is read.
+      description: Options for refreshing a repository.
       properties:
         accept_removals:
           type: boolean
@@ -15249,7 +15272,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -15269,7 +15292,7 @@ components:
           description: Markdown; empty when nobody wrote any.
         notes_html:
           type: string
-          description: Return the notes as harmless HTML.
+          description: Return the notes as sanitized HTML.
           readOnly: true
       required:
       - notes
@@ -15290,7 +15313,7 @@ components:
     Removal:
       type: object
       description: |-
-        What an uninstall would do: `data` is kept unless its deletion is asked for; `deleted` and `kept` in any case.
+        What an uninstall would do: `data` is kept unless its deletion is requested; `deleted` and `kept` always apply.
 
         `is_current` is false where the cluster could not be read and the last known state is returned.
       properties:
@@ -15343,8 +15366,8 @@ components:
       - size
     RenameRequest:
       type: object
-      description: A cluster's new name, or the address of its log store with placeholders;
-        an empty one removes the link.
+      description: A cluster's new name, or the URL template of its log store; an
+        empty template removes the link.
       properties:
         name:
           type: string
@@ -15356,11 +15379,12 @@ components:
       additionalProperties: false
     Replicas:
       type: object
-      description: How many replicas were asked for, by component, and in which generation.
+      description: The desired replicas by component, and the generation of the desired
+        state.
       properties:
         generation:
           type: integer
-          description: For the next If-Match.
+          description: Send it as If-Match with the next change.
         replicas:
           type: object
           additionalProperties:
@@ -15395,15 +15419,16 @@ components:
           type: boolean
         signed_in:
           type: boolean
-          description: Return whether it is read with user and password.
+          description: Return whether the repository is accessed with a user name
+            and password.
           readOnly: true
         own_ca:
           type: boolean
-          description: Return whether it has a certificate authority of its own.
+          description: Return whether the repository has a custom certificate authority.
           readOnly: true
         secrets_version:
           type: string
-          description: 'Return a text that changes with what is not shown: user, password,
+          description: 'Return a fingerprint of the hidden fields: user, password,
             certificate authority and key.'
           readOnly: true
         plain_http:
@@ -15460,7 +15485,7 @@ components:
       - url
     RepositoryChangeRequest:
       type: object
-      description: What changes of a repository; what is left out stays.
+      description: Changes to a repository; omitted fields are unchanged.
       properties:
         mirror:
           type: string
@@ -15473,7 +15498,7 @@ components:
             minLength: 1
             maxLength: 200
             pattern: ^[a-z0-9][a-z0-9._/-]*$
-          description: The charts of a registry that does not list them.
+          description: Chart names, for a registry that does not list its charts.
           maxItems: 500
         user:
           type: string
@@ -15484,7 +15509,7 @@ components:
           maxLength: 8000
         ca:
           type: string
-          description: Certificates in PEM that are trusted, too.
+          description: Additional trusted CA certificates, in PEM.
           maxLength: 100000
         plain_http:
           type: boolean
@@ -15496,8 +15521,8 @@ components:
           maxLength: 255
         verification_key:
           type: string
-          description: A PGP public key, or that of cosign. With it, only charts signed
-            by it are installed.
+          description: A PGP or cosign public key. If set, only charts signed with
+            this key are installed.
           maxLength: 100000
         everybody:
           type: boolean
@@ -15511,7 +15536,7 @@ components:
       additionalProperties: false
     RepositoryError:
       type: object
-      description: Why the repository could not be read the last time.
+      description: Why the last refresh failed.
       properties:
         code:
           type: string
@@ -15544,7 +15569,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -15552,7 +15577,7 @@ components:
       - results
     RepositoryReport:
       type: object
-      description: What the last refresh that went well found.
+      description: The result of the last successful refresh.
       properties:
         packages:
           type: integer
@@ -15575,7 +15600,7 @@ components:
         libraries:
           type: integer
           default: 0
-          description: Charts for other charts, which are not shown.
+          description: Library charts, which are not shown.
         refused:
           type: integer
           default: 0
@@ -15603,7 +15628,7 @@ components:
             minLength: 1
             maxLength: 200
             pattern: ^[a-z0-9][a-z0-9._/-]*$
-          description: The charts of a registry that does not list them.
+          description: Chart names, for a registry that does not list its charts.
           maxItems: 500
         user:
           type: string
@@ -15614,7 +15639,7 @@ components:
           maxLength: 8000
         ca:
           type: string
-          description: Certificates in PEM that are trusted, too.
+          description: Additional trusted CA certificates, in PEM.
           maxLength: 100000
         plain_http:
           type: boolean
@@ -15626,8 +15651,8 @@ components:
           maxLength: 255
         verification_key:
           type: string
-          description: A PGP public key, or that of cosign. With it, only charts signed
-            by it are installed.
+          description: A PGP or cosign public key. If set, only charts signed with
+            this key are installed.
           maxLength: 100000
         everybody:
           type: boolean
@@ -15656,7 +15681,7 @@ components:
       type: string
     Requests:
       type: object
-      description: What a plan asks a cluster for.
+      description: The resources that a plan requests.
       properties:
         cpu:
           type: number
@@ -15674,7 +15699,7 @@ components:
       - storage
     RetryRequest:
       type: object
-      description: 'What a retry may do beyond applying the same again: the actions
+      description: 'Options of a retry beyond applying the same state again: the actions
         that an error''s `next` offers.'
       properties:
         ways:
@@ -15691,7 +15716,7 @@ components:
       additionalProperties: false
     Reveal:
       type: object
-      description: The credentials, asked for and audited.
+      description: The revealed credentials; each request is audited.
       properties:
         credentials:
           type: object
@@ -15734,7 +15759,7 @@ components:
           type: string
         can_roll_back:
           type: boolean
-          description: Return whether going back to it makes sense.
+          description: Return whether the revision is a valid rollback target.
           readOnly: true
       required:
       - at
@@ -15764,7 +15789,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -15797,8 +15822,8 @@ components:
       additionalProperties: false
     Rollout:
       type: object
-      description: 'A rollout as its publisher sees it: numbers and causes, no service
-        of anybody.'
+      description: 'A rollout as its publisher sees it: counts and causes, without
+        identifying any service.'
       properties:
         id:
           type: string
@@ -15827,7 +15852,7 @@ components:
           format: date-time
         watch_minutes:
           type: integer
-          description: Return the time in minutes.
+          description: Return the watch time in minutes.
           readOnly: true
         max_failures:
           type: integer
@@ -15873,8 +15898,8 @@ components:
       - watch_minutes
     RolloutCause:
       type: object
-      description: Why upgrades failed, or were refused before anything was touched,
-        in fixed words.
+      description: A reason why upgrades failed, or were refused before any change,
+        as predefined text.
       properties:
         state:
           $ref: '#/components/schemas/RolloutCauseStateEnum'
@@ -15910,7 +15935,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -15918,7 +15943,7 @@ components:
       - results
     RolloutServices:
       type: object
-      description: How many services are where.
+      description: The number of services in each state.
       properties:
         offered:
           type: integer
@@ -15951,7 +15976,8 @@ components:
       type: string
     Room:
       type: object
-      description: 'An amount: cores, bytes, pieces.'
+      description: 'Resource amounts: CPU in cores, memory in bytes, and numbers of
+        pods and GPUs.'
       properties:
         cpu:
           type: number
@@ -15997,7 +16023,8 @@ components:
       - why
     RunTokenRequest:
       type: object
-      description: The OIDC token of a CI run, made for the portal's address as audience.
+      description: The OIDC token of a CI run, issued with the portal's URL as its
+        audience.
       properties:
         token:
           type: string
@@ -16008,7 +16035,7 @@ components:
       additionalProperties: false
     ScaleRequest:
       type: object
-      description: How many replicas of which component.
+      description: The component to scale and its number of replicas.
       properties:
         component:
           type: string
@@ -16134,7 +16161,7 @@ components:
         channel:
           type: string
           nullable: true
-          description: The channel that it follows.
+          description: The release channel that the service follows.
         server_version:
           type: string
           description: Return the version of the server itself; `version` is that
@@ -16235,7 +16262,7 @@ components:
       - version_state
     ServiceEvent:
       type: object
-      description: Something that happened.
+      description: An event of a service.
       properties:
         at:
           type: string
@@ -16278,8 +16305,8 @@ components:
       - results
     ServiceNode:
       type: object
-      description: A node of a service, and what it says of itself; `problem` says
-        why it does not.
+      description: A pod of a service with the role and lag it reports; `problem`
+        says why it reports none.
       properties:
         name:
           type: string
@@ -16314,7 +16341,8 @@ components:
       - zone
     ServiceNodes:
       type: object
-      description: The nodes of a service; none when its package has no word for them.
+      description: The pods of a service; empty when its package does not describe
+        them.
       properties:
         results:
           type: array
@@ -16324,13 +16352,13 @@ components:
       - results
     ServicePackage:
       type: object
-      description: The package of a service, with who publishes it.
+      description: The package of a service, with its publisher.
       properties:
         name:
           type: string
         provider:
           type: string
-          description: With the name it is the reference provider/name.
+          description: The first part of the package reference provider/name.
         title:
           type: string
         icon_url:
@@ -16359,7 +16387,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -16385,8 +16413,8 @@ components:
       type: string
     ServiceSummary:
       type: object
-      description: 'A service as lists show it: a part of its document, with the same
-        names and meanings.'
+      description: 'A service in a list: a subset of the full service''s fields, with
+        the same names and meanings.'
       properties:
         id:
           type: string
@@ -16469,7 +16497,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -16503,7 +16531,8 @@ components:
       - packages
     ServiceUsage:
       type: object
-      description: A service with one of the plans that it had; kept data has none.
+      description: The usage of a service under one plan; data kept after an uninstall
+        has no plan.
       properties:
         hours:
           type: number
@@ -16551,8 +16580,8 @@ components:
       - storage_gib_hours
     Session:
       type: object
-      description: Who is signed in, the token for the browser's writes, and what
-        the portal allows.
+      description: The signed-in user, the CSRF token, and the features that the portal
+        allows.
       properties:
         user:
           allOf:
@@ -16568,7 +16597,7 @@ components:
       - user
     SetPriceRequest:
       type: object
-      description: What a plan is to cost; what is left out costs nothing.
+      description: A new price for a plan; omitted amounts are zero.
       properties:
         plan:
           type: string
@@ -16603,7 +16632,7 @@ components:
       additionalProperties: false
     ShareRequest:
       type: object
-      description: An organization that is to find a package.
+      description: An organization to share a package with.
       properties:
         organization:
           type: string
@@ -16615,8 +16644,8 @@ components:
       additionalProperties: false
     Shared:
       type: object
-      description: 'Who else uses the physical cluster: other connections of the organization,
-        and whether others do.'
+      description: The organization's other connections to the same physical cluster,
+        and whether other organizations use it.
       properties:
         registrations:
           type: array
@@ -16648,7 +16677,7 @@ components:
       - service
     ShownConnect:
       type: object
-      description: What the Connect page of a service will have, and what there is
+      description: What a service's Connect page will show, and the Services and Secrets
         to choose from.
       properties:
         address:
@@ -16710,7 +16739,7 @@ components:
           nullable: true
         kubernetes:
           type: string
-          description: Return the version of its cluster.
+          description: Return the Kubernetes version of the service's cluster.
           readOnly: true
         objects:
           allOf:
@@ -16777,8 +16806,8 @@ components:
       additionalProperties: false
     Size:
       type: object
-      description: 'A size in the service''s custom values that stands against a plan:
-        `now` what it is, `plan` what the plan says.'
+      description: 'A size in the service''s custom values that overrides a plan:
+        `now` is the current size, `plan` the plan''s.'
       properties:
         kind:
           $ref: '#/components/schemas/SizeKindEnum'
@@ -16804,7 +16833,7 @@ components:
       type: string
     Sizes:
       type: object
-      description: The sizes about which to ask before another plan is chosen.
+      description: The sizes to ask the user about before switching plans.
       properties:
         results:
           type: array
@@ -16819,7 +16848,7 @@ components:
       type: string
     Snippet:
       type: object
-      description: A few lines to copy.
+      description: A code snippet to copy.
       properties:
         id:
           type: string
@@ -16860,7 +16889,7 @@ components:
         generation:
           type: integer
           readOnly: true
-          description: For the next If-Match.
+          description: Send it as If-Match with the next change.
         state:
           $ref: '#/components/schemas/StackStateEnum'
         operation:
@@ -16900,8 +16929,8 @@ components:
       - version
     StackHealth:
       type: object
-      description: 'What is seen of a stack: the worst of its services, and which
-        one that is.'
+      description: 'The health of a stack: the worst verdict among its services, and
+        which service has it.'
       properties:
         verdict:
           $ref: '#/components/schemas/VerdictEnum'
@@ -16912,8 +16941,8 @@ components:
       - verdict
     StackMember:
       type: object
-      description: One service of a stack; `state` is planned until all members were
-        found to fit.
+      description: One service of a stack; `state` is planned until all members pass
+        preflight.
       properties:
         member:
           type: string
@@ -16961,7 +16990,7 @@ components:
       - verdict
     StackOperation:
       type: object
-      description: The last operation of a member, in short.
+      description: A summary of a member's latest operation.
       properties:
         id:
           type: string
@@ -16990,7 +17019,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -17088,8 +17117,8 @@ components:
       type: string
     StackUninstallRequest:
       type: object
-      description: Whether the data of all services goes too; then the stack's name
-        must be typed.
+      description: Whether to delete the data of all services too; if so, `confirm`
+        must be the stack's name.
       properties:
         delete_data:
           type: boolean
@@ -17101,7 +17130,8 @@ components:
       additionalProperties: false
     StartRolloutRequest:
       type: object
-      description: A version to roll out, and how carefully.
+      description: A version to roll out, with its stages, watch time and failure
+        limit.
       properties:
         package:
           type: string
@@ -17118,8 +17148,8 @@ components:
             type: integer
             maximum: 100
             minimum: 1
-          description: Percent of the services that have an older version; growing,
-            and 100 at the end.
+          description: Percentages of the services on an older version; increasing,
+            and ending with 100.
           maxItems: 10
           minItems: 1
         watch_minutes:
@@ -17127,15 +17157,15 @@ components:
           maximum: 20160
           minimum: 1
           default: 30
-          description: How long each service is watched after its upgrade, and each
-            stage at least.
+          description: How long each service is watched after its upgrade; also the
+            minimum duration of a stage.
         max_failures:
           type: integer
           maximum: 1000
           minimum: 1
           default: 3
-          description: This many failures stop it. No more upgrades are under way
-            at once than may still fail.
+          description: The rollout stops at this many failures. Concurrent upgrades
+            are limited to the failures remaining.
       required:
       - package
       - version
@@ -17274,8 +17304,8 @@ components:
       - url
     SupportMessage:
       type: object
-      description: What one side wrote. The provider's people are known by name, as
-        those of the organization are.
+      description: A message from either side. Authors are identified, whether they
+        belong to the provider or the organization.
       properties:
         at:
           type: string
@@ -17307,7 +17337,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -17326,8 +17356,8 @@ components:
       additionalProperties: false
     SupportRequest:
       type: object
-      description: A request for support with its newest messages and looks at the
-        service, up to 200 of each.
+      description: A support request with its newest messages and the provider's newest
+        views of the service, up to 200 of each.
       properties:
         id:
           type: string
@@ -17404,7 +17434,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -17412,7 +17442,7 @@ components:
       - results
     SupportView:
       type: object
-      description: A look of the provider at the service.
+      description: A record of the provider viewing the service.
       properties:
         at:
           type: string
@@ -17448,8 +17478,8 @@ components:
       - size
     Timeline:
       type: object
-      description: What happened, newest first. `kept_days` says how long each kind
-        is kept, null for ever.
+      description: Timeline entries, newest first. `kept_days` is the retention of
+        each kind; null means unlimited.
       properties:
         to:
           type: string
@@ -17484,8 +17514,8 @@ components:
       - to
     TimelineEntry:
       type: object
-      description: Something that happened. `until` is null while it lasts, and where
-        it had not ended at the end of the span.
+      description: A timeline entry. `until` is null if it is ongoing, or had not
+        ended by the end of the time range.
       properties:
         id:
           type: string
@@ -17502,13 +17532,13 @@ components:
           $ref: '#/components/schemas/AlertSeverityEnum'
         verdict:
           nullable: true
-          description: Of health only.
+          description: Health entries only.
           oneOf:
           - $ref: '#/components/schemas/VerdictEnum'
           - $ref: '#/components/schemas/NullEnum'
         title:
           type: string
-          description: Of an event or restart its reason.
+          description: For an event or a restart, its reason.
         detail:
           type: string
         count:
@@ -17518,7 +17548,7 @@ components:
           type: array
           items:
             type: string
-          description: The first ones it was about.
+          description: The first objects involved.
         by:
           type: string
           nullable: true
@@ -17563,7 +17593,7 @@ components:
       type: string
     Token:
       type: object
-      description: A token, without the token itself.
+      description: A token's metadata, without its secret value.
       properties:
         id:
           type: string
@@ -17606,7 +17636,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -17614,8 +17644,8 @@ components:
       - results
     TokenRequest:
       type: object
-      description: A new token. Left out, it lasts 90 days; null means until it is
-        deleted.
+      description: A new token. It expires after 90 days by default; with `expires_in_days`
+        null it lasts until it is deleted.
       properties:
         name:
           type: string
@@ -17687,7 +17717,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -17695,7 +17725,7 @@ components:
       - results
     TrustedJobRequest:
       type: object
-      description: A CI job that is to publish without a stored secret.
+      description: A CI job to be allowed to publish without a stored secret.
       properties:
         issuer:
           type: string
@@ -17724,8 +17754,8 @@ components:
       additionalProperties: false
     Unfit:
       type: object
-      description: A correction that the chart of this version has no place for; people
-        see the chart's own there.
+      description: A correction that does not apply to this version's chart; users
+        see the chart's own setting instead.
       properties:
         place:
           type: string
@@ -17737,7 +17767,8 @@ components:
       - place
     UninstallRequest:
       type: object
-      description: Whether the data goes too; then the service's name must be typed.
+      description: Whether to delete the data too; if so, `confirm` must be the service's
+        name.
       properties:
         delete_data:
           type: boolean
@@ -17765,7 +17796,7 @@ components:
       - version
     UpdateWindow:
       type: object
-      description: Hours of the week.
+      description: The hours of the week in which updates may be installed.
       properties:
         days:
           type: array
@@ -17784,7 +17815,7 @@ components:
       - to
     UpdateWindowRequest:
       type: object
-      description: Hours of the week.
+      description: The hours of the week in which updates may be installed.
       properties:
         days:
           type: array
@@ -17823,7 +17854,7 @@ components:
           nullable: true
         problem:
           type: string
-          description: Why nothing is installed automatically although that is allowed.
+          description: Why automatic updates are not installed although they are allowed.
         last:
           allOf:
           - $ref: '#/components/schemas/LastOffer'
@@ -17863,11 +17894,11 @@ components:
           readOnly: true
         version_state:
           type: string
-          description: Return `listed`, or for one on hold `checked` or `draft`.
+          description: Return `listed`, or `checked` or `draft` for a version on hold.
           readOnly: true
         channel:
           type: string
-          description: Return the channel that was pointed to it.
+          description: Return the channel that was moved to this version.
           readOnly: true
       required:
       - channel
@@ -17894,7 +17925,7 @@ components:
       - title
     UsedAmounts:
       type: object
-      description: What was used, and what it costs by currency.
+      description: Amounts used, and their cost by currency.
       properties:
         hours:
           type: number
@@ -17922,7 +17953,7 @@ components:
       - storage_gib_hours
     Values:
       type: object
-      description: The values of a service; secrets are masks.
+      description: The values of a service; secrets are masked.
       properties:
         values:
           type: object
@@ -17948,7 +17979,8 @@ components:
       - version
     VerdictCounts:
       type: object
-      description: How many services have a verdict; one that none has is left out.
+      description: The number of services by verdict; verdicts without services are
+        omitted.
       properties:
         healthy:
           type: integer
@@ -18038,7 +18070,8 @@ components:
       type: string
     Volume:
       type: object
-      description: 'A volume that was kept: made at one time, kept since another.'
+      description: A volume that was kept, with when it was created and since when
+        it has been kept.
       properties:
         id:
           type: string
@@ -18093,7 +18126,7 @@ components:
           nullable: true
         limit:
           type: integer
-          description: The most rows that a page of this list has.
+          description: The maximum number of rows per page.
       required:
       - limit
       - next
@@ -18119,7 +18152,7 @@ components:
       - used
     Watched:
       type: object
-      description: How the watcher keeps up with a cluster.
+      description: A cluster's status as last checked by the watcher.
       properties:
         id:
           type: string
@@ -18141,7 +18174,7 @@ components:
           nullable: true
         is_late:
           type: boolean
-          description: The watcher should have looked at it since.
+          description: The watcher's next check is overdue.
       required:
       - checked_at
       - id
@@ -18153,9 +18186,9 @@ components:
     Way:
       type: object
       description: |-
-        Something that can be done.
+        A suggested action.
 
-        `revision` is the one that a rollback goes to, `manifest` what an administrator applies to the cluster.
+        `revision` is the target of a rollback; `manifest` is a manifest for an administrator to apply to the cluster.
       properties:
         action:
           type: string
@@ -18208,7 +18241,7 @@ components:
       - service_account
     WorkloadRow:
       type: object
-      description: How far one workload is.
+      description: The progress of one workload.
       properties:
         kind:
           type: string

@@ -18,7 +18,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** @description Change the person's name or time zone; what is left out stays. */
+        /** @description Change the person's name or time zone; omitted fields keep their values. */
         patch: operations["account_change"];
         trace?: never;
     };
@@ -31,7 +31,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Change the password; tokens and other sessions end. */
+        /** @description Change the password; this revokes all tokens and ends other sessions. */
         post: operations["account_change_password"];
         delete?: never;
         options?: never;
@@ -49,7 +49,7 @@ export interface paths {
         /** @description Return a page of tokens, newest first. */
         get: operations["tokens_list"];
         put?: never;
-        /** @description Return a new token. */
+        /** @description Create and return a token. */
         post: operations["tokens_create"];
         delete?: never;
         options?: never;
@@ -64,7 +64,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the token's name and times. */
+        /** @description Return the token's name and timestamps. */
         get: operations["tokens_show"];
         put?: never;
         post?: never;
@@ -82,7 +82,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the alert with who was notified. */
+        /** @description Return the alert with its notices. */
         get: operations["alerts_show"];
         put?: never;
         post?: never;
@@ -101,7 +101,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the alert; reminders end, "resolved" is still sent. */
+        /** @description Acknowledge or unacknowledge the alert. Acknowledging stops reminders; "resolved" is still sent. */
         post: operations["alerts_acknowledge"];
         delete?: never;
         options?: never;
@@ -116,7 +116,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return who is signed in, if anybody. */
+        /** @description Return the signed-in user, if any. */
         get: operations["session_show"];
         put?: never;
         /** @description Sign in by e-mail and password. */
@@ -137,7 +137,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return a new token. */
+        /** @description Create and return a token. */
         post: operations["tokens_sign_in"];
         delete?: never;
         options?: never;
@@ -153,10 +153,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * @description Return a page of packages that fit the words and the filters.
+         * @description Return a page of packages that match the search words and filters.
          *
-         *     Grouped ones come by relevance unless `sort` says otherwise: without words, those of your organizations and
-         *     curated ones first, then by installs, deprecated ones last.
+         *     Grouped results are ordered by relevance unless `sort` is given. Without search words, your organizations'
+         *     packages and curated ones come first, then the rest by number of installs, and deprecated ones last.
          */
         get: operations["packages_list"];
         put?: never;
@@ -174,7 +174,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the package, for its newest version or the one asked for. */
+        /** @description Return the package with its newest version, or with the requested version. */
         get: operations["packages_show"];
         put?: never;
         post?: never;
@@ -211,7 +211,7 @@ export interface paths {
         /** @description Return a page of channels with the versions they point to. */
         get: operations["packages_channels"];
         put?: never;
-        /** @description Point a channel, also a new one, to a version; an owner does it. Services that follow it are offered that. */
+        /** @description Create or move a channel. Services that follow the channel are offered its version. Requires an owner. */
         post: operations["packages_move_channel"];
         delete?: never;
         options?: never;
@@ -230,7 +230,7 @@ export interface paths {
         get: operations["packages_show_channel"];
         put?: never;
         post?: never;
-        /** @description Remove a channel; its version stays. An owner does it. */
+        /** @description Remove a channel; its version stays. Requires an owner. */
         delete: operations["packages_remove_channel"];
         options?: never;
         head?: never;
@@ -246,7 +246,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description List the package, also a public one, no longer for everybody; for administrators of the portal. */
+        /** @description Decline a listing request, or remove a public package's listing; for administrators of the portal. */
         post: operations["packages_decline"];
         delete?: never;
         options?: never;
@@ -261,7 +261,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the SVG, which may do nothing. */
+        /** @description Return the icon as an SVG, sandboxed by a Content-Security-Policy header. */
         get: operations["packages_icon"];
         put?: never;
         post?: never;
@@ -278,7 +278,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return a page of organizations, the last added first. */
+        /** @description Return a page of organizations, most recently added first. */
         get: operations["packages_shares"];
         put?: never;
         /** @description Share the package with another organization. Requires an owner of the package's organization. */
@@ -296,7 +296,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return since when the organization finds the package. */
+        /** @description Return when the package was shared with the organization. */
         get: operations["packages_show_share"];
         put?: never;
         post?: never;
@@ -333,7 +333,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Ask the portal's administrators to list the package for everybody; an owner of its organization does it. */
+        /** @description Ask the portal's administrators to list the package for everybody. Requires an owner. */
         post: operations["packages_share"];
         delete?: never;
         options?: never;
@@ -355,7 +355,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** @description List, deprecate or withdraw a version, or write its release notes; an owner of its organization does it. */
+        /** @description List, deprecate or withdraw a version, or set its release notes. Requires an owner. */
         patch: operations["packages_describe_version"];
         trace?: never;
     };
@@ -366,11 +366,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return card, install form and Connect page as people see them, and what is corrected in them. */
+        /** @description Return the card, install form and Connect page as users see them, with the corrections in effect. */
         get: operations["packages_corrections"];
-        /** @description Keep these corrections in place of all that there were, for this version and later ones; an owner does it. */
+        /** @description Replace all corrections for this version and later ones. Requires an owner. */
         put: operations["packages_correct"];
-        /** @description Return the same as it would be with these corrections; nothing is kept. */
+        /** @description Preview the card, install form and Connect page with these corrections; nothing is saved. */
         post: operations["packages_preview_corrections"];
         delete?: never;
         options?: never;
@@ -385,7 +385,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the schema, the values with their comments, the plans, and where the secrets are. */
+        /** @description Return the schema, the values with their comments, the plans, and the paths of secret values. */
         get: operations["packages_form"];
         put?: never;
         post?: never;
@@ -423,11 +423,11 @@ export interface paths {
         get: operations["channels_show"];
         put?: never;
         post?: never;
-        /** @description Delete the channel with what waits for it. */
+        /** @description Delete the channel and its pending notices. */
         delete: operations["channels_delete"];
         options?: never;
         head?: never;
-        /** @description Return the changed channel; what is left out stays. */
+        /** @description Update the channel; omitted fields keep their values. */
         patch: operations["channels_change"];
         trace?: never;
     };
@@ -455,15 +455,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the cluster with its last known facts. */
+        /** @description Return the cluster with its last inventory. */
         get: operations["clusters_show"];
         put?: never;
         post?: never;
-        /** @description Remove the cluster: our account there goes, nothing is uninstalled. */
+        /** @description Remove the cluster and delete the portal's account in it; nothing is uninstalled. */
         delete: operations["clusters_remove"];
         options?: never;
         head?: never;
-        /** @description Rename the cluster, or set the address of its log store. */
+        /** @description Rename the cluster, or set the URL of its log store. */
         patch: operations["clusters_rename"];
         trace?: never;
     };
@@ -491,12 +491,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return whether there is a Prometheus, and whether it can be asked. */
+        /** @description Return whether the cluster has a Prometheus, and whether it can be queried. */
         get: operations["clusters_monitoring"];
         put?: never;
-        /** @description Install the package `monitoring`, or use a Prometheus that is there, which is checked at once. */
+        /** @description Install the package `monitoring`, or use an existing Prometheus, which is checked immediately. */
         post: operations["clusters_monitoring_set"];
-        /** @description Forget the Prometheus that was named. An installed package stays: uninstall it as any service. */
+        /** @description Stop using the configured Prometheus. An installed package stays: uninstall it like any other service. */
         delete: operations["clusters_monitoring_forget"];
         options?: never;
         head?: never;
@@ -534,7 +534,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** @description Tell the practice cluster to fail, to stop failing, or how fast to be. */
+        /** @description Start or stop a simulated failure, or set the speed of the practice cluster. */
         patch: operations["clusters_practice_configure"];
         trace?: never;
     };
@@ -562,7 +562,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the Helm releases that no portal manages, read from the cluster just now. */
+        /** @description Return the Helm releases that no portal manages, read live from the cluster. */
         get: operations["clusters_releases"];
         put?: never;
         post?: never;
@@ -581,7 +581,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Make a service of a Helm release. Nothing restarts; the operation's result has the id of the service. */
+        /** @description Adopt a Helm release as a service. Nothing restarts; the operation's result has the id of the service. */
         post: operations["clusters_adopt_release"];
         delete?: never;
         options?: never;
@@ -701,7 +701,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation, stopped or asked to stop; 409 when it has ended already. */
+        /** @description Cancel the operation, or ask it to stop if it is running; 409 if it has already ended. */
         post: operations["operations_cancel"];
         delete?: never;
         options?: never;
@@ -743,7 +743,7 @@ export interface paths {
         /** @description Return a page of organizations. */
         get: operations["organizations_list"];
         put?: never;
-        /** @description Return a new organization; the person owns it. */
+        /** @description Create an organization that the current user owns. */
         post: operations["organizations_create"];
         delete?: never;
         options?: never;
@@ -796,9 +796,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * @description Take the alerts that fire, and the end of others.
+         * @description Receive firing and resolved alerts.
          *
-         *     Alertmanager repeats what was refused with a 4xx after its `group_interval`, after a 5xx it does at once.
+         *     Alertmanager resends a message after its `group_interval` on a 4xx response, and at once on a 5xx response.
          */
         post: operations["alerts_receive"];
         delete?: never;
@@ -831,7 +831,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return each way, and why this portal does not offer it. */
+        /** @description Return each kind of channel and, if this portal does not offer it, the reason. */
         get: operations["channels_kinds"];
         put?: never;
         post?: never;
@@ -851,7 +851,7 @@ export interface paths {
         /** @description Return a page of channels, by name. */
         get: operations["channels_list"];
         put?: never;
-        /** @description Return the new channel. A secret that was made for it is shown this once. */
+        /** @description Create a channel. A secret that was generated for it is shown only once. */
         post: operations["channels_create"];
         delete?: never;
         options?: never;
@@ -869,7 +869,7 @@ export interface paths {
         /** @description Return a page of clusters, by name. */
         get: operations["clusters_list"];
         put?: never;
-        /** @description Connect a cluster by a kubeconfig, which is used once and forgotten. */
+        /** @description Connect a cluster with a kubeconfig, which is used once and then deleted. */
         post: operations["clusters_register"];
         delete?: never;
         options?: never;
@@ -886,7 +886,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return what would be taken and created; nothing is stored and nothing is connected to. */
+        /** @description Preview the settings used and the objects created; nothing is stored and the cluster is not contacted. */
         post: operations["clusters_inspect"];
         delete?: never;
         options?: never;
@@ -918,11 +918,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return whether the cluster has come, and the operation that connects it. */
+        /** @description Return whether the command has been run, and the operation that connects the cluster. */
         get: operations["clusters_join_show"];
         put?: never;
         post?: never;
-        /** @description Make the command worthless; one that was run stays as it is. */
+        /** @description Invalidate the command; this has no effect if it was already run. */
         delete: operations["clusters_join_cancel"];
         options?: never;
         head?: never;
@@ -938,7 +938,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Make a simulated cluster and connect it. */
+        /** @description Create a simulated cluster and connect it. */
         post: operations["clusters_practice"];
         delete?: never;
         options?: never;
@@ -987,7 +987,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return a page of the invitations that nobody has answered yet, newest first. */
+        /** @description Return a page of pending invitations, newest first. */
         get: operations["organizations_invitations"];
         put?: never;
         post?: never;
@@ -1007,7 +1007,7 @@ export interface paths {
         /** @description Return a page of members. */
         get: operations["members_list"];
         put?: never;
-        /** @description Invite a person, who is a member once they accept (`state` says which of both they are). */
+        /** @description Invite a person, who becomes a member on accepting; `state` says whether they are invited or a member. */
         post: operations["members_add"];
         delete?: never;
         options?: never;
@@ -1044,7 +1044,7 @@ export interface paths {
         /** @description Return a page of mutes, newest first. */
         get: operations["mutes_list"];
         put?: never;
-        /** @description Return the new mute: matching alerts send nothing until its end. */
+        /** @description Create a mute: matching alerts send no notices until it ends. */
         post: operations["mutes_create"];
         delete?: never;
         options?: never;
@@ -1059,7 +1059,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return a page of operations; questions (preflight, plan) are left out. */
+        /** @description Return a page of operations; preflight, plan and fetch operations are left out. */
         get: operations["operations_list"];
         put?: never;
         post?: never;
@@ -1076,7 +1076,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return a page of operations in short, newest first; questions (preflight, plan) are left out. */
+        /** @description Return a page of operation summaries, newest first; preflight, plan and fetch operations are left out. */
         get: operations["operations_summaries"];
         put?: never;
         post?: never;
@@ -1093,7 +1093,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return what needs a person, what runs, what happened. */
+        /** @description Return the items that need attention, service and alert counts, and recent operations. */
         get: operations["organizations_overview"];
         put?: never;
         post?: never;
@@ -1112,7 +1112,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the question's operation; its result has the answer. */
+        /** @description Return the preflight operation; its result has the findings for each cluster. */
         post: operations["services_preflight"];
         delete?: never;
         options?: never;
@@ -1130,7 +1130,7 @@ export interface paths {
         /** @description Return a page of repositories, by name: the organization's own, and those for everybody. */
         get: operations["repositories_list"];
         put?: never;
-        /** @description Add a repository, and return the operation that reads it: its result says what came and what was refused. */
+        /** @description Add a repository and return its first refresh operation, whose result reports what was added or refused. */
         post: operations["repositories_add"];
         delete?: never;
         options?: never;
@@ -1148,7 +1148,7 @@ export interface paths {
         /** @description Return a page of services, newest first unless `sort` says otherwise. */
         get: operations["services_list"];
         put?: never;
-        /** @description Return the operation that installs it. */
+        /** @description Return the operation that installs the service. */
         post: operations["services_install"];
         delete?: never;
         options?: never;
@@ -1163,7 +1163,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the services that publish a binding: of the namespace, or of the whole cluster as seen from it. */
+        /** @description Return the services that publish a binding, in the namespace or, with `scope=cluster`, the whole cluster. */
         get: operations["services_bindable"];
         put?: never;
         post?: never;
@@ -1182,7 +1182,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return a suggestion and what stands against what was typed. */
+        /** @description Return a suggested name and any problems with the given name and namespace. */
         post: operations["services_names"];
         delete?: never;
         options?: never;
@@ -1197,7 +1197,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return a page of services in short, worst first unless `sort` says otherwise. */
+        /** @description Return a page of service summaries, worst health first unless `sort` says otherwise. */
         get: operations["services_summaries"];
         put?: never;
         post?: never;
@@ -1249,7 +1249,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return hours of plans, CPU, memory and storage by service, with their costs; the dearest first. */
+        /** @description Return plan hours, CPU, memory and storage by service, with their costs; the most expensive first. */
         get: operations["usage_show"];
         put?: never;
         post?: never;
@@ -1283,7 +1283,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return a page of volumes, the one kept last first. */
+        /** @description Return a page of volumes, most recently kept first. */
         get: operations["volumes_list"];
         put?: never;
         post?: never;
@@ -1300,10 +1300,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return a page of providers, without those of repositories: nobody publishes there. */
+        /** @description Return a page of providers. Providers of repositories are excluded, since nobody publishes to them. */
         get: operations["providers_list"];
         put?: never;
-        /** @description Return a new provider; an owner of the organization makes it. */
+        /** @description Create a provider. Requires an owner of the organization. */
         post: operations["providers_create"];
         delete?: never;
         options?: never;
@@ -1318,7 +1318,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the package, for its newest version or the one asked for. */
+        /** @description Return the package with its newest version, or with the requested version. */
         get: operations["provider_packages_show"];
         put?: never;
         post?: never;
@@ -1355,7 +1355,7 @@ export interface paths {
         /** @description Return a page of channels with the versions they point to. */
         get: operations["provider_packages_channels"];
         put?: never;
-        /** @description Point a channel, also a new one, to a version; an owner does it. Services that follow it are offered that. */
+        /** @description Create or move a channel. Services that follow the channel are offered its version. Requires an owner. */
         post: operations["provider_packages_move_channel"];
         delete?: never;
         options?: never;
@@ -1374,7 +1374,7 @@ export interface paths {
         get: operations["provider_packages_show_channel"];
         put?: never;
         post?: never;
-        /** @description Remove a channel; its version stays. An owner does it. */
+        /** @description Remove a channel; its version stays. Requires an owner. */
         delete: operations["provider_packages_remove_channel"];
         options?: never;
         head?: never;
@@ -1390,7 +1390,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description List the package, also a public one, no longer for everybody; for administrators of the portal. */
+        /** @description Decline a listing request, or remove a public package's listing; for administrators of the portal. */
         post: operations["provider_packages_decline"];
         delete?: never;
         options?: never;
@@ -1405,7 +1405,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the SVG, which may do nothing. */
+        /** @description Return the icon as an SVG, sandboxed by a Content-Security-Policy header. */
         get: operations["provider_packages_icon"];
         put?: never;
         post?: never;
@@ -1422,7 +1422,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return a page of organizations, the last added first. */
+        /** @description Return a page of organizations, most recently added first. */
         get: operations["provider_packages_shares"];
         put?: never;
         /** @description Share the package with another organization. Requires an owner of the package's organization. */
@@ -1440,7 +1440,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return since when the organization finds the package. */
+        /** @description Return when the package was shared with the organization. */
         get: operations["provider_packages_show_share"];
         put?: never;
         post?: never;
@@ -1458,13 +1458,13 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return a page of prices by plan: those to come, the one that holds, and those before. */
+        /** @description Return a page of prices by plan: future, current and past. */
         get: operations["prices_list"];
         put?: never;
         /**
-         * @description Set the price of a plan from now on or later; an owner of the provider's organization does it.
+         * @description Set the price of a plan from now or a later time. Requires an owner of the provider's organization.
          *
-         *     For packages of a repository for everybody, it is an administrator of the portal.
+         *     For packages from a repository shared with everybody, it requires an administrator of the portal.
          */
         post: operations["prices_set"];
         delete?: never;
@@ -1484,7 +1484,7 @@ export interface paths {
         get: operations["prices_show"];
         put?: never;
         post?: never;
-        /** @description Remove a price that is not in effect yet; who may set one does it. */
+        /** @description Remove a price that is not in effect yet. Requires the same permission as setting a price. */
         delete: operations["prices_remove"];
         options?: never;
         head?: never;
@@ -1517,7 +1517,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Ask the portal's administrators to list the package for everybody; an owner of its organization does it. */
+        /** @description Ask the portal's administrators to list the package for everybody. Requires an owner. */
         post: operations["provider_packages_share"];
         delete?: never;
         options?: never;
@@ -1539,7 +1539,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** @description List, deprecate or withdraw a version, or write its release notes; an owner of its organization does it. */
+        /** @description List, deprecate or withdraw a version, or set its release notes. Requires an owner. */
         patch: operations["provider_packages_describe_version"];
         trace?: never;
     };
@@ -1550,11 +1550,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return card, install form and Connect page as people see them, and what is corrected in them. */
+        /** @description Return the card, install form and Connect page as users see them, with the corrections in effect. */
         get: operations["provider_packages_corrections"];
-        /** @description Keep these corrections in place of all that there were, for this version and later ones; an owner does it. */
+        /** @description Replace all corrections for this version and later ones. Requires an owner. */
         put: operations["provider_packages_correct"];
-        /** @description Return the same as it would be with these corrections; nothing is kept. */
+        /** @description Preview the card, install form and Connect page with these corrections; nothing is saved. */
         post: operations["provider_packages_preview_corrections"];
         delete?: never;
         options?: never;
@@ -1569,7 +1569,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the schema, the values with their comments, the plans, and where the secrets are. */
+        /** @description Return the schema, the values with their comments, the plans, and the paths of secret values. */
         get: operations["provider_packages_form"];
         put?: never;
         post?: never;
@@ -1603,7 +1603,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the archive that the index calls so. */
+        /** @description Download a chart archive by its file name in the index. */
         get: operations["providers_chart"];
         put?: never;
         post?: never;
@@ -1727,7 +1727,7 @@ export interface paths {
         /** @description Return a page of rollouts, newest first. */
         get: operations["providers_rollouts"];
         put?: never;
-        /** @description Offer a version to a growing share of the services; an owner does it. A version on hold is listed by it. */
+        /** @description Offer a version to a growing share of the services, listing it if it is not listed yet. Requires an owner. */
         post: operations["providers_start_rollout"];
         delete?: never;
         options?: never;
@@ -1759,7 +1759,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return its status and events. Each call is recorded, and its organization sees that. */
+        /** @description Return the service's status and events. Each call is recorded and visible to the service's organization. */
         get: operations["providers_support_status"];
         put?: never;
         post?: never;
@@ -1776,7 +1776,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the last 1000 lines, with secrets masked. Each call is recorded, and its organization sees that. */
+        /** @description Return the last 1000 lines, with secrets masked. Each call is recorded and visible to the organization. */
         get: operations["providers_support_logs"];
         put?: never;
         post?: never;
@@ -1793,10 +1793,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return a page of what both sides wrote, newest first. */
+        /** @description Return a page of messages from both sides, newest first. */
         get: operations["providers_support_messages"];
         put?: never;
-        /** @description Write to who asked for support. */
+        /** @description Write to the organization that asked for support. */
         post: operations["providers_support_write"];
         delete?: never;
         options?: never;
@@ -1813,7 +1813,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return a token that publishes for this provider for 15 minutes, for the OIDC token of a trusted CI job. */
+        /** @description Exchange a trusted CI job's OIDC token for a token that can publish for this provider for 15 minutes. */
         post: operations["providers_run_token"];
         delete?: never;
         options?: never;
@@ -1828,7 +1828,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return how far it is, and what was found in it; `id` is that of the operation that publishes it. */
+        /** @description Return the upload's state and findings; `id` is the ID of its publish operation. */
         get: operations["providers_upload"];
         put?: never;
         post?: never;
@@ -1900,7 +1900,7 @@ export interface paths {
         /** @description Return a page of versions, newest first. */
         get: operations["providers_versions"];
         put?: never;
-        /** @description Publish a chart's archive; an owner does it. Hostile and broken archives are refused at once. */
+        /** @description Publish a chart archive. Malicious and broken archives are rejected immediately. Requires an owner. */
         post: operations["providers_publish"];
         delete?: never;
         options?: never;
@@ -1923,7 +1923,7 @@ export interface paths {
         delete: operations["repositories_remove"];
         options?: never;
         head?: never;
-        /** @description Return the changed repository; what is left out stays. */
+        /** @description Update the repository and return it; omitted fields are unchanged. */
         patch: operations["repositories_change"];
         trace?: never;
     };
@@ -1936,7 +1936,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Read the repository now, and return the operation whose result says what was found. */
+        /** @description Refresh the repository now and return the operation, whose result reports what was found. */
         post: operations["repositories_refresh"];
         delete?: never;
         options?: never;
@@ -1951,7 +1951,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return well-known public repositories, to be added by who wants them. */
+        /** @description Return well-known public repositories that can be added. */
         get: operations["repositories_suggestions"];
         put?: never;
         post?: never;
@@ -1968,7 +1968,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return how far it is, and why upgrades failed. */
+        /** @description Return the rollout's progress, and why upgrades failed. */
         get: operations["rollouts_show"];
         put?: never;
         post?: never;
@@ -2004,7 +2004,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Go to the last stage now; failures still stop it. */
+        /** @description Skip to the last stage; failures still stop the rollout. */
         post: operations["rollouts_offer_to_everybody"];
         delete?: never;
         options?: never;
@@ -2021,7 +2021,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Offer the version to nobody until it continues. An owner does it. */
+        /** @description Pause a rollout: the version is not offered until it continues. Owners only. */
         post: operations["rollouts_pause"];
         delete?: never;
         options?: never;
@@ -2038,7 +2038,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description End it: nobody is offered the version any more; waiting upgrades are cancelled. */
+        /** @description Stop a rollout: the version is no longer offered; waiting upgrades are cancelled. */
         post: operations["rollouts_stop"];
         delete?: never;
         options?: never;
@@ -2071,7 +2071,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the alert rules that the service's package brings, and which of them hold. */
+        /** @description Return the alert rules of the service's package, and the state of each. */
         get: operations["services_alert_rules"];
         put?: never;
         post?: never;
@@ -2090,7 +2090,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that changes it. */
+        /** @description Return the operation that changes the service. */
         post: operations["services_change"];
         delete?: never;
         options?: never;
@@ -2142,7 +2142,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the credentials; asking is audited. */
+        /** @description Return the credentials; the request is audited. */
         post: operations["services_reveal"];
         delete?: never;
         options?: never;
@@ -2158,10 +2158,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * @description Return what can be opened, and where: the programs that the package names, and a shell of any container.
+         * @description Return the available consoles and where they run: the programs that the package declares, and a shell in any container.
          *
          *     A console is a WebSocket at `services/{id}/console/?console=psql`, also with `pod`, `container`, `cols`, `rows`, and
-         *     `tty=false` for piped input. The manual has its messages.
+         *     `tty=false` for piped input. The documentation describes its messages.
          */
         get: operations["services_consoles"];
         put?: never;
@@ -2196,7 +2196,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the file with which the tool takes the release over as it is; secrets are left out and named. */
+        /** @description Return the file with which the tool takes over the release unchanged; secrets are omitted and listed. */
         get: operations["services_export"];
         put?: never;
         post?: never;
@@ -2214,10 +2214,11 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * @description Return the ports of a service that can be forwarded to the local machine, and the clients that its package names.
+         * @description Return the ports of a service that can be forwarded to the local machine, and the clients that its package declares.
          *
-         *     A WebSocket at `services/{id}/forward/?endpoint=NAME` is one TCP connection to it, also with `node` where a port has
-         *     one, and with a `session` (a UUID) for all connections that the audit trail counts as one. The manual has its messages.
+         *     A WebSocket at `services/{id}/forward/?endpoint=NAME` carries one TCP connection to the endpoint. Add `node` if the port
+         *     has one. Connections with the same `session` (a UUID) count as one in the audit trail. The documentation describes
+         *     the WebSocket's messages.
          */
         get: operations["services_forward"];
         put?: never;
@@ -2235,7 +2236,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the Gateways that take routes from the service's namespace, read from the cluster just now. */
+        /** @description Return the Gateways that accept routes from the service's namespace, read live from the cluster. */
         get: operations["services_gateways"];
         put?: never;
         post?: never;
@@ -2269,7 +2270,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the issuers of cert-manager, read from the cluster just now; none where it is not installed. */
+        /** @description Return the cert-manager issuers, read live from the cluster; empty if cert-manager is not installed. */
         get: operations["services_issuers"];
         put?: never;
         post?: never;
@@ -2293,7 +2294,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** @description Return the service with its labels; nothing is changed on the cluster. */
+        /** @description Update the labels and return the service; nothing is changed on the cluster. */
         patch: operations["services_label"];
         trace?: never;
     };
@@ -2305,16 +2306,17 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * @description Return the logs of all containers of a service as one, in order of time.
+         * @description Return the logs of all containers of a service, merged in chronological order.
          *
          *     With `Accept: application/json` this is a page: the last lines, or with `after` those that follow an earlier page. With
-         *     `Accept: text/event-stream` it is a stream: the lines that are there, then each as it comes. Its events are `containers`
+         *     `Accept: text/event-stream` it is a stream: the existing lines, then new ones as they come. Its events are `containers`
          *     (first, and whenever one of them starts, ends or fails), `lines`, `problem` while the cluster cannot be read (the stream
          *     stays open and continues) and `end`. A client whose connection was cut sends the last `id` as `Last-Event-ID` and gets
          *     what follows, without repeats and as far as the node still has it. With `download` it is a text file.
          *
-         *     Secrets of the service, and what looks like one, are masked. A line longer than 16384 bytes is cut, and says so. Up to
-         *     50 containers are read at once. A cluster keeps only the last lines of a container, and none of a deleted pod.
+         *     The service's secrets, and text that looks like a secret, are masked. A line longer than 16384 bytes is truncated and
+         *     marked as such. Up to 50 containers are read at once. A cluster keeps only the last lines of a container, and none of a
+         *     deleted pod.
          */
         get: operations["services_logs"];
         put?: never;
@@ -2332,7 +2334,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return plots of a time, and what is used now. */
+        /** @description Return the plots for a time range, and current usage. */
         get: operations["services_metrics"];
         put?: never;
         post?: never;
@@ -2349,7 +2351,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return each node with its role and how far it is behind, asked just now. */
+        /** @description Return each pod with its role and replication lag, queried live. */
         get: operations["services_nodes"];
         put?: never;
         post?: never;
@@ -2366,7 +2368,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return workloads, pods and volumes as they were seen last. */
+        /** @description Return workloads, pods and volumes as last observed. */
         get: operations["services_objects"];
         put?: never;
         post?: never;
@@ -2402,7 +2404,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the page once it is known that something answers there; open its `url` in a browser. */
+        /** @description Check that the page responds and return it; open its `url` in a browser. */
         post: operations["services_open_page"];
         delete?: never;
         options?: never;
@@ -2419,7 +2421,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the question's operation; its result has changes and refusals. */
+        /** @description Return the plan operation; its result has the changes and refusals. */
         post: operations["services_plan"];
         delete?: never;
         options?: never;
@@ -2434,7 +2436,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the procedures of its package. */
+        /** @description Return the procedures of the service's package. */
         get: operations["services_procedures"];
         put?: never;
         post?: never;
@@ -2453,7 +2455,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that runs it. */
+        /** @description Return the operation that runs the procedure. */
         post: operations["services_run"];
         delete?: never;
         options?: never;
@@ -2470,7 +2472,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that replaces its pods and waits until it works. */
+        /** @description Return the operation that replaces the service's pods and waits until they are ready. */
         post: operations["services_restart"];
         delete?: never;
         options?: never;
@@ -2487,7 +2489,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that applies it again. */
+        /** @description Return the operation that applies the service's desired state again. */
         post: operations["services_retry"];
         delete?: never;
         options?: never;
@@ -2521,7 +2523,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that scales it. */
+        /** @description Return the operation that scales the service. */
         post: operations["services_scale"];
         delete?: never;
         options?: never;
@@ -2536,7 +2538,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the sizes in the service's custom values that stand against a plan. */
+        /** @description Return the sizes in the service's custom values that override a plan. */
         get: operations["services_sizes"];
         put?: never;
         post?: never;
@@ -2556,7 +2558,7 @@ export interface paths {
         /** @description Return a page of requests with their messages, and who looked at what. */
         get: operations["support_list"];
         put?: never;
-        /** @description Ask the provider of the package for support: it sees status and events, and the logs if you say so. */
+        /** @description Ask the provider of the package for support: it sees status and events, and the logs if you allow it. */
         post: operations["support_ask"];
         delete?: never;
         options?: never;
@@ -2572,12 +2574,13 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * @description Return what happened to a service in a span of time, newest first: health, operations, alerts (also those of its whole
-         *     cluster), Kubernetes events, and restarts of containers. Events of one reason that came close together are one entry
-         *     with their number. Of health, operations, alerts, and events with restarts there are at most 300 entries each; `cut`
-         *     names the kinds that had more: ask for a shorter span.
+         * @description Return what happened to a service in a time range, newest first: health, operations, alerts (also those of its whole
+         *     cluster), Kubernetes events, and restarts of containers. Events with the same reason that are close in time are merged
+         *     into one entry with a count. Health, operations, alerts, and events together with restarts are limited to 300 entries
+         *     each; `cut` lists the kinds that were truncated: request a shorter range.
          *
-         *     `kind=log` adds how many lines and errors the service logged. Only this asks the cluster, and may take some seconds.
+         *     `kind=log` adds how many lines and errors the service logged. Only this kind queries the cluster, which may take
+         *     some seconds.
          */
         get: operations["services_timeline"];
         put?: never;
@@ -2595,10 +2598,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return what an uninstall would delete and what it would leave, read from the cluster just now. */
+        /** @description Return what an uninstall would delete and what it would keep, read live from the cluster. */
         get: operations["services_removal"];
         put?: never;
-        /** @description Return the operation that uninstalls it. */
+        /** @description Return the operation that uninstalls the service. */
         post: operations["services_uninstall"];
         delete?: never;
         options?: never;
@@ -2613,7 +2616,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return whether updates are installed automatically, and what became of the last one that was rolled out. */
+        /** @description Return whether updates are installed automatically, and the outcome of the last rolled-out update. */
         get: operations["services_updates"];
         put?: never;
         /** @description Choose whether updates are installed automatically in your name, or you are only notified of them. */
@@ -2631,7 +2634,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the values; secrets are masks. */
+        /** @description Return the values; secrets are masked. */
         get: operations["services_values"];
         put?: never;
         post?: never;
@@ -2655,7 +2658,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** @description Return the one operation that changes what the body names of the stack's services. */
+        /** @description Return the single operation that applies the changes in the body to the stack's services. */
         patch: operations["stacks_patch"];
         trace?: never;
     };
@@ -2668,7 +2671,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the question's operation; its result has the changes and refusals of all services. */
+        /** @description Return the plan operation; its result has the changes and refusals of all services. */
         post: operations["stacks_plan"];
         delete?: never;
         options?: never;
@@ -2685,7 +2688,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that installs what is not installed. */
+        /** @description Return the operation that installs the remaining services. */
         post: operations["stacks_retry"];
         delete?: never;
         options?: never;
@@ -2700,7 +2703,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return what an uninstall of all its services would delete and leave, read from the cluster just now. */
+        /** @description Return what an uninstall of all its services would delete and keep, read live from the cluster. */
         get: operations["stacks_removal"];
         put?: never;
         /** @description Return the operation that uninstalls all services of the stack. */
@@ -2811,13 +2814,13 @@ export interface components {
             /** @description The account was created by an earlier portal, with other permissions; a new credential updates them. */
             outdated: boolean;
         };
-        /** @description What a person may change of their account. */
+        /** @description The account fields that a person can change. */
         AccountRequest: {
             name?: string;
             /** @description Such as Europe/Berlin. The person's quiet hours follow it. */
             time_zone?: string;
         };
-        /** @description Whether somebody takes care of it. */
+        /** @description Whether the alert is acknowledged. */
         AcknowledgeRequest: {
             acknowledged: boolean;
         };
@@ -2833,7 +2836,7 @@ export interface components {
             name: string;
             namespace: string;
         };
-        /** @description How far the newest version of a package has come. */
+        /** @description The adoption of a package's newest version. */
         Adoption: {
             package: string;
             newest: string;
@@ -2845,7 +2848,7 @@ export interface components {
         AdoptionList: {
             results: components["schemas"]["Adoption"][];
         };
-        /** @description How many services had which version. */
+        /** @description The number of services on each version at one point in time. */
         AdoptionWeek: {
             /** Format: date-time */
             at: string;
@@ -2853,13 +2856,13 @@ export interface components {
                 [key: string]: number;
             };
         };
-        /** @description How an agent gets from its cluster to the portal: by an HTTP proxy, or with a CA of your own. */
+        /** @description Options for the agent's connection to the portal: an HTTP proxy, or a custom CA. */
         AgentOptionsRequest: {
             proxy?: string;
             no_proxy?: string;
             ca?: string;
         };
-        /** @description One cause that needs somebody. An alert of a whole cluster has no service, and lists some it covers. */
+        /** @description One cause that needs attention. A cluster-wide alert has no service and lists some of the affected services. */
         Alert: {
             /** Format: uuid */
             id: string;
@@ -2872,9 +2875,9 @@ export interface components {
             next: string;
             readonly cluster: components["schemas"]["AlertSubject"] | null;
             readonly service: components["schemas"]["AlertService"] | null;
-            /** @description Path of the page about it, if not that of its service or cluster. */
+            /** @description Path of the alert's page, unless that is the page of its service or cluster. */
             page: string;
-            /** @description Address outside of the portal where an Alertmanager's alert comes from. */
+            /** @description For an alert from Alertmanager, the external URL of its source. */
             link: string;
             affected: components["schemas"]["AlertSubject"][];
             affected_count: number;
@@ -2890,13 +2893,13 @@ export interface components {
             acknowledged_by?: string | null;
             /**
              * Format: date-time
-             * @description Return when the last mute that matches ends.
+             * @description Return when the last matching mute ends.
              */
             readonly muted_until: string | null;
             unsteady: boolean;
             readonly metrics: components["schemas"]["AlertMetrics"] | null;
         };
-        /** @description An alert with who was notified. */
+        /** @description An alert with its notices. */
         AlertDetail: {
             /** Format: uuid */
             id: string;
@@ -2909,9 +2912,9 @@ export interface components {
             next: string;
             readonly cluster: components["schemas"]["AlertSubject"] | null;
             readonly service: components["schemas"]["AlertService"] | null;
-            /** @description Path of the page about it, if not that of its service or cluster. */
+            /** @description Path of the alert's page, unless that is the page of its service or cluster. */
             page: string;
-            /** @description Address outside of the portal where an Alertmanager's alert comes from. */
+            /** @description For an alert from Alertmanager, the external URL of its source. */
             link: string;
             affected: components["schemas"]["AlertSubject"][];
             affected_count: number;
@@ -2927,14 +2930,14 @@ export interface components {
             acknowledged_by?: string | null;
             /**
              * Format: date-time
-             * @description Return when the last mute that matches ends.
+             * @description Return when the last matching mute ends.
              */
             readonly muted_until: string | null;
             unsteady: boolean;
             readonly metrics: components["schemas"]["AlertMetrics"] | null;
             readonly notices: components["schemas"]["Notice"][];
         };
-        /** @description The part of a service's metrics around the begin of an alert. */
+        /** @description The time range of a service's metrics around the start of an alert. */
         AlertMetrics: {
             /** Format: date-time */
             from: string;
@@ -2946,22 +2949,22 @@ export interface components {
             results: components["schemas"]["Alert"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description An alert rule. `detail` says for what it holds, or why it is not evaluated. */
+        /** @description An alert rule. `detail` says what triggered it, or why it is not evaluated. */
         AlertRule: {
             name: string;
             summary: string;
             severity: components["schemas"]["AlertSeverityEnum"];
-            /** @description How long it holds before the alert opens. */
+            /** @description How long the expression must be true before the alert opens. */
             seconds: number;
             state: components["schemas"]["AlertRuleStateEnum"];
             detail: string;
         };
         /** @enum {string} */
         AlertRuleStateEnum: "inactive" | "pending" | "firing" | "off" | "refused";
-        /** @description The alert rules of a service. `detail` says why they are not evaluated, where they are not. */
+        /** @description The alert rules of a service. If they are not evaluated, `detail` says why. */
         AlertRules: {
             state: components["schemas"]["AlertRulesStateEnum"];
             detail: string;
@@ -2988,7 +2991,7 @@ export interface components {
             id: string;
             name: string;
         };
-        /** @description What the service's pods use, request and are limited to, all together; null where it is not known. */
+        /** @description The total usage, requests and limits of the service's pods; null where unknown. */
         Amounts: {
             /** Format: double */
             used: number | null;
@@ -3005,7 +3008,7 @@ export interface components {
             /** @default false */
             shows_logs: boolean;
         };
-        /** @description Who did what, when, to which thing. */
+        /** @description An entry of the audit trail: who did what to which object, and when. */
         Audit: {
             /** Format: uuid */
             id: string;
@@ -3018,7 +3021,7 @@ export interface components {
                 [key: string]: unknown;
             };
         };
-        /** @description Who did it. */
+        /** @description The person who performed the action. */
         AuditActor: {
             /** Format: email */
             email: string;
@@ -3028,17 +3031,17 @@ export interface components {
             results: components["schemas"]["Audit"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description What it was done to. */
+        /** @description The object of the action. */
         AuditSubject: {
             type: string;
             /** Format: uuid */
             id: string | null;
             name: string;
         };
-        /** @description A badge with the number of packages found that have it. */
+        /** @description A badge with the number of matching packages that have it. */
         Badge: {
             name: string;
             title: string;
@@ -3049,7 +3052,7 @@ export interface components {
         /**
          * @description A service that another one can be bound to: `secret` is the value that binds it.
          *
-         *     `namespace` is where it is, given with `scope=cluster`. Its Secret is copied from another namespace by the portal.
+         *     `namespace` is its namespace, returned with `scope=cluster`. The portal copies a Secret from another namespace.
          */
         Bindable: {
             service: string;
@@ -3086,7 +3089,7 @@ export interface components {
         };
         /** @enum {string} */
         CategoryEnum: "databases" | "streaming" | "caches" | "compute" | "machine-learning" | "storage" | "observability" | "web" | "other";
-        /** @description The object at fault and the cluster's own words. */
+        /** @description The object at fault and the message that the cluster reported. */
         Cause: {
             kind: string;
             name: string;
@@ -3099,7 +3102,7 @@ export interface components {
             name?: string;
             consoles?: components["schemas"]["ConsolesEnum"];
         };
-        /** @description A change of values, plan or version. The values take the place of all there are. */
+        /** @description A change of values, plan or version. The values replace all existing values. */
         ChangeRequest: {
             values?: {
                 [key: string]: unknown;
@@ -3114,7 +3117,7 @@ export interface components {
             /** @description How long each hook of the chart may run, for this service from now on. */
             hook_seconds?: number;
         };
-        /** @description The refusal of a change to a service that is not as its asker saw it, with what was changed since. */
+        /** @description The error for a change to a service that was modified since the client read it, with the edits made since. */
         ChangedMeanwhile: {
             type: string;
             title: string;
@@ -3129,11 +3132,11 @@ export interface components {
             next?: {
                 [key: string]: unknown;
             }[];
-            /** @description For the next If-Match. */
+            /** @description Send it as If-Match with the next change. */
             generation: number;
             edits: components["schemas"]["Edit"][];
         };
-        /** @description What changed after a moment, by ids; with `everything` read all lists again. Continue from `id`. */
+        /** @description The ids of changed objects; if `everything` is true, reload all lists. Pass `id` as `after` to continue. */
         Changes: {
             id: string;
             everything: boolean;
@@ -3144,33 +3147,33 @@ export interface components {
             alerts: string[];
             /** @description Services with new Kubernetes events. */
             events: string[];
-            /** @description Of the organization's providers. */
+            /** @description Rollouts of the organization's providers. */
             rollouts: string[];
             /** @description Support requests of the organization, or to one of its providers. */
             support: string[];
             /** @description New entries of the audit trail. */
             audit: string[];
-            /** @description Those that were refreshed. */
+            /** @description Repositories that were refreshed. */
             repositories: string[];
             joins: string[];
             /** @description Packages of the organization's providers whose installs changed. */
             installs: string[];
-            /** @description Operations within another one whose steps have advanced. */
+            /** @description Child operations whose steps have advanced. */
             steps: string[];
         };
-        /** @description A channel. Secrets are not shown: `secrets_set` names those that are there. */
+        /** @description A channel. Secrets are not shown: `secrets_set` lists the names of the secrets that are set. */
         Channel: {
             /** Format: uuid */
             id: string;
             name: string;
             kind: components["schemas"]["ChannelKindEnum"];
             enabled: boolean;
-            /** @description Return the settings: a secret is "", unless it was made for the channel right now. */
+            /** @description Return the settings; a secret is "" unless this request generated it. */
             readonly settings: {
                 [key: string]: unknown;
             };
             readonly secrets_set: string[];
-            /** @description Return a text that changes with the secrets. */
+            /** @description Return an opaque string that changes whenever the secrets change. */
             readonly secrets_version: string;
             severities: components["schemas"]["AlertSeverityEnum"][];
             clusters: string[];
@@ -3187,7 +3190,7 @@ export interface components {
             /** Format: date-time */
             last_delivered_at: string | null;
         };
-        /** @description What changes of a channel; what is left out stays, also among the settings. */
+        /** @description Changes to a channel; omitted fields and omitted settings keep their values. */
         ChannelChangeRequest: {
             name?: string;
             enabled?: boolean;
@@ -3202,7 +3205,7 @@ export interface components {
             };
             quiet_hours?: components["schemas"]["QuietHoursRequest"] | null;
         };
-        /** @description A way of sending, and why this portal does not offer it. */
+        /** @description A kind of channel and, if this portal does not offer it, the reason. */
         ChannelKind: {
             kind: components["schemas"]["ChannelKindEnum"];
             available: boolean;
@@ -3215,7 +3218,7 @@ export interface components {
             results: components["schemas"]["Channel"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description A new channel. Which settings it takes depends on the kind. */
@@ -3235,22 +3238,22 @@ export interface components {
             quiet_hours?: components["schemas"]["QuietHoursRequest"] | null;
             kind: components["schemas"]["ChannelKindEnum"];
         };
-        /** @description Something that was found in a chart, with its place as far as it is known. */
+        /** @description An error or warning about a chart, with its location if known. */
         ChartFinding: {
             level: components["schemas"]["ChartFindingLevelEnum"];
-            /** @description Below the chart's folder; empty when it is about the whole chart. */
+            /** @description Relative to the chart's folder; empty when it concerns the whole chart. */
             file: string;
             line: number | null;
             message: string;
         };
         /** @enum {string} */
         ChartFindingLevelEnum: "error" | "warning";
-        /** @description A Secret that the chart makes. */
+        /** @description A Secret that the chart creates. */
         ChartSecret: {
             name: string;
             keys: string[];
         };
-        /** @description A Service that the chart makes. */
+        /** @description A Service that the chart creates. */
         ChartService: {
             name: string;
             ports: components["schemas"]["ServicePort"][];
@@ -3262,7 +3265,7 @@ export interface components {
             automatic: boolean;
             window?: components["schemas"]["UpdateWindowRequest"] | null;
         };
-        /** @description What is taken from a kubeconfig; no secret among it. */
+        /** @description The settings used from a kubeconfig, without secrets. */
         Chosen: {
             context: string;
             server: string;
@@ -3296,7 +3299,7 @@ export interface components {
             /** Format: date-time */
             created_at: string;
         };
-        /** @description A cluster, in short. */
+        /** @description A summary of a cluster. */
         ClusterName: {
             /** Format: uuid */
             id: string;
@@ -3308,10 +3311,10 @@ export interface components {
             results: components["schemas"]["Cluster"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description A cluster, named. */
+        /** @description A reference to a cluster. */
         ClusterRef: {
             /** Format: uuid */
             id: string;
@@ -3331,7 +3334,7 @@ export interface components {
             reachable: boolean | null;
             counts: components["schemas"]["VerdictCounts"];
         };
-        /** @description How to connect; credentials are null until they are asked for, `public` has those of them that are no secret. */
+        /** @description How to connect; `credentials` is null until revealed, and `public` has the entries that are not secret. */
         Connect: {
             endpoints: components["schemas"]["Endpoint"][];
             credential_keys: string[];
@@ -3345,10 +3348,10 @@ export interface components {
             port_forward: string;
             /** @description null where the package cannot be shared under a domain. */
             domain: components["schemas"]["Domain"] | null;
-            /** @description Whether address and login were found by rules, since the package names none. */
+            /** @description Whether the address and login were auto-detected because the package declares none. */
             is_found: boolean;
         };
-        /** @description A program that a person talks to. */
+        /** @description An interactive program in a container. */
         Console: {
             name: string;
             title: string;
@@ -3361,7 +3364,7 @@ export interface components {
             container: string;
             running: boolean;
         };
-        /** @description The consoles of a service. `refusal` says why the person who asks may not open them. */
+        /** @description The consoles of a service. `refusal` says why the requesting user may not open them. */
         Consoles: {
             results: components["schemas"]["Console"][];
             refusal: string;
@@ -3381,7 +3384,7 @@ export interface components {
         Corrections: {
             version: string;
             state: components["schemas"]["VersionStateEnum"];
-            /** @description As they are sent; empty when there are none. */
+            /** @description In the request format; empty when there are none. */
             corrections: {
                 [key: string]: unknown;
             };
@@ -3397,7 +3400,7 @@ export interface components {
             form: components["schemas"]["Form"];
             connect: components["schemas"]["ShownConnect"];
         };
-        /** @description All corrections of a version: what is left out is as the chart says. */
+        /** @description All corrections of a version. Omitted fields keep the chart's settings. */
         CorrectionsRequest: {
             title?: string;
             summary?: string;
@@ -3405,16 +3408,16 @@ export interface components {
             keywords?: string[];
             /** @description An SVG. */
             icon?: string;
-            /** @description In their order; what else the chart asks for comes after them. */
+            /** @description Form fields in display order; the chart's other fields follow them. */
             fields?: components["schemas"]["FieldCorrectionRequest"][];
-            /** @description Values that new services have unless the plan or the person says otherwise. */
+            /** @description Default values for new services; the plan and the user override them. */
             defaults?: {
                 [key: string]: unknown;
             };
             address?: components["schemas"]["AddressRequest"];
             login?: components["schemas"]["LoginRequest"];
         };
-        /** @description What a service asks for: so much of what, so many times. */
+        /** @description A resource request of a service: `each` is the amount of `unit`, requested `times` times. */
         Cost: {
             unit: components["schemas"]["CostUnitEnum"];
             each: string;
@@ -3422,7 +3425,7 @@ export interface components {
         };
         /** @enum {string} */
         CostUnitEnum: "cpu" | "memory" | "disk" | "gpu";
-        /** @description The portal's credential: its kind and its life, never itself. */
+        /** @description The kind, expiry and last renewal of the portal's credential; never the secret itself. */
         Credential: {
             kind: string;
             /** Format: date-time */
@@ -3432,7 +3435,7 @@ export interface components {
         };
         /** @enum {string} */
         CredentialEnum: "token" | "client-certificate";
-        /** @description What an organization used of a plan of a package. */
+        /** @description An organization's usage of one plan of a package. */
         CustomerUsage: {
             /**
              * Format: double
@@ -3457,28 +3460,28 @@ export interface components {
         CutEnum: "health" | "operation" | "alert" | "event" | "restart";
         /** @enum {string} */
         DaysEnum: "mon" | "tue" | "wed" | "thu" | "fri" | "sat" | "sun";
-        /** @description Why a package is not listed for everybody; its publisher reads it. */
+        /** @description The reason for declining a public listing, shown to the publisher. */
         DeclineRequest: {
             /** @default  */
             message: string;
         };
-        /** @description The name of the volume, typed, for its data is deleted permanently. */
+        /** @description The name of the volume as confirmation, since its data is deleted permanently. */
         DeleteVolumeRequest: {
             confirm: string;
         };
-        /** @description What became of a test message. */
+        /** @description The delivery result of a test message. */
         Delivered: {
             delivered: boolean;
             detail: string;
         };
-        /** @description What a publisher says of a version. What is left out stays. */
+        /** @description Changes to a version's state or release notes. Omitted fields are unchanged. */
         DescribeVersionRequest: {
             state?: components["schemas"]["VersionStateEnum"];
             reason?: string;
             successor?: string;
             release_notes?: string;
         };
-        /** @description A version with all that its publisher says of it. */
+        /** @description A version with its state and release notes. */
         Described: {
             version: string;
             app_version: string;
@@ -3495,7 +3498,7 @@ export interface components {
             provider: string;
             release_notes: string;
         };
-        /** @description What was asked for. */
+        /** @description The desired state of a service. */
         Desired: {
             version: string;
             plan: string;
@@ -3504,7 +3507,7 @@ export interface components {
                 [key: string]: number;
             };
         };
-        /** @description The disk of the data folder, as the process that answers sees it. */
+        /** @description The disk of the data folder, as seen by the responding process. */
         Disk: {
             path: string;
             /** @description Bytes. */
@@ -3522,9 +3525,9 @@ export interface components {
             records: components["schemas"]["Record"][];
         };
         /**
-         * @description A domain, and its certificate: of an issuer of cert-manager, in a Secret of the namespace, or none.
+         * @description A domain and its certificate: from a cert-manager issuer, from a Secret in the namespace, or none.
          *
-         *     With a `gateway` ("namespace/name") an HTTPRoute takes the place of the Ingress; the Gateway has the certificate.
+         *     With a `gateway` ("namespace/name") an HTTPRoute replaces the Ingress, and the Gateway provides the certificate.
          */
         DomainRequest: {
             host: string;
@@ -3555,7 +3558,7 @@ export interface components {
             port: number;
             scope: components["schemas"]["ScopeEnum"];
             protocol: string;
-            /** @description What a browser opens from outside; empty without a page. */
+            /** @description External URL for a browser; empty if there is no web page. */
             url: string;
         };
         /** @enum {string} */
@@ -3569,12 +3572,12 @@ export interface components {
             left_out: components["schemas"]["LeftOut"][];
             notes: string[];
         };
-        /** @description Something to run in a shell, and why. */
+        /** @description A shell command and its purpose. */
         ExportCommand: {
             title: string;
             text: string;
         };
-        /** @description How the found packages divide. */
+        /** @description Counts of the matching packages by category and badge. */
         Facets: {
             categories: components["schemas"]["Category"][];
             badges: components["schemas"]["Badge"][];
@@ -3600,10 +3603,10 @@ export interface components {
             package: string;
             version: string;
         };
-        /** @description One thing that a request changes; `to_default` says that an own value is gone, and plan or chart decide. */
+        /** @description One field that a request changes; `to_default` means an override was removed and the plan or chart applies. */
         FieldChange: {
             what: components["schemas"]["FieldChangeWhatEnum"];
-            /** @description Of a value: auth.username. */
+            /** @description The path of a changed value, such as auth.username. */
             path: string;
             before: unknown;
             after: unknown;
@@ -3611,7 +3614,7 @@ export interface components {
         };
         /** @enum {string} */
         FieldChangeWhatEnum: "version" | "plan" | "value";
-        /** @description A value of the chart in the install form. What is left out stays as the chart has it. */
+        /** @description A chart value in the install form. Omitted attributes keep the chart's settings. */
         FieldCorrectionRequest: {
             /** @description Such as auth.password. */
             path: string;
@@ -3621,7 +3624,7 @@ export interface components {
             help?: string;
             group?: string;
         };
-        /** @description A sentence worth saying before something is done. */
+        /** @description An error, warning or note reported before an action. */
         Finding: {
             level: components["schemas"]["FindingLevelEnum"];
             code: string;
@@ -3642,7 +3645,7 @@ export interface components {
         FollowedChannel: {
             channel: string;
         };
-        /** @description What an install form is made of. */
+        /** @description The data needed to build an install form. */
         Form: {
             schema: {
                 [key: string]: unknown;
@@ -3668,7 +3671,7 @@ export interface components {
             name: string;
             title: string;
         };
-        /** @description A port. Where it is fixed, clients are sent to this very port of their own machine. */
+        /** @description A port. If it is fixed, clients are directed to exactly this port on their own machine. */
         ForwardedPort: {
             endpoint: string;
             node: number | null;
@@ -3676,14 +3679,14 @@ export interface components {
             port: number;
             is_fixed: boolean;
         };
-        /** @description What can be forwarded; {host} and {port} stand in the snippets. On a practice cluster nothing real answers. */
+        /** @description What can be forwarded. Snippets contain {host} and {port} placeholders. A practice cluster has no real server. */
         Forwarding: {
             ports: components["schemas"]["ForwardedPort"][];
             clients: components["schemas"]["LocalClient"][];
             snippets: components["schemas"]["Snippet"][];
             is_practice: boolean;
         };
-        /** @description A Helm release of a cluster. Chart and health are empty and unknown where they could not be read. */
+        /** @description A Helm release on a cluster. If they could not be read, the chart is empty and the health is unknown. */
         FoundRelease: {
             name: string;
             namespace: string;
@@ -3697,17 +3700,17 @@ export interface components {
             health: string;
             reason: string;
         };
-        /** @description All of them. */
+        /** @description The Helm releases found on a cluster. */
         FoundReleases: {
             results: components["schemas"]["FoundRelease"][];
         };
-        /** @description A Gateway of the Gateway API: the domains it answers to (none: any), and whether all of it is encrypted. */
+        /** @description A Gateway of the Gateway API: the domains it serves (empty: any), and whether all its traffic is encrypted. */
         Gateway: {
             name: string;
             hosts: string[];
             is_encrypted: boolean;
         };
-        /** @description The Gateways that lead to the service's namespace; `preferred` is empty where an Ingress is the usual way. */
+        /** @description The Gateways that route to the service's namespace; `preferred` is empty where an Ingress is the default. */
         Gateways: {
             results: components["schemas"]["Gateway"][];
             preferred: string;
@@ -3723,7 +3726,7 @@ export interface components {
             observed_at: string | null;
             stale: boolean;
         };
-        /** @description What is seen, in short. */
+        /** @description A summary of the observed health. */
         HealthSummary: {
             verdict: components["schemas"]["VerdictEnum"];
             reason: string;
@@ -3745,7 +3748,7 @@ export interface components {
             will_create: components["schemas"]["WillCreate"];
             findings: components["schemas"]["Finding"][];
         };
-        /** @description A kubeconfig to look at. */
+        /** @description A kubeconfig to inspect. */
         InspectRequest: {
             kubeconfig: string;
             context?: string | null;
@@ -3769,7 +3772,7 @@ export interface components {
                 [key: string]: string;
             };
         };
-        /** @description What a cluster had when it was last read; lists that may not be seen are empty and named under `unseen`. */
+        /** @description The cluster's last inventory; lists that the portal may not read are empty and named in `unseen`. */
         Inventory: {
             /** Format: date-time */
             observed_at: string;
@@ -3786,7 +3789,7 @@ export interface components {
             namespaces: components["schemas"]["Namespace"][];
             unseen: string[];
         };
-        /** @description An invitation that nobody has answered yet. It can be answered only by the account with this address. */
+        /** @description A pending invitation. Only the account with this e-mail address can answer it. */
         Invitation: {
             /** Format: uuid */
             id: string;
@@ -3806,7 +3809,7 @@ export interface components {
             results: components["schemas"]["Invitation"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description An issuer of cert-manager. */
@@ -3816,11 +3819,11 @@ export interface components {
         };
         /** @enum {string} */
         IssuerKindEnum: "ClusterIssuer" | "Issuer";
-        /** @description The issuers that a service can have its certificate from. */
+        /** @description The issuers that can issue a certificate for a service. */
         Issuers: {
             results: components["schemas"]["Issuer"][];
         };
-        /** @description A cluster that is expected, and what became of it. */
+        /** @description A request to connect a cluster with a command, and its status. */
         Join: {
             /** Format: uuid */
             id: string;
@@ -3837,7 +3840,7 @@ export interface components {
             /** Format: uuid */
             operation: string | null;
         };
-        /** @description Why the last attempt of a join was refused; `cluster` is the one that is connected already. */
+        /** @description Why the last attempt of a join was refused; `cluster` is the id of the existing connection, if any. */
         JoinRefusal: {
             code: string;
             title: string;
@@ -3845,7 +3848,7 @@ export interface components {
             /** Format: uuid */
             cluster?: string;
         };
-        /** @description A cluster that a command is to connect; `cluster` names one by its id that gets another credential. */
+        /** @description A cluster to connect with a command; set `cluster` to the id of an existing one to replace its credential. */
         JoinRequest: {
             name?: string;
             namespace?: string;
@@ -3870,7 +3873,7 @@ export interface components {
         };
         /** @enum {string} */
         Kind22eEnum: "ClusterIssuer" | "Issuer";
-        /** @description A kubeconfig and the context that is meant. */
+        /** @description A kubeconfig and the context to use. */
         KubeconfigRequest: {
             kubeconfig: string;
             context?: string | null;
@@ -3887,13 +3890,13 @@ export interface components {
                 [key: string]: string;
             };
         };
-        /** @description Labels to set; null removes one, and those that are not named stay. */
+        /** @description Labels to set; null removes a label, and omitted labels are kept. */
         LabelsRequest: {
             labels: {
                 [key: string]: string | null;
             };
         };
-        /** @description How far a node is behind. */
+        /** @description The replication lag of a pod. */
         Lag: {
             /** Format: double */
             value: number;
@@ -3908,7 +3911,7 @@ export interface components {
             memory: number;
             node: string;
         };
-        /** @description What became of the version that a rollout offered to the service last. */
+        /** @description The outcome of the latest version that a rollout offered to the service. */
         LastOffer: {
             version: string;
             state: components["schemas"]["LastOfferStateEnum"];
@@ -3918,7 +3921,7 @@ export interface components {
             operation: string | null;
             /**
              * Format: uuid
-             * @description The operation by which the portal rolled it back.
+             * @description The operation of the automatic rollback.
              */
             rollback: string | null;
             /** @description The revision to roll back to, when it failed. */
@@ -3926,7 +3929,7 @@ export interface components {
         };
         /** @enum {string} */
         LastOfferStateEnum: "offered" | "refused" | "upgrading" | "watched" | "works" | "failed" | "left";
-        /** @description A secret value that is not in the file, and the Secret of the release that has it; empty when none is known. */
+        /** @description A secret value omitted from the file, and the release's Secret that contains it (empty if unknown). */
         LeftOut: {
             path: string;
             secret: string;
@@ -3937,7 +3940,7 @@ export interface components {
             title: string;
             url: string;
         };
-        /** @description Who finds a package: its provider's organization, everybody, or (requested) everybody after an approval. */
+        /** @description A package's visibility: its provider's organization, everybody, or `requested` while awaiting approval. */
         Listing: {
             name: string;
             title: string;
@@ -3957,15 +3960,15 @@ export interface components {
             results: components["schemas"]["Listing"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description Whether services of type LoadBalancer get an address, as seen. */
+        /** @description Whether Services of type LoadBalancer get an address, judging by existing ones. */
         LoadBalancer: {
             supported: boolean | null;
             evidence: string;
         };
-        /** @description A program on the person's machine. {host}, {port}, {file} and entries of the binding stand in its words. */
+        /** @description A client on the user's machine. {host}, {port}, {file} and entries of the binding appear as placeholders. */
         LocalClient: {
             name: string;
             endpoint: string;
@@ -3989,11 +3992,11 @@ export interface components {
         };
         /** @enum {string} */
         LogContainerStateEnum: "waiting" | "running" | "ended";
-        /** @description Lines by time, null where they are not known: no node keeps them, or there are too many to count. */
+        /** @description Log line counts over time; null where unknown: no node keeps the lines, or there are too many to count. */
         LogCounts: {
             state: components["schemas"]["LogCountsStateEnum"];
             detail: string;
-            /** @description Seconds between two times. */
+            /** @description Interval between the points of `times`, in seconds. */
             step: number;
             /** @description In seconds since 1970. */
             times: number[];
@@ -4003,9 +4006,9 @@ export interface components {
         };
         /** @enum {string} */
         LogCountsStateEnum: "ready" | "no_lines" | "unreachable";
-        /** @description A line of a log. `level` is empty where the line names none. */
+        /** @description A log line. `level` is empty if the line has no level. */
         LogLine: {
-            /** @description As its node wrote it; clocks of nodes may differ. */
+            /** @description The node's timestamp; node clocks may differ. */
             time: string;
             pod: string;
             container: string;
@@ -4014,30 +4017,30 @@ export interface components {
         };
         /** @enum {string} */
         LogLineLevelEnum: "error" | "warning" | "info" | "debug";
-        /** @description The data of an event: `skipped` lines came too fast; the rotated logs in `gaps` may lack some. */
+        /** @description The data of an event: `skipped` lines came too fast; the logs in `gaps` were rotated and may be missing lines. */
         LogMessage: {
             lines?: components["schemas"]["LogLine"][];
             skipped?: number;
             gaps?: string[];
             containers?: components["schemas"]["LogContainer"][];
         };
-        /** @description An entry of the login: a text, or a key of a Secret or ConfigMap. */
+        /** @description A login entry: a literal value, or a key of a Secret or ConfigMap. */
         LoginEntry: {
             name: string;
             value: string;
             secret: string;
             config_map: string;
             key: string;
-            /** @description Its name in the configuration file that the key has; else empty. */
+            /** @description Its name within the key's configuration file, if any; else empty. */
             entry: string;
         };
-        /** @description A user or a database: the text itself, or a key of a Secret. */
+        /** @description A user name or database name: a literal value, or a key of a Secret. */
         LoginEntryRequest: {
             value?: string;
             secret?: string;
             key?: string;
         };
-        /** @description Where the login is. An empty one says that there is none. */
+        /** @description Where to find the login credentials. An empty object means that there is no login. */
         LoginRequest: {
             username?: components["schemas"]["LoginEntryRequest"];
             password?: components["schemas"]["SecretKeyRequest"];
@@ -4049,7 +4052,7 @@ export interface components {
             containers: components["schemas"]["LogContainer"][];
             id: string;
         };
-        /** @description Something that happened meanwhile. */
+        /** @description An operation or a change of health in the plotted time range. */
         Mark: {
             /** @description In seconds since 1970. */
             time: number;
@@ -4063,7 +4066,7 @@ export interface components {
         MarkKindEnum: "operation" | "health";
         /** @enum {string} */
         MarkSeverityEnum: "info" | "warning" | "critical";
-        /** @description The person who asks. */
+        /** @description The current user. */
         Me: {
             /** Format: uuid */
             id: string;
@@ -4075,10 +4078,10 @@ export interface components {
             is_staff: boolean;
             readonly organizations: components["schemas"]["OwnOrganization"][];
             readonly organization: string | null;
-            /** @description Return how many invitations wait for an answer. */
+            /** @description Return the number of pending invitations. */
             readonly invitations: number;
         };
-        /** @description A person in an organization, or one who is invited and has not answered yet. */
+        /** @description A member of an organization, or an invited person who has not answered yet. */
         Member: {
             /** Format: uuid */
             id: string;
@@ -4097,16 +4100,16 @@ export interface components {
             results: components["schemas"]["Member"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description What a member of a stack is with one plan of the stack. */
+        /** @description A stack member's own plan and resource requests under one plan of the stack. */
         MemberPlan: {
             plan: string;
             of_package: string;
             requests: components["schemas"]["Requests"] | null;
         };
-        /** @description A person to invite; `password` makes the account of a new person, for administrators of the portal. */
+        /** @description A person to invite. Administrators of the portal can pass `password` to create an account for a new person. */
         MemberRequest: {
             /** Format: email */
             email: string;
@@ -4116,14 +4119,14 @@ export interface components {
         };
         /** @enum {string} */
         MemberStateEnum: "member" | "invited";
-        /** @description Plots on one grid of times, and what is used now, which needs no monitoring in the cluster. */
+        /** @description Plots on a shared time axis, and current usage, which needs no monitoring in the cluster. */
         Metrics: {
             state: components["schemas"]["MetricsStateEnum"];
             detail: string;
             source: string;
             /** Format: date-time */
             to: string;
-            /** @description Seconds between two times. */
+            /** @description Interval between the points of `times`, in seconds. */
             step: number;
             /** @description In seconds since 1970; at most 300. */
             times: number[];
@@ -4152,7 +4155,7 @@ export interface components {
             /** Format: decimal */
             amount: string;
         };
-        /** @description Where the series of a cluster come from. `found` lists what looks like a Prometheus, while none is used. */
+        /** @description The source of a cluster's metrics. While none is in use, `found` lists Services that look like a Prometheus. */
         Monitoring: {
             state: components["schemas"]["MonitoringStateEnum"];
             detail: string;
@@ -4162,7 +4165,7 @@ export interface components {
             /** Format: uuid */
             operation: string | null;
         };
-        /** @description Nothing installs the package `monitoring`; an endpoint takes a Prometheus that is there. */
+        /** @description An empty body installs the package `monitoring`; `endpoint` selects an existing Prometheus. */
         MonitoringRequest: {
             endpoint?: components["schemas"]["PrometheusRequest"];
         };
@@ -4177,11 +4180,11 @@ export interface components {
         /** @description The usage of a month. */
         MonthUsage: {
             month: string;
-            /** @description Those that have usage, newest first. */
+            /** @description Months with usage, newest first. */
             months: string[];
             lines: components["schemas"]["ServiceUsage"][];
             total: components["schemas"]["UsedAmounts"];
-            /** @description There are more lines than these; the export has all. */
+            /** @description The lines are truncated; the export has all of them. */
             cut: boolean;
         };
         /** @description A channel, and the version that it points to from now on. */
@@ -4212,10 +4215,10 @@ export interface components {
             results: components["schemas"]["Mute"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description Which alerts send nothing until when. An empty field matches all. */
+        /** @description Which alerts to mute, and until when. An empty field matches all alerts. */
         MuteRequest: {
             /** Format: date-time */
             until: string;
@@ -4234,14 +4237,14 @@ export interface components {
             available: boolean;
             reason: string | null;
         };
-        /** @description Suggestions and checks while somebody types. */
+        /** @description Name suggestions and checks for use while the user types. */
         Names: {
             suggested: string;
             name: components["schemas"]["NameCheck"];
             namespace: components["schemas"]["NamespaceCheck"];
             kept: components["schemas"]["KeptData"] | null;
         };
-        /** @description What has been typed so far. */
+        /** @description The names that the user has typed so far. */
         NamesRequest: {
             package?: string;
             name?: string;
@@ -4264,7 +4267,7 @@ export interface components {
             name: string;
             services: number;
         };
-        /** @description A new join with its command, which is shown this once. */
+        /** @description A new join with its command, which is shown only once. */
         NewJoin: {
             /** Format: uuid */
             id: string;
@@ -4284,7 +4287,7 @@ export interface components {
             readonly command: string;
             readonly will_create: components["schemas"]["WillCreate"];
         };
-        /** @description A new token; `token` is shown this once. */
+        /** @description A new token; `token` is shown only once. */
         NewToken: {
             /** Format: uuid */
             id: string;
@@ -4299,7 +4302,7 @@ export interface components {
             /** @description Return the token itself. */
             readonly token: string;
         };
-        /** @description A node; `requested` is null where pods are not seen. */
+        /** @description A node; `requested` is null when the portal cannot list pods. */
         Node: {
             name: string;
             zone: string;
@@ -4309,7 +4312,7 @@ export interface components {
             allocatable: components["schemas"]["Room"];
             requested: components["schemas"]["Room"] | null;
         };
-        /** @description One message about an alert: over which channel, and what became of it. */
+        /** @description One message about an alert: its channel and its delivery state. */
         Notice: {
             channel: components["schemas"]["NoticeChannel"];
             event: components["schemas"]["EventEnum"];
@@ -4332,11 +4335,11 @@ export interface components {
         /** @description The messages about alerts. */
         Notices: {
             waiting: number;
-            /** @description Those of your organizations. */
+            /** @description The failing channels of your organizations. */
             failing: components["schemas"]["FailingChannel"][];
             failing_count: number;
         };
-        /** @description What is used now: CPU in cores, memory in bytes. */
+        /** @description Current usage: CPU in cores, memory in bytes. */
         Now: {
             cpu: components["schemas"]["Amounts"];
             memory: components["schemas"]["Amounts"];
@@ -4345,7 +4348,7 @@ export interface components {
         };
         /** @enum {unknown} */
         NullEnum: null;
-        /** @description The workloads, pods and volumes of a service as they were seen last. */
+        /** @description The workloads, pods and volumes of a service as last observed. */
         Objects: {
             /** Format: date-time */
             observed_at: string | null;
@@ -4364,7 +4367,7 @@ export interface components {
             critical: number;
             warning: number;
         };
-        /** @description An operation, live or as it ended. */
+        /** @description An operation, in progress or finished. */
         Operation: {
             /** Format: uuid */
             id: string;
@@ -4394,14 +4397,14 @@ export interface components {
              * @description The newer request that superseded it.
              */
             superseded_by: string | null;
-            /** @description Return whether what was asked for has been applied, whether or not it works. */
+            /** @description Return whether the requested change has been applied, whether or not the result works. */
             readonly applied: boolean;
             steps: components["schemas"]["Step"][];
             workloads: components["schemas"]["WorkloadRow"][];
             error: components["schemas"]["OperationError"] | null;
             result: unknown;
             readonly usual_seconds: number | null;
-            /** @description Return whether it can still be stopped. */
+            /** @description Return whether the operation can still be stopped. */
             readonly can_cancel: boolean;
         };
         /** @description Why an operation ended without doing what was asked. */
@@ -4428,7 +4431,7 @@ export interface components {
             message: string;
             data: unknown;
         };
-        /** @description An operation as lists show it: a part of its document, with the same names and meanings. */
+        /** @description An operation in a list: a subset of its fields, with the same names and meanings. */
         OperationLine: {
             /** Format: uuid */
             id: string;
@@ -4453,7 +4456,7 @@ export interface components {
             results: components["schemas"]["OperationLine"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description One message of the event stream; `data` is the JSON of an OperationEvent. */
@@ -4467,7 +4470,7 @@ export interface components {
             results: components["schemas"]["Operation"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @enum {string} */
@@ -4476,7 +4479,7 @@ export interface components {
         OperationStory: {
             results: components["schemas"]["OperationEvent"][];
         };
-        /** @description An operation, in short. */
+        /** @description A summary of an operation. */
         OperationSummary: {
             /** Format: uuid */
             id: string;
@@ -4484,19 +4487,19 @@ export interface components {
             state: components["schemas"]["OperationStateEnum"];
             summary: string;
         };
-        /** @description What the pickers of the install form offer. */
+        /** @description The choices offered by the install form. */
         Options: {
             namespaces: components["schemas"]["Namespace"][];
             storage_classes: components["schemas"]["StorageClass"][];
             ingress_classes: components["schemas"]["IngressClass"][];
         };
-        /** @description An organization, with the role of the person who asks. */
+        /** @description An organization, with the current user's role. */
         Organization: {
             /** Format: uuid */
             id: string;
             slug: string;
             name: string;
-            /** @description Return the asker's role. */
+            /** @description Return the current user's role. */
             readonly role: string;
             consoles: components["schemas"]["ConsolesEnum"];
             /** Format: date-time */
@@ -4512,7 +4515,7 @@ export interface components {
             results: components["schemas"]["Organization"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description A new organization. */
@@ -4520,7 +4523,7 @@ export interface components {
             name: string;
             slug?: string;
         };
-        /** @description Home: what needs a person, what runs, what happened. */
+        /** @description The home page: items that need attention, service and alert counts, and recent operations. */
         Overview: {
             needs_attention: {
                 [key: string]: unknown;
@@ -4537,18 +4540,18 @@ export interface components {
             name: string;
             role: components["schemas"]["RoleEnum"];
         };
-        /** @description All that the page of a package shows, for one version. */
+        /** @description The details of a package, for one version. */
         Package: {
             kind: components["schemas"]["PackageKindEnum"];
             name: string;
             title: string;
             summary: string;
             category: string;
-            /** @description Return the icon's address; it changes with the version and with a corrected icon, so it can be kept. */
+            /** @description Return the icon URL; it changes with the version and with a corrected icon, so it can be cached. */
             readonly icon_url: string;
             /** @description Return the version shown. */
             readonly version: string;
-            /** @description Return the version of the server in it. */
+            /** @description Return the version of the packaged server. */
             readonly app_version: string;
             /** @description Return the licence of the server. */
             readonly license: string;
@@ -4565,7 +4568,7 @@ export interface components {
             /** @description Return why the version was deprecated or withdrawn. */
             readonly reason: string;
             readonly versions: components["schemas"]["Version"][];
-            /** @description Return the README as harmless HTML. */
+            /** @description Return the README as sanitized HTML. */
             readonly readme_html: string;
             readonly creates: string[];
             readonly requires: {
@@ -4576,7 +4579,7 @@ export interface components {
             readonly maintainer: string;
             readonly scaling: components["schemas"]["PackageScaling"][];
             readonly endpoints: components["schemas"]["PackageEndpoint"][];
-            /** @description Return what one should know before installing. */
+            /** @description Return the notes to read before installing. */
             readonly notes: string;
             keywords: string[];
         };
@@ -4587,7 +4590,7 @@ export interface components {
             title: string;
             summary: string;
             category: string;
-            /** @description Return the icon's address; it changes with the version and with a corrected icon, so it can be kept. */
+            /** @description Return the icon URL; it changes with the version and with a corrected icon, so it can be cached. */
             readonly icon_url: string;
             version: string;
             app_version: string;
@@ -4610,7 +4613,7 @@ export interface components {
             results: components["schemas"]["PackageCard"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description An endpoint of a service. */
@@ -4637,15 +4640,15 @@ export interface components {
             bound_to: string[];
             plans: components["schemas"]["MemberPlan"][];
         };
-        /** @description A package, named. */
+        /** @description A reference to a package. */
         PackageRef: {
             name: string;
-            /** @description With the name it is the reference provider/name. */
+            /** @description The first part of the package reference provider/name. */
             provider: string;
             title: string;
             icon_url: string;
         };
-        /** @description A part of a service whose number can be changed. */
+        /** @description A component of a service that can be scaled. */
         PackageScaling: {
             component: string;
             title: string;
@@ -4657,7 +4660,7 @@ export interface components {
             reason?: string;
             in: string;
         };
-        /** @description An organization that finds a package although it is not listed for everybody. */
+        /** @description An organization that a package is shared with. */
         PackageShare: {
             organization: string;
             /** Format: date-time */
@@ -4668,7 +4671,7 @@ export interface components {
             results: components["schemas"]["PackageShare"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description The services of a package. */
@@ -4683,11 +4686,11 @@ export interface components {
         Page: {
             name: string;
             title: string;
-            /** @description No package names it: the port speaks HTTP by its name or number. */
+            /** @description Not declared by the package: detected from the port's name or number. */
             found: boolean;
-            /** @description Where the page is. Whoever is not signed in there is sent to the portal. */
+            /** @description URL of the page. Visitors without a session are redirected to the portal. */
             url: string;
-            /** @description Path in the portal that signs in there and leads to the page. */
+            /** @description Portal path that signs the user in to the page and redirects to it. */
             open_path: string;
         };
         /** @description The web pages of a service. `refusal` says why they cannot be opened. */
@@ -4714,7 +4717,7 @@ export interface components {
             current_password: string;
             new_password: string;
         };
-        /** @description A merge patch (RFC 7396): what is left out stays, and null removes a value, so that its default holds again. */
+        /** @description A merge patch (RFC 7396): omitted values are kept, and null resets a value to its default. */
         PatchRequest: {
             values?: ({
                 [key: string]: unknown;
@@ -4728,10 +4731,10 @@ export interface components {
             sizes: components["schemas"]["SizesEnum"];
             /** @description How long each hook of the chart may run, for this service from now on. */
             hook_seconds?: number;
-            /** @description Share the service under a domain, or no longer (null): a change of the values that its package names. */
+            /** @description Share the service under a domain; null stops sharing. Changes the values that its package declares. */
             domain?: components["schemas"]["DomainRequest"] | null;
         };
-        /** @description A plan: values laid over the chart's own. */
+        /** @description A plan: values that override the chart's defaults. */
         Plan: {
             name: string;
             title: string;
@@ -4742,7 +4745,7 @@ export interface components {
                 [key: string]: unknown;
             };
         };
-        /** @description A question: what would this do. */
+        /** @description A change to preview without applying it. */
         PlanRequest: {
             values?: ({
                 [key: string]: unknown;
@@ -4756,10 +4759,10 @@ export interface components {
             sizes: components["schemas"]["SizesEnum"];
             /** @description How long each hook of the chart may run, for this service from now on. */
             hook_seconds?: number;
-            /** @description Share the service under a domain, or no longer (null): a change of the values that its package names. */
+            /** @description Share the service under a domain; null stops sharing. Changes the values that its package declares. */
             domain?: components["schemas"]["DomainRequest"] | null;
             /**
-             * @description The values are a merge patch, as PATCH of the service takes it.
+             * @description Treat the values as a merge patch, as in PATCH of the service.
              * @default false
              */
             merge: boolean;
@@ -4792,7 +4795,7 @@ export interface components {
             name: string;
             /** @description web, events, gate, worker, watcher or beat */
             kind: string;
-            /** @description Empty when an older version runs. */
+            /** @description Empty when the process runs an older version. */
             version: string;
             /** Format: date-time */
             seen_at: string;
@@ -4807,14 +4810,14 @@ export interface components {
             findings: components["schemas"]["PortalFinding"][];
             processes: components["schemas"]["PortalProcess"][];
             queue: components["schemas"]["Queue"];
-            /** @description At most 200, those seen longest ago first. */
+            /** @description At most 200, least recently checked first. */
             clusters: components["schemas"]["Watched"][];
             clusters_count: number;
             database: components["schemas"]["PortalDatabase"];
             notices: components["schemas"]["Notices"];
             disk: components["schemas"]["Disk"];
         };
-        /** @description A practice cluster to make. */
+        /** @description A practice cluster to create. */
         PracticeRequest: {
             name?: string;
         };
@@ -4830,42 +4833,42 @@ export interface components {
             /** Format: double */
             ready_seconds?: number;
         };
-        /** @description A question: does it fit. */
+        /** @description A preflight request: checks whether a package fits on clusters. */
         PreflightRequest: {
             package: string;
             version?: string;
             plan?: string;
             name?: string;
             namespace?: string;
-            /** @description Those of a stack are by member. */
+            /** @description For a stack, the values are keyed by member. */
             values?: {
                 [key: string]: unknown;
             } | string;
             without?: string[];
             clusters?: string[];
         };
-        /** @description What a plan costs from a moment on. */
+        /** @description The price of a plan from a given time on. */
         Price: {
             /** Format: uuid */
             id: string;
-            /** @description Empty: every plan that has no price of its own. */
+            /** @description If empty, applies to every plan without its own price. */
             plan: string;
             currency: string;
             /** Format: decimal */
             per_hour: string;
             /**
              * Format: decimal
-             * @description A requested core for an hour.
+             * @description Per requested core-hour.
              */
             per_cpu_hour: string;
             /**
              * Format: decimal
-             * @description A GiB for an hour.
+             * @description Per GiB-hour.
              */
             per_memory_hour: string;
             /**
              * Format: decimal
-             * @description A GiB for 730 hours.
+             * @description Per GiB-month (730 hours).
              */
             per_storage_month: string;
             /** Format: date-time */
@@ -4876,10 +4879,10 @@ export interface components {
             results: components["schemas"]["Price"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description The shape of every refusal. */
+        /** @description The shape of every error response. */
         Problem: {
             type: string;
             title: string;
@@ -4895,24 +4898,24 @@ export interface components {
                 [key: string]: unknown;
             }[];
         };
-        /** @description Something that can be done beside changing it; `danger` says what it costs, and is asked about first. */
+        /** @description A procedure, such as a backup; `danger` describes its risk, which the user is asked to confirm first. */
         Procedure: {
             name: string;
             title: string;
             summary: string;
             danger: string;
         };
-        /** @description What can be done with a service beside changing it. */
+        /** @description The procedures that can be run on a service. */
         Procedures: {
             results: components["schemas"]["Procedure"][];
         };
-        /** @description A Prometheus by its Service in the cluster. */
+        /** @description A Prometheus, identified by its Service in the cluster. */
         Prometheus: {
             namespace: string;
             service: string;
             port: number;
         };
-        /** @description A Prometheus by its Service in the cluster. */
+        /** @description A Prometheus, identified by its Service in the cluster. */
         PrometheusRequest: {
             namespace: string;
             service: string;
@@ -4928,7 +4931,7 @@ export interface components {
             name: string;
             organization: string;
         };
-        /** @description A service of one of the provider's packages, without its name, its place and its values. */
+        /** @description A service of one of the provider's packages, without its name, location and values. */
         ProviderInstall: {
             organization: string;
             organization_name: string;
@@ -4936,7 +4939,7 @@ export interface components {
             version: string;
             version_state: components["schemas"]["VersionStateEnum"];
             verdict: components["schemas"]["VerdictEnum"];
-            /** @description Return why it is not healthy, in fixed words. */
+            /** @description Return why the service is not healthy, as a predefined text. */
             readonly cause: string;
             /** Format: date-time */
             since: string | null;
@@ -4950,17 +4953,17 @@ export interface components {
             results: components["schemas"]["ProviderInstall"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description The usage of a provider's packages in a month. */
         ProviderMonthUsage: {
             month: string;
-            /** @description Those that have usage, newest first. */
+            /** @description Months with usage, newest first. */
             months: string[];
             lines: components["schemas"]["CustomerUsage"][];
             total: components["schemas"]["UsedAmounts"];
-            /** @description There are more lines than these; the export has all. */
+            /** @description The lines are truncated; the export has all of them. */
             cut: boolean;
         };
         /** @description Who publishes a package. */
@@ -4989,7 +4992,7 @@ export interface components {
             results: components["schemas"]["ProviderPackage"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description A page of ProviderOut. */
@@ -4997,7 +5000,7 @@ export interface components {
             results: components["schemas"]["Provider"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description A new provider. */
@@ -5013,9 +5016,9 @@ export interface components {
              * @default false
              */
             hold: boolean;
-            /** @description A channel that points to it from now on. */
+            /** @description A release channel to point at this version. */
             channel?: string;
-            /** @description Markdown; those of the chart otherwise. */
+            /** @description Markdown. Default: the chart's release notes. */
             release_notes?: string;
             /** Format: binary */
             archive: string;
@@ -5027,16 +5030,16 @@ export interface components {
              * @default false
              */
             hold: boolean;
-            /** @description A channel that points to it from now on. */
+            /** @description A release channel to point at this version. */
             channel?: string;
-            /** @description Markdown; those of the chart otherwise. */
+            /** @description Markdown. Default: the chart's release notes. */
             release_notes?: string;
             /**
              * Format: byte
              * @description The .tgz, base64
              */
             archive: string;
-            /** @description Kept beside the chart, for this version and later ones. */
+            /** @description Stored with the chart; apply to this and later versions. */
             corrections?: components["schemas"]["CorrectionsRequest"];
         };
         /** @description A token that publishes for one provider, for 15 minutes. */
@@ -5067,16 +5070,16 @@ export interface components {
             results: components["schemas"]["Published"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description What the workers have to do. */
+        /** @description The queue of operations for the workers. */
         Queue: {
             waiting: number;
             running: number;
             /**
              * Format: date-time
-             * @description Since when the first operation waits that only needs a worker.
+             * @description When the oldest operation that only needs a worker began to wait.
              */
             oldest_since: string | null;
             kinds: components["schemas"]["QueuedKind"][];
@@ -5087,14 +5090,14 @@ export interface components {
             waiting: number;
             running: number;
         };
-        /** @description When only critical messages arrive: in the time zone of `person`, else in `time_zone`, else in your own. */
+        /** @description Hours when only critical messages are sent: in the time zone of `person`, else `time_zone`, else your own. */
         QuietHoursRequest: {
             from: string;
             to: string;
             time_zone?: string;
             /**
              * Format: email
-             * @description A member; the hours follow their account.
+             * @description A member; the quiet hours use the time zone of their account.
              */
             person?: string;
         };
@@ -5128,7 +5131,7 @@ export interface components {
             /** @default  */
             generatorURL: string;
         };
-        /** @description The message that an Alertmanager sends to a webhook, version 4. Other fields of it are not read. */
+        /** @description The payload of an Alertmanager webhook, version 4. Other fields are ignored. */
         ReceivedAlertsRequest: {
             alerts: components["schemas"]["ReceivedAlertRequest"][];
         };
@@ -5140,7 +5143,7 @@ export interface components {
         };
         /** @enum {string} */
         RecordTypeEnum: "A" | "AAAA" | "CNAME";
-        /** @description How a repository is read. */
+        /** @description Options for refreshing a repository. */
         RefreshRequest: {
             /**
              * @description Accept the list even if more than half of the packages are gone.
@@ -5180,7 +5183,7 @@ export interface components {
             results: components["schemas"]["ReleaseChannel"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description What changed in a version. */
@@ -5190,7 +5193,7 @@ export interface components {
             published_at: string;
             /** @description Markdown; empty when nobody wrote any. */
             notes: string;
-            /** @description Return the notes as harmless HTML. */
+            /** @description Return the notes as sanitized HTML. */
             readonly notes_html: string;
         };
         /** @description The notes of all versions that an upgrade goes through, newest first. */
@@ -5198,7 +5201,7 @@ export interface components {
             results: components["schemas"]["ReleaseNotes"][];
         };
         /**
-         * @description What an uninstall would do: `data` is kept unless its deletion is asked for; `deleted` and `kept` in any case.
+         * @description What an uninstall would do: `data` is kept unless its deletion is requested; `deleted` and `kept` always apply.
          *
          *     `is_current` is false where the cluster could not be read and the last known state is returned.
          */
@@ -5218,14 +5221,14 @@ export interface components {
             made_at: string | null;
             note: string;
         };
-        /** @description A cluster's new name, or the address of its log store with placeholders; an empty one removes the link. */
+        /** @description A cluster's new name, or the URL template of its log store; an empty template removes the link. */
         RenameRequest: {
             name?: string;
             log_link?: string;
         };
-        /** @description How many replicas were asked for, by component, and in which generation. */
+        /** @description The desired replicas by component, and the generation of the desired state. */
         Replicas: {
-            /** @description For the next If-Match. */
+            /** @description Send it as If-Match with the next change. */
             generation: number;
             replicas: {
                 [key: string]: number;
@@ -5243,11 +5246,11 @@ export interface components {
             mirror: string;
             charts: string[];
             everybody: boolean;
-            /** @description Return whether it is read with user and password. */
+            /** @description Return whether the repository is accessed with a user name and password. */
             readonly signed_in: boolean;
-            /** @description Return whether it has a certificate authority of its own. */
+            /** @description Return whether the repository has a custom certificate authority. */
             readonly own_ca: boolean;
-            /** @description Return a text that changes with what is not shown: user, password, certificate authority and key. */
+            /** @description Return a fingerprint of the hidden fields: user, password, certificate authority and key. */
             readonly secrets_version: string;
             plain_http: boolean;
             auth_host: string;
@@ -5262,28 +5265,28 @@ export interface components {
             error: components["schemas"]["RepositoryError"] | null;
             report: components["schemas"]["RepositoryReport"];
         };
-        /** @description What changes of a repository; what is left out stays. */
+        /** @description Changes to a repository; omitted fields are unchanged. */
         RepositoryChangeRequest: {
             /** @description Used instead of the address. */
             mirror?: string;
-            /** @description The charts of a registry that does not list them. */
+            /** @description Chart names, for a registry that does not list its charts. */
             charts?: string[];
             user?: string;
             /** @description A password or token; never shown again. */
             password?: string;
-            /** @description Certificates in PEM that are trusted, too. */
+            /** @description Additional trusted CA certificates, in PEM. */
             ca?: string;
             /** @description For a registry without TLS. */
             plain_http?: boolean;
             /** @description The registry's authentication host, which also gets user and password. */
             auth_host?: string;
-            /** @description A PGP public key, or that of cosign. With it, only charts signed by it are installed. */
+            /** @description A PGP or cosign public key. If set, only charts signed with this key are installed. */
             verification_key?: string;
             /** @description Everybody on this portal finds its packages; administrators set this. */
             everybody?: boolean;
             url?: string;
         };
-        /** @description Why the repository could not be read the last time. */
+        /** @description Why the last refresh failed. */
         RepositoryError: {
             code: string;
             title: string;
@@ -5296,10 +5299,10 @@ export interface components {
             results: components["schemas"]["Repository"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description What the last refresh that went well found. */
+        /** @description The result of the last successful refresh. */
         RepositoryReport: {
             /** @default 0 */
             packages: number;
@@ -5321,7 +5324,7 @@ export interface components {
              */
             gone: number;
             /**
-             * @description Charts for other charts, which are not shown.
+             * @description Library charts, which are not shown.
              * @default 0
              */
             libraries: number;
@@ -5339,18 +5342,18 @@ export interface components {
         RepositoryRequest: {
             /** @description Used instead of the address. */
             mirror?: string;
-            /** @description The charts of a registry that does not list them. */
+            /** @description Chart names, for a registry that does not list its charts. */
             charts?: string[];
             user?: string;
             /** @description A password or token; never shown again. */
             password?: string;
-            /** @description Certificates in PEM that are trusted, too. */
+            /** @description Additional trusted CA certificates, in PEM. */
             ca?: string;
             /** @description For a registry without TLS. */
             plain_http?: boolean;
             /** @description The registry's authentication host, which also gets user and password. */
             auth_host?: string;
-            /** @description A PGP public key, or that of cosign. With it, only charts signed by it are installed. */
+            /** @description A PGP or cosign public key. If set, only charts signed with this key are installed. */
             verification_key?: string;
             /** @description Everybody on this portal finds its packages; administrators set this. */
             everybody?: boolean;
@@ -5360,7 +5363,7 @@ export interface components {
         };
         /** @enum {string} */
         RepositoryStateEnum: "new" | "ok" | "kept" | "failing";
-        /** @description What a plan asks a cluster for. */
+        /** @description The resources that a plan requests. */
         Requests: {
             /** Format: double */
             cpu: number;
@@ -5368,13 +5371,13 @@ export interface components {
             storage: number;
             pods: number;
         };
-        /** @description What a retry may do beyond applying the same again: the actions that an error's `next` offers. */
+        /** @description Options of a retry beyond applying the same state again: the actions that an error's `next` offers. */
         RetryRequest: {
             ways?: components["schemas"]["WaysEnum"][];
             /** @description How long each hook of the chart may run, for this service from now on. */
             hook_seconds?: number;
         };
-        /** @description The credentials, asked for and audited. */
+        /** @description The revealed credentials; each request is audited. */
         Reveal: {
             credentials: {
                 [key: string]: string;
@@ -5396,7 +5399,7 @@ export interface components {
             /** Format: uuid */
             operation_id: string | null;
             summary: string;
-            /** @description Return whether going back to it makes sense. */
+            /** @description Return whether the revision is a valid rollback target. */
             readonly can_roll_back: boolean;
         };
         /** @description A page of RevisionOut. */
@@ -5404,7 +5407,7 @@ export interface components {
             results: components["schemas"]["Revision"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @enum {string} */
@@ -5417,7 +5420,7 @@ export interface components {
         RollbackRequest: {
             revision: number;
         };
-        /** @description A rollout as its publisher sees it: numbers and causes, no service of anybody. */
+        /** @description A rollout as its publisher sees it: counts and causes, without identifying any service. */
         Rollout: {
             /** Format: uuid */
             id: string;
@@ -5431,7 +5434,7 @@ export interface components {
             stage: number;
             /** Format: date-time */
             stage_since: string;
-            /** @description Return the time in minutes. */
+            /** @description Return the watch time in minutes. */
             readonly watch_minutes: number;
             max_failures: number;
             started_by?: string | null;
@@ -5444,7 +5447,7 @@ export interface components {
             readonly services: components["schemas"]["RolloutServices"];
             readonly causes: components["schemas"]["RolloutCause"][];
         };
-        /** @description Why upgrades failed, or were refused before anything was touched, in fixed words. */
+        /** @description A reason why upgrades failed, or were refused before any change, as predefined text. */
         RolloutCause: {
             state: components["schemas"]["RolloutCauseStateEnum"];
             cause_code: string;
@@ -5458,10 +5461,10 @@ export interface components {
             results: components["schemas"]["Rollout"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description How many services are where. */
+        /** @description The number of services in each state. */
         RolloutServices: {
             offered: number;
             refused: number;
@@ -5473,7 +5476,7 @@ export interface components {
         };
         /** @enum {string} */
         RolloutStateEnum: "running" | "paused" | "stopped" | "done";
-        /** @description An amount: cores, bytes, pieces. */
+        /** @description Resource amounts: CPU in cores, memory in bytes, and numbers of pods and GPUs. */
         Room: {
             /** Format: double */
             cpu: number;
@@ -5489,11 +5492,11 @@ export interface components {
             resource_names: string[];
             why: string;
         };
-        /** @description The OIDC token of a CI run, made for the portal's address as audience. */
+        /** @description The OIDC token of a CI run, issued with the portal's URL as its audience. */
         RunTokenRequest: {
             token: string;
         };
-        /** @description How many replicas of which component. */
+        /** @description The component to scale and its number of replicas. */
         ScaleRequest: {
             component?: string;
             replicas: number;
@@ -5539,7 +5542,7 @@ export interface components {
             version_reason: string;
             /** @description The version or package that its publisher says to use in its place. */
             successor: string;
-            /** @description The channel that it follows. */
+            /** @description The release channel that the service follows. */
             channel?: string | null;
             /** @description Return the version of the server itself; `version` is that of its package. Empty when it is not known. */
             readonly server_version: string;
@@ -5564,7 +5567,7 @@ export interface components {
             /** Format: email */
             readonly created_by: string | null;
         };
-        /** @description Something that happened. */
+        /** @description An event of a service. */
         ServiceEvent: {
             /** Format: date-time */
             at: string;
@@ -5581,7 +5584,7 @@ export interface components {
         ServiceEvents: {
             results: components["schemas"]["ServiceEvent"][];
         };
-        /** @description A node of a service, and what it says of itself; `problem` says why it does not. */
+        /** @description A pod of a service with the role and lag it reports; `problem` says why it reports none. */
         ServiceNode: {
             name: string;
             component: string;
@@ -5593,14 +5596,14 @@ export interface components {
             lag: components["schemas"]["Lag"] | null;
             problem: string;
         };
-        /** @description The nodes of a service; none when its package has no word for them. */
+        /** @description The pods of a service; empty when its package does not describe them. */
         ServiceNodes: {
             results: components["schemas"]["ServiceNode"][];
         };
-        /** @description The package of a service, with who publishes it. */
+        /** @description The package of a service, with its publisher. */
         ServicePackage: {
             name: string;
-            /** @description With the name it is the reference provider/name. */
+            /** @description The first part of the package reference provider/name. */
             provider: string;
             title: string;
             icon_url: string;
@@ -5611,7 +5614,7 @@ export interface components {
             results: components["schemas"]["Service"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description A port of a Service. */
@@ -5622,7 +5625,7 @@ export interface components {
         };
         /** @enum {string} */
         ServiceStateEnum: "planned" | "present" | "uninstalled";
-        /** @description A service as lists show it: a part of its document, with the same names and meanings. */
+        /** @description A service in a list: a subset of the full service's fields, with the same names and meanings. */
         ServiceSummary: {
             /** Format: uuid */
             id: string;
@@ -5652,7 +5655,7 @@ export interface components {
             results: components["schemas"]["ServiceSummary"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description How many services there are by cluster, package, namespace and label. */
@@ -5662,7 +5665,7 @@ export interface components {
             namespaces: components["schemas"]["NamespaceTotal"][];
             labels: components["schemas"]["LabelTotal"][];
         };
-        /** @description A service with one of the plans that it had; kept data has none. */
+        /** @description The usage of a service under one plan; data kept after an uninstall has no plan. */
         ServiceUsage: {
             /**
              * Format: double
@@ -5688,13 +5691,13 @@ export interface components {
             /** @description On a practice cluster, where nothing has a price. */
             is_practice: boolean;
         };
-        /** @description Who is signed in, the token for the browser's writes, and what the portal allows. */
+        /** @description The signed-in user, the CSRF token, and the features that the portal allows. */
         Session: {
             user: components["schemas"]["Me"] | null;
             csrf_token: string;
             features: components["schemas"]["Features"];
         };
-        /** @description What a plan is to cost; what is left out costs nothing. */
+        /** @description A new price for a plan; omitted amounts are zero. */
         SetPriceRequest: {
             /** @default  */
             plan: string;
@@ -5710,11 +5713,11 @@ export interface components {
             /** Format: date-time */
             since?: string | null;
         };
-        /** @description An organization that is to find a package. */
+        /** @description An organization to share a package with. */
         ShareRequest: {
             organization: string;
         };
-        /** @description Who else uses the physical cluster: other connections of the organization, and whether others do. */
+        /** @description The organization's other connections to the same physical cluster, and whether other organizations use it. */
         Shared: {
             registrations: components["schemas"]["Registration"][];
             by_others: boolean;
@@ -5727,7 +5730,7 @@ export interface components {
             /** @description The source of this information. */
             by: components["schemas"]["ByEnum"];
         };
-        /** @description What the Connect page of a service will have, and what there is to choose from. */
+        /** @description What a service's Connect page will show, and the Services and Secrets to choose from. */
         ShownConnect: {
             address: components["schemas"]["ShownAddress"] | null;
             login: components["schemas"]["ShownLogin"] | null;
@@ -5750,7 +5753,7 @@ export interface components {
             reason: string;
             /** Format: date-time */
             since: string | null;
-            /** @description Return the version of its cluster. */
+            /** @description Return the Kubernetes version of the service's cluster. */
             readonly kubernetes: string;
             readonly objects: components["schemas"]["Objects"];
             readonly events: components["schemas"]["ServiceEvent"][];
@@ -5769,7 +5772,7 @@ export interface components {
             /** @default 90 */
             expires_in_days: number | null;
         };
-        /** @description A size in the service's custom values that stands against a plan: `now` what it is, `plan` what the plan says. */
+        /** @description A size in the service's custom values that overrides a plan: `now` is the current size, `plan` the plan's. */
         Size: {
             kind: components["schemas"]["SizeKindEnum"];
             component: string;
@@ -5780,13 +5783,13 @@ export interface components {
         };
         /** @enum {string} */
         SizeKindEnum: "nodes" | "volume";
-        /** @description The sizes about which to ask before another plan is chosen. */
+        /** @description The sizes to ask the user about before switching plans. */
         Sizes: {
             results: components["schemas"]["Size"][];
         };
         /** @enum {string} */
         SizesEnum: "keep" | "plan";
-        /** @description A few lines to copy. */
+        /** @description A code snippet to copy. */
         Snippet: {
             id: string;
             title: string;
@@ -5804,7 +5807,7 @@ export interface components {
             readonly package: components["schemas"]["PackageRef"];
             version: string;
             plan: string;
-            /** @description For the next If-Match. */
+            /** @description Send it as If-Match with the next change. */
             readonly generation: number;
             state: components["schemas"]["StackStateEnum"];
             operation: components["schemas"]["Operation"] | null;
@@ -5815,12 +5818,12 @@ export interface components {
             /** Format: email */
             created_by?: string | null;
         };
-        /** @description What is seen of a stack: the worst of its services, and which one that is. */
+        /** @description The health of a stack: the worst verdict among its services, and which service has it. */
         StackHealth: {
             verdict: components["schemas"]["VerdictEnum"];
             reason: string;
         };
-        /** @description One service of a stack; `state` is planned until all members were found to fit. */
+        /** @description One service of a stack; `state` is planned until all members pass preflight. */
         StackMember: {
             member: string;
             title: string;
@@ -5836,7 +5839,7 @@ export interface components {
             operation: components["schemas"]["StackOperation"] | null;
             scaling: components["schemas"]["Scaling"][];
         };
-        /** @description The last operation of a member, in short. */
+        /** @description A summary of a member's latest operation. */
         StackOperation: {
             /** Format: uuid */
             id: string;
@@ -5848,7 +5851,7 @@ export interface components {
             results: components["schemas"]["Stack"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description A change of a stack. `values` are merge patches by member, `replicas` numbers by member: {"kafka": 5}. */
@@ -5889,27 +5892,27 @@ export interface components {
         };
         /** @enum {string} */
         StackStateEnum: "present" | "uninstalled";
-        /** @description Whether the data of all services goes too; then the stack's name must be typed. */
+        /** @description Whether to delete the data of all services too; if so, `confirm` must be the stack's name. */
         StackUninstallRequest: {
             /** @default false */
             delete_data: boolean;
             /** @default  */
             confirm: string;
         };
-        /** @description A version to roll out, and how carefully. */
+        /** @description A version to roll out, with its stages, watch time and failure limit. */
         StartRolloutRequest: {
             /** @description Its name, or `provider/name`. */
             package: string;
             version: string;
-            /** @description Percent of the services that have an older version; growing, and 100 at the end. */
+            /** @description Percentages of the services on an older version; increasing, and ending with 100. */
             stages?: number[];
             /**
-             * @description How long each service is watched after its upgrade, and each stage at least.
+             * @description How long each service is watched after its upgrade; also the minimum duration of a stage.
              * @default 30
              */
             watch_minutes: number;
             /**
-             * @description This many failures stop it. No more upgrades are under way at once than may still fail.
+             * @description The rollout stops at this many failures. Concurrent upgrades are limited to the failures remaining.
              * @default 3
              */
             max_failures: number;
@@ -5968,7 +5971,7 @@ export interface components {
             summary: string;
             charts: string[];
         };
-        /** @description What one side wrote. The provider's people are known by name, as those of the organization are. */
+        /** @description A message from either side. Authors are identified, whether they belong to the provider or the organization. */
         SupportMessage: {
             /** Format: date-time */
             at: string;
@@ -5982,14 +5985,14 @@ export interface components {
             results: components["schemas"]["SupportMessage"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description A message to the other side. */
         SupportMessageRequest: {
             text: string;
         };
-        /** @description A request for support with its newest messages and looks at the service, up to 200 of each. */
+        /** @description A support request with its newest messages and the provider's newest views of the service, up to 200 of each. */
         SupportRequest: {
             /** Format: uuid */
             id: string;
@@ -6017,10 +6020,10 @@ export interface components {
             results: components["schemas"]["SupportRequest"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description A look of the provider at the service. */
+        /** @description A record of the provider viewing the service. */
         SupportView: {
             /** Format: date-time */
             at: string;
@@ -6038,7 +6041,7 @@ export interface components {
             /** @description As PostgreSQL estimates it. */
             rows: number;
         };
-        /** @description What happened, newest first. `kept_days` says how long each kind is kept, null for ever. */
+        /** @description Timeline entries, newest first. `kept_days` is the retention of each kind; null means unlimited. */
         Timeline: {
             /** Format: date-time */
             to: string;
@@ -6052,7 +6055,7 @@ export interface components {
             /** Format: date-time */
             from: string;
         };
-        /** @description Something that happened. `until` is null while it lasts, and where it had not ended at the end of the span. */
+        /** @description A timeline entry. `until` is null if it is ongoing, or had not ended by the end of the time range. */
         TimelineEntry: {
             id: string;
             kind: components["schemas"]["TimelineEntryKindEnum"];
@@ -6061,14 +6064,14 @@ export interface components {
             /** Format: date-time */
             until: string | null;
             severity: components["schemas"]["AlertSeverityEnum"];
-            /** @description Of health only. */
+            /** @description Health entries only. */
             verdict: (components["schemas"]["VerdictEnum"] | components["schemas"]["NullEnum"]) | null;
-            /** @description Of an event or restart its reason. */
+            /** @description For an event or a restart, its reason. */
             title: string;
             detail: string;
             /** @description How often it happened. */
             count: number;
-            /** @description The first ones it was about. */
+            /** @description The first objects involved. */
             objects: string[];
             /** @description Who asked for an operation. */
             by: string | null;
@@ -6081,7 +6084,7 @@ export interface components {
         TimelineEntryKindEnum: "health" | "operation" | "alert" | "event" | "restart" | "log";
         /** @enum {string} */
         ToEnum: "helm" | "argocd" | "flux" | "terraform";
-        /** @description A token, without the token itself. */
+        /** @description A token's metadata, without its secret value. */
         Token: {
             /** Format: uuid */
             id: string;
@@ -6099,10 +6102,10 @@ export interface components {
             results: components["schemas"]["Token"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description A new token. Left out, it lasts 90 days; null means until it is deleted. */
+        /** @description A new token. It expires after 90 days by default; with `expires_in_days` null it lasts until it is deleted. */
         TokenRequest: {
             /** @default API token */
             name: string;
@@ -6131,10 +6134,10 @@ export interface components {
             results: components["schemas"]["TrustedJob"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description A CI job that is to publish without a stored secret. */
+        /** @description A CI job to be allowed to publish without a stored secret. */
         TrustedJobRequest: {
             /**
              * Format: uri
@@ -6148,13 +6151,13 @@ export interface components {
             /** @default  */
             environment: string;
         };
-        /** @description A correction that the chart of this version has no place for; people see the chart's own there. */
+        /** @description A correction that does not apply to this version's chart; users see the chart's own setting instead. */
         Unfit: {
             /** @description Such as fields.auth.password. */
             place: string;
             detail: string;
         };
-        /** @description Whether the data goes too; then the service's name must be typed. */
+        /** @description Whether to delete the data too; if so, `confirm` must be the service's name. */
         UninstallRequest: {
             /** @default false */
             delete_data: boolean;
@@ -6175,14 +6178,14 @@ export interface components {
         Update: {
             version: string;
         };
-        /** @description Hours of the week. */
+        /** @description The hours of the week in which updates may be installed. */
         UpdateWindow: {
             days: components["schemas"]["DaysEnum"][];
             from: string;
             to: string;
             time_zone: string;
         };
-        /** @description Hours of the week. */
+        /** @description The hours of the week in which updates may be installed. */
         UpdateWindowRequest: {
             days: components["schemas"]["DaysEnum"][];
             from: string;
@@ -6194,7 +6197,7 @@ export interface components {
             automatic: boolean;
             window: components["schemas"]["UpdateWindow"] | null;
             allowed_by: string | null;
-            /** @description Why nothing is installed automatically although that is allowed. */
+            /** @description Why automatic updates are not installed although they are allowed. */
             problem: string;
             last: components["schemas"]["LastOffer"] | null;
         };
@@ -6209,9 +6212,9 @@ export interface components {
             readonly package: string;
             /** @description Return the version. */
             readonly version: string;
-            /** @description Return `listed`, or for one on hold `checked` or `draft`. */
+            /** @description Return `listed`, or `checked` or `draft` for a version on hold. */
             readonly version_state: string;
-            /** @description Return the channel that was pointed to it. */
+            /** @description Return the channel that was moved to this version. */
             readonly channel: string;
         };
         /** @description Why a chart was not published. */
@@ -6220,7 +6223,7 @@ export interface components {
             title: string;
             detail: string;
         };
-        /** @description What was used, and what it costs by currency. */
+        /** @description Amounts used, and their cost by currency. */
         UsedAmounts: {
             /**
              * Format: double
@@ -6238,7 +6241,7 @@ export interface components {
             storage_gib_hours: number;
             costs: components["schemas"]["Money"][];
         };
-        /** @description The values of a service; secrets are masks. */
+        /** @description The values of a service; secrets are masked. */
         Values: {
             values: {
                 [key: string]: unknown;
@@ -6253,7 +6256,7 @@ export interface components {
             version: string;
             plan: string;
         };
-        /** @description How many services have a verdict; one that none has is left out. */
+        /** @description The number of services by verdict; verdicts without services are omitted. */
         VerdictCounts: {
             healthy?: number;
             progressing?: number;
@@ -6291,7 +6294,7 @@ export interface components {
         };
         /** @enum {string} */
         VersionStateEnum: "draft" | "checked" | "listed" | "deprecated" | "withdrawn";
-        /** @description A volume that was kept: made at one time, kept since another. */
+        /** @description A volume that was kept, with when it was created and since when it has been kept. */
         Volume: {
             /** Format: uuid */
             id: string;
@@ -6312,7 +6315,7 @@ export interface components {
             results: components["schemas"]["Volume"][];
             next: string | null;
             previous: string | null;
-            /** @description The most rows that a page of this list has. */
+            /** @description The maximum number of rows per page. */
             limit: number;
         };
         /** @description How full a volume is, in bytes. */
@@ -6323,7 +6326,7 @@ export interface components {
             /** Format: double */
             capacity: number | null;
         };
-        /** @description How the watcher keeps up with a cluster. */
+        /** @description A cluster's status as last checked by the watcher. */
         Watched: {
             /** Format: uuid */
             id: string;
@@ -6335,13 +6338,13 @@ export interface components {
             reason: string;
             /** Format: date-time */
             checked_at: string | null;
-            /** @description The watcher should have looked at it since. */
+            /** @description The watcher's next check is overdue. */
             is_late: boolean;
         };
         /**
-         * @description Something that can be done.
+         * @description A suggested action.
          *
-         *     `revision` is the one that a rollback goes to, `manifest` what an administrator applies to the cluster.
+         *     `revision` is the target of a rollback; `manifest` is a manifest for an administrator to apply to the cluster.
          */
         Way: {
             action: string;
@@ -6362,7 +6365,7 @@ export interface components {
             rules: components["schemas"]["Rule"][];
             manifest: string;
         };
-        /** @description How far one workload is. */
+        /** @description The progress of one workload. */
         WorkloadRow: {
             kind: string;
             name: string;
@@ -6412,7 +6415,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path?: never;
@@ -6447,7 +6450,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path?: never;
@@ -6482,7 +6485,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -6516,7 +6519,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path?: never;
@@ -6581,7 +6584,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -6645,7 +6648,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -6800,16 +6803,16 @@ export interface operations {
     packages_list: {
         parameters: {
             query?: {
-                /** @description Repeat it for more of them. */
+                /** @description Can be repeated. */
                 badge?: ("curated" | "deprecated" | "signed" | "verified")[];
                 category?: "caches" | "compute" | "databases" | "machine-learning" | "observability" | "other" | "storage" | "streaming" | "web";
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
                 /** @description One card for all packages of a name, with the number of publishers. */
                 grouped?: boolean;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
-                /** @description The packages of exactly this name, of all their publishers. */
+                /** @description Only packages with exactly this name, from any publisher. */
                 name?: string;
                 /** @description Words to search for; typos are tolerated. */
                 q?: string;
@@ -6879,7 +6882,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -6917,7 +6920,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -6953,7 +6956,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7021,7 +7024,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7056,7 +7059,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7127,7 +7130,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -7163,7 +7166,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7231,7 +7234,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7263,9 +7266,9 @@ export interface operations {
     packages_release_notes: {
         parameters: {
             query?: {
-                /** @description The installed version; all before `until` without it. */
+                /** @description The installed version. Default: no lower bound. */
                 after?: string;
-                /** @description The version to upgrade to; the newest without it. */
+                /** @description The version to upgrade to. Default: the newest. */
                 until?: string;
             };
             header?: never;
@@ -7301,7 +7304,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7369,7 +7372,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7438,7 +7441,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7546,7 +7549,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -7608,7 +7611,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7640,7 +7643,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7743,7 +7746,7 @@ export interface operations {
                 forget?: boolean;
             };
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7776,7 +7779,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7815,7 +7818,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7884,7 +7887,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -7929,7 +7932,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8022,7 +8025,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8061,7 +8064,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8130,7 +8133,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8168,7 +8171,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -8232,7 +8235,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8271,7 +8274,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8337,7 +8340,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8401,7 +8404,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8439,7 +8442,7 @@ export interface operations {
             query?: {
                 /** @description The `seq` of the last event received. */
                 after?: number;
-                /** @description The most events of a page, 500 when left out; a stream has all. */
+                /** @description The maximum number of events per page, 500 by default; a stream has no limit. */
                 limit?: number;
             };
             header?: never;
@@ -8475,7 +8478,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -8509,7 +8512,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path?: never;
@@ -8574,7 +8577,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8614,7 +8617,7 @@ export interface operations {
                 cluster?: string[];
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id. May be repeated. */
                 service?: string[];
@@ -8687,15 +8690,15 @@ export interface operations {
             query?: {
                 /** @description What was done, such as `service.install`. May be repeated. */
                 action?: string[];
-                /** @description E-mail of who did it. May be repeated. */
+                /** @description E-mail address of the actor. May be repeated. */
                 actor?: string[];
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
-                /** @description Words that must all be found in who did it, what was done, the name it was done to, or the detail. May be repeated. */
+                /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
                 q?: string[];
-                /** @description Kind of thing it was done to, such as `service`. May be repeated. */
+                /** @description Kind of the target, such as `service`. May be repeated. */
                 subject?: string[];
             };
             header?: never;
@@ -8760,7 +8763,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -8796,7 +8799,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8834,7 +8837,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 q?: string;
             };
@@ -8871,7 +8874,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -8944,7 +8947,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -9012,7 +9015,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -9047,7 +9050,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -9120,7 +9123,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -9158,7 +9161,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -9193,7 +9196,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -9229,7 +9232,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -9297,7 +9300,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -9330,7 +9333,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -9369,7 +9372,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -9405,7 +9408,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -9446,7 +9449,7 @@ export interface operations {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
                 kind?: "adopt" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "retry" | "rollback" | "scale" | "uninstall" | "uninstall_stack";
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
                 service?: string;
@@ -9490,7 +9493,7 @@ export interface operations {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
                 kind?: "adopt" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "retry" | "rollback" | "scale" | "uninstall" | "uninstall_stack";
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
                 service?: string;
@@ -9598,7 +9601,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -9634,7 +9637,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -9674,9 +9677,9 @@ export interface operations {
                 cluster?: string[];
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description `name=value`, or a name alone for any value. Those of different names must all match. May be repeated. */
+                /** @description `name=value`, or a name alone for any value. Filters on different labels must all match. May be repeated. */
                 label?: string[];
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description Name. May be repeated. */
                 namespace?: string[];
@@ -9726,7 +9729,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -9835,9 +9838,9 @@ export interface operations {
                 cluster?: string[];
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description `name=value`, or a name alone for any value. Those of different names must all match. May be repeated. */
+                /** @description `name=value`, or a name alone for any value. Filters on different labels must all match. May be repeated. */
                 label?: string[];
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description Name. May be repeated. */
                 namespace?: string[];
@@ -9918,7 +9921,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description Words in the name or the package. */
                 q?: string;
@@ -9958,7 +9961,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -9994,7 +9997,7 @@ export interface operations {
     usage_show: {
         parameters: {
             query?: {
-                /** @description Such as 2026-12, in UTC; the current one without it. */
+                /** @description Such as 2026-12, in UTC. Default: the current month. */
                 month?: string;
             };
             header?: never;
@@ -10027,7 +10030,7 @@ export interface operations {
     usage_export: {
         parameters: {
             query?: {
-                /** @description Such as 2026-12, in UTC; the current one without it. */
+                /** @description Such as 2026-12, in UTC. Default: the current month. */
                 month?: string;
             };
             header?: never;
@@ -10064,7 +10067,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description Part of the name of the volume, its service or namespace. */
                 q?: string;
@@ -10101,7 +10104,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -10135,7 +10138,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path?: never;
@@ -10206,7 +10209,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -10245,7 +10248,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -10282,7 +10285,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -10352,7 +10355,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -10388,7 +10391,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -10461,7 +10464,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -10498,7 +10501,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -10568,7 +10571,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -10603,7 +10606,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -10640,7 +10643,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -10710,7 +10713,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -10743,9 +10746,9 @@ export interface operations {
     provider_packages_release_notes: {
         parameters: {
             query?: {
-                /** @description The installed version; all before `until` without it. */
+                /** @description The installed version. Default: no lower bound. */
                 after?: string;
-                /** @description The version to upgrade to; the newest without it. */
+                /** @description The version to upgrade to. Default: the newest. */
                 until?: string;
             };
             header?: never;
@@ -10782,7 +10785,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -10852,7 +10855,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -10923,7 +10926,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -11125,11 +11128,11 @@ export interface operations {
     providers_installs: {
         parameters: {
             query?: {
-                /** @description `true`: those that have a withdrawn version. */
+                /** @description `true`: only services on a withdrawn version. */
                 affected?: boolean;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 package?: string;
                 version?: string;
@@ -11196,7 +11199,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11232,7 +11235,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -11300,7 +11303,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -11334,7 +11337,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11369,7 +11372,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11405,7 +11408,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -11443,7 +11446,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11543,7 +11546,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11580,7 +11583,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -11682,7 +11685,7 @@ export interface operations {
     providers_usage: {
         parameters: {
             query?: {
-                /** @description Such as 2026-12, in UTC; the current one without it. */
+                /** @description Such as 2026-12, in UTC. Default: the current month. */
                 month?: string;
             };
             header?: never;
@@ -11715,7 +11718,7 @@ export interface operations {
     providers_usage_export: {
         parameters: {
             query?: {
-                /** @description Such as 2026-12, in UTC; the current one without it. */
+                /** @description Such as 2026-12, in UTC. Default: the current month. */
                 month?: string;
             };
             header?: never;
@@ -11781,7 +11784,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -11819,7 +11822,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -11855,7 +11858,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -11923,7 +11926,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -11955,7 +11958,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -11994,7 +11997,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -12091,7 +12094,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -12130,7 +12133,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -12169,7 +12172,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -12208,7 +12211,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -12277,7 +12280,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
                 "If-Match"?: string;
             };
             path: {
@@ -12355,7 +12358,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
                 "If-Match"?: string;
             };
             path: {
@@ -12432,7 +12435,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -12687,7 +12690,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -12781,7 +12784,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -12818,19 +12821,19 @@ export interface operations {
     services_logs: {
         parameters: {
             query?: {
-                /** @description The `id` of a page or event: only what follows it. */
+                /** @description Return only the lines after the page or event with this `id`. */
                 after?: string;
-                /** @description Only of containers of this name. */
+                /** @description Filter by container name. */
                 container?: string[];
                 /** @description As a text file. The download is audited. */
                 download?: boolean;
                 /** @description `false` ends after the existing lines or a `problem`. */
                 follow?: boolean;
-                /** @description Only of this level. May be repeated. */
+                /** @description Filter by level. May be repeated. */
                 level?: ("debug" | "error" | "info" | "warning")[];
-                /** @description How many of the existing lines, the newest ones: 10000 at most. 1000 when left out, and all with `since`, `after` or `download`. */
+                /** @description How many of the newest existing lines to return: 10000 at most. Defaults to 1000, or to all lines with `since`, `after` or `download`. */
                 limit?: number;
-                /** @description Only of this pod. May be repeated. */
+                /** @description Filter by pod. May be repeated. */
                 pod?: string[];
                 /** @description Logs of each container's run before its last restart. */
                 previous?: boolean;
@@ -12871,13 +12874,13 @@ export interface operations {
     services_metrics: {
         parameters: {
             query?: {
-                /** @description A time as `2026-01-31T12:00:00Z`, in place of `range`. */
+                /** @description Start time, such as `2026-01-31T12:00:00Z`, instead of `range`. */
                 from?: string;
                 /** @description Only the panel of this id. May be repeated. */
                 panel?: string[];
-                /** @description Until now. `1h` when left out. */
+                /** @description A time range that ends now. Defaults to `1h`. */
                 range?: "1h" | "24h" | "30d" | "6h" | "7d";
-                /** @description A time, with `from`; now when left out. */
+                /** @description End time; requires `from`. Defaults to now. */
                 to?: string;
             };
             header?: never;
@@ -13105,7 +13108,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
                 "If-Match"?: string;
             };
             path: {
@@ -13153,7 +13156,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
                 "If-Match"?: string;
             };
             path: {
@@ -13200,7 +13203,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
                 "If-Match"?: string;
             };
             path: {
@@ -13247,7 +13250,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
                 "If-Match"?: string;
             };
             path: {
@@ -13294,7 +13297,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
                 "If-Match"?: string;
             };
             path: {
@@ -13373,7 +13376,7 @@ export interface operations {
             query?: {
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description Rows a page, 50 when left out. More than 200 means 200; `limit` of the page is the value used. */
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
             };
             header?: never;
@@ -13409,7 +13412,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -13445,13 +13448,13 @@ export interface operations {
     services_timeline: {
         parameters: {
             query?: {
-                /** @description A time as `2026-01-31T12:00:00Z`, in place of `range`. */
+                /** @description Start time, such as `2026-01-31T12:00:00Z`, instead of `range`. */
                 from?: string;
                 /** @description Only this kind; may be repeated. All but `log` when left out. */
                 kind?: ("alert" | "event" | "health" | "log" | "operation" | "restart")[];
-                /** @description Until now. `1h` when left out. */
+                /** @description A time range that ends now. Defaults to `1h`. */
                 range?: "1h" | "24h" | "30d" | "6h" | "7d";
-                /** @description A time, with `from`; now when left out. */
+                /** @description End time; requires `from`. Defaults to now. */
                 to?: string;
             };
             header?: never;
@@ -13517,7 +13520,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
                 "If-Match"?: string;
             };
             path: {
@@ -13594,7 +13597,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -13693,7 +13696,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
                 "If-Match"?: string;
             };
             path: {
@@ -13778,7 +13781,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
                 "If-Match"?: string;
             };
             path: {
@@ -13855,7 +13858,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header no state is required. */
+                /** @description The ETag of the stack as you saw it, or its generation in quotes. When one of its services was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
                 "If-Match"?: string;
             };
             path: {
@@ -13958,7 +13961,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -13992,7 +13995,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
@@ -14061,7 +14064,7 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
-                /** @description The ETag of this address, or for an action of the one above it. With another one now, it is 412. */
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
                 "If-Match"?: string;
             };
             path: {
