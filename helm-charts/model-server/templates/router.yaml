@@ -37,7 +37,7 @@ spec:
             - -euc
             - |
               ready() {
-                until curl -fs --max-time 5 -o /dev/null "$2"; do echo "The version $1 is not ready yet."; sleep 2; done
+                until curl -fs --max-time 5 -o /dev/null "$2"; do echo "The version $1 is not ready yet."; sleep 1; done
                 echo "The version $1 is ready."
               }
               {{- range .Values.models }}

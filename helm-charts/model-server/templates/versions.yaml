@@ -71,9 +71,9 @@ spec:
             - {name: metrics, containerPort: 8082}
           startupProbe:
             httpGet: {path: {{ include "models.path" $here }}/ready, port: http}
-            periodSeconds: 2
+            periodSeconds: 1
             timeoutSeconds: 5
-            failureThreshold: 450
+            failureThreshold: 900
           # The model is loaded. The server does not respond during in-process inference, which is not yet a failure.
           readinessProbe:
             httpGet: {path: {{ include "models.path" $here }}/ready, port: http}

@@ -44,9 +44,9 @@ spec:
             - {name: metrics, containerPort: 4040}
           startupProbe:
             tcpSocket: {port: connect}
-            periodSeconds: 2
+            periodSeconds: 1
             timeoutSeconds: 3
-            failureThreshold: 300
+            failureThreshold: 600
           readinessProbe:
             tcpSocket: {port: connect}
             periodSeconds: 5

@@ -44,9 +44,9 @@ spec:
             - {name: metrics, containerPort: 8081}
           startupProbe:
             httpGet: {path: /json/, port: metrics}
-            periodSeconds: 2
+            periodSeconds: 1
             timeoutSeconds: 3
-            failureThreshold: 300
+            failureThreshold: 600
           readinessProbe:
             tcpSocket: {port: metrics}
             periodSeconds: 5
