@@ -100,11 +100,7 @@ export function HistoryPage(): ReactElement {
           what="the history"
           skeleton={<SkeletonCard lines={5} />}
           isEmpty={(revisions) => revisions.length === 0}
-          empty={
-            <Empty title="No revision yet">
-              Each install, change, scale and rollback creates a revision.
-            </Empty>
-          }
+          empty={<Empty title="No revision yet">Each install, change, scale and rollback creates a revision.</Empty>}
         >
           {(revisions) => (
             <table className="flat">

@@ -80,7 +80,9 @@ function Endpoints({ service, org }: { service: Service; org: string }): ReactEl
         {!data && <Skeleton />}
         {data?.endpoints.length === 0 && (
           <p className="dim">
-            {service.health.verdict === 'healthy' ? serviceTexts.noAddress : 'None yet. They appear when the service is up.'}
+            {service.health.verdict === 'healthy'
+              ? serviceTexts.noAddress
+              : 'None yet. They appear when the service is up.'}
           </p>
         )}
         {data &&

@@ -49,9 +49,7 @@ function ChannelRow({
   onDelete: () => void
 }): ReactElement {
   const { test, edit } = useChannels(org)
-  const result = test.error
-    ? { delivered: false, detail: errorMessage(test.error) }
-    : test.data
+  const result = test.error ? { delivered: false, detail: errorMessage(test.error) } : test.data
   const address = addressText(channel)
   const enable = (enabled: boolean) =>
     edit.mutate(
