@@ -61,6 +61,6 @@ class SimulatedCluster:
         self.store.remove(resource.key, namespace, name)
 
     def defined(self, resource: ServedResource, obj: Obj) -> None:
-        """If the stored object is a custom resource definition, start serving its resources."""
+        """Start serving the resources of a stored custom resource definition; ignore other objects."""
         if resource.key == CRDS:
             self.registry.define(obj)

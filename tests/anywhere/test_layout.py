@@ -73,12 +73,11 @@ def test_no_two_classes_have_one_name(python_nodes):
 
 
 def test_the_docstring_of_a_function_begins_with_a_verb(python_nodes):
-    """Write "Return …" or an imperative. Chart scripts are exempt: changing them restarts users' pods."""
+    """Write "Return …" or an imperative."""
     found = [
         f"{path}:{node.lineno}"
         for path, node in python_nodes
         if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)
-        and path.parts[0] != "helm-charts"
         and NO_IMPERATIVE.match(ast.get_docstring(node) or "")
     ]
     assert found == []

@@ -386,7 +386,7 @@ def test_a_pod_that_never_ran_is_removed_without_its_commands(ring):
     operation = scale(ring, service, 2)
     assert work(operation) == "succeeded", Operation.objects.get(pk=operation.pk).error
     assert ring.cell.words() == ["ring-0: forget ring-2"]
-    assert OperationEvent.objects.filter(operation=operation, message__startswith="ring-2 ").exists()
+    assert OperationEvent.objects.filter(operation=operation, message__startswith="Skipped ring-2").exists()
 
 
 def test_a_node_that_worked_once_is_not_taken_away_while_it_is_down(ring):
