@@ -46,7 +46,7 @@ class NoProvider(ConflictFault):
     """Nobody on this portal handles support requests for this package."""
 
     code = "support.nobody"
-    title = "Nobody here supports this package"
+    title = "This package has no support contact"
 
 
 def nobody(package: str, provider: str) -> NoProvider:

@@ -101,7 +101,7 @@ class ClusterNotReady(ConflictFault):
     """The cluster's state does not allow this request."""
 
     code = "cluster.not_ready"
-    title = "The cluster is not ready for this"
+    title = "The cluster is not ready"
 
 
 def cluster_being_removed(name: str) -> ClusterNotReady:

@@ -74,7 +74,7 @@ def cluster_failure(code: str, title: str, detail: str, whose: str) -> Operation
 def internal_failure(operation_id: UUID) -> OperationFailed:
     """Return the failure for an unexpected exception, with the operation id under which it is logged."""
     return OperationFailed(
-        f"An internal error stopped this operation. Include this ID when you report it: {operation_id}.",
+        f"An internal error stopped this operation. Quote this ID when you report it: {operation_id}.",
         code="portal.fault",
         title="Anywhere could not finish this",
         whose="ours",

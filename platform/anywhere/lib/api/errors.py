@@ -97,7 +97,7 @@ def as_app_error(exc: Exception) -> AppError:
     if isinstance(exc, OperationalError | InterfaceError) or _is_read_only(exc):
         return DatabaseUnavailable("Retry in a moment.", number=number)
     return PlatformFault(
-        f"This is an internal error of the portal. Include this ID when you report it: {number}.", number=number
+        f"This is an internal error of the portal. Quote this ID when you report it: {number}.", number=number
     )
 
 
