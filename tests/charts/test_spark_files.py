@@ -163,3 +163,9 @@ def test_a_missing_jar_is_reported_with_the_repository_and_an_alternative(
     assert answer.returncode == 1
     assert "cannot fetch not/there.jar from http://127.0.0.1" in answer.stderr
     assert "connectors.source: image" in answer.stderr
+
+
+def test_a_job_has_the_name_that_the_first_release_gave_it(packed: Callable[[str], Chart]) -> None:
+    """Under another name, an upgrade of the chart would run every installed job again."""
+    names = [item["metadata"]["name"] for item in packed("spark-job").defaults if item["kind"] == "Job"]
+    assert names == ["shop-78de75c0b3"]

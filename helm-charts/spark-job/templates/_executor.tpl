@@ -28,7 +28,7 @@ spec:
       {{- include "common.containerSecurity" . | nindent 6 }}
       workingDir: /scratch
       volumeMounts:
-        # Spark recognizes this name as scratch space and adds no volume of its own.
+        # By this name Spark knows it for its scratch space and adds none.
         - {name: spark-local-dir-1, mountPath: /scratch}
         {{- include "job.executorMounts" . | nindent 8 }}
   volumes:

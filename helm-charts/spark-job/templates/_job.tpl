@@ -101,7 +101,7 @@ containers:
     {{- include "common.containerImage" (dict "context" $root) | nindent 4 }}
     terminationMessagePolicy: FallbackToLogsOnError
     {{- include "common.containerSecurity" $root | nindent 4 }}
-    # Kubernetes expands $(NAME) as a variable; arguments are meant literally.
+    # Kubernetes takes $(NAME) for a variable; an argument is meant as it stands.
     command: {{ concat (list "bash" "/etc/spark/settings/start.sh" "driver") .command | toJson | replace "$" "$$" }}
     workingDir: /scratch
     env:

@@ -2,6 +2,7 @@
 {{- $part := dict "context" . "component" "driver" -}}
 {{- $command := concat (ternary (list "--class" .Values.main.class) list (not (empty .Values.main.class))) (list (include "job.main" .)) .Values.arguments -}}
 {{- $pod := include "job.driver" (dict "context" . "command" $command) -}}
+{{- /* Even a changed comment in these parts renames the Job, and an upgrade then runs the user's program again. */ -}}
 {{- $what := cat $pod (include "job.configuration" .) .Values.main.text (.Files.Get "files/start.sh") .Values.run -}}
 # Its name contains a hash of what runs, so only a change creates a new Job.
 apiVersion: batch/v1

@@ -1,11 +1,11 @@
 #!/bin/bash
-# Writes the configuration of one component to a private directory, then execs that component.
+# Writes the settings of one part where nobody else can read them, then becomes that part.
 #
 #   start.sh master | worker | connect | history
 #   start.sh driver ARGUMENT…     spark-submit with these arguments
 #   start.sh login                only the login for Kafka, where an executor finds it
 #
-# Secrets come from files and go into files of a private directory in memory; none appears on a command line.
+# Secrets come from files and go into files of a private directory in memory; none stands on a command line.
 set -euo pipefail
 umask 077
 part=$1; shift
@@ -17,11 +17,11 @@ export SPARK_CONF_DIR=/run/spark/conf
 mkdir -p "$SPARK_CONF_DIR"
 
 if ! compgen -G "$home/jars/spark-core_*-$SERIES.*.jar" >/dev/null; then
-  say "the image has $(cd "$home/jars" && echo spark-core_*.jar), but serverVersion says Spark $SERIES. All components must run the same major.minor version: correct serverVersion or image.tag."
+  say "the image has $(cd "$home/jars" && echo spark-core_*.jar), but serverVersion says Spark $SERIES. All parts must be of one series: correct serverVersion or image.tag."
   exit 1
 fi
 
-# Hadoop needs a passwd entry for its UID, and the platform may have assigned a UID without one.
+# Hadoop wants a name for its own uid, and the platform may have given one that has none.
 if ! getent passwd "$(id -u)" >/dev/null; then
   echo "spark:x:$(id -u):$(id -g)::/tmp:/bin/false" >/run/spark/passwd
   echo "spark:x:$(id -g):" >/run/spark/group
@@ -57,7 +57,7 @@ object_store() {
   printf 'fs.s3a.buffer.dir /scratch/s3a\n'
 }
 
-# Driver settings for the bound services; executors get them from their driver.
+# What drivers know of the bound services; executors learn it from their driver.
 bindings() {
   local name value
   if bound kafka; then
@@ -89,7 +89,7 @@ bindings() {
   if compgen -G '/connectors/*.jar' >/dev/null; then property spark.jars "$(echo /connectors/*.jar | tr ' ' ,)"; fi
 }
 
-# The event log directory: a folder on the claim or in the bucket, which must exist before the first log is written.
+# Where the history lies: a folder of the claim, or of the bucket, which must be there before the first log.
 events() {
   if [ "$EVENTS" != s3a ]; then echo "file:$EVENTS"; return; fi
   echo "s3a://$(of object-store bucket)/$EVENTS_PATH"
@@ -142,8 +142,8 @@ case $part in
     ;;
   history) SPARK_DIST_CLASSPATH='/connectors/*' exec "$home/bin/spark-class" org.apache.spark.deploy.history.HistoryServer ;;
   driver)
-    # spark-submit downloads its own files from the object store before it reads spark.jars.
+    # What spark-submit itself fetches from the object store, it fetches before it knows spark.jars.
     SPARK_DIST_CLASSPATH='/connectors/*' exec "$home/bin/spark-submit" --conf "spark.driver.host=$POD_IP" --conf "spark.kubernetes.driver.pod.name=$POD_NAME" "$@"
     ;;
-  *) say "unknown component $part"; exit 1 ;;
+  *) say "there is no part $part"; exit 1 ;;
 esac
