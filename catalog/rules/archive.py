@@ -44,7 +44,7 @@ class _Budget:
         self.bytes -= size
         self.entries -= 1
         if self.bytes < 0:
-            raise ArchiveRefused("archive.too_large", "Unpacked it is larger than 100 MB.")
+            raise ArchiveRefused("archive.too_large", "Unpacked it is larger than 100 MiB.")
         if self.entries < 0:
             raise ArchiveRefused("archive.too_many_files", f"It has more than {MAX_ENTRIES} files.")
 
@@ -93,7 +93,7 @@ def _unpack(data: bytes, limit: int) -> bytes:
     except zlib.error:
         raise ArchiveRefused("archive.broken", "It is not a gzip file.") from None
     if len(tar) > limit:
-        raise ArchiveRefused("archive.too_large", "Unpacked it is larger than 100 MB.")
+        raise ArchiveRefused("archive.too_large", "Unpacked it is larger than 100 MiB.")
     if len(tar) > 1024 * 1024 and len(tar) > MAX_RATIO * len(data):
         raise ArchiveRefused("archive.bomb", f"It unpacks to more than {MAX_RATIO} times its size.")
     if not reader.eof:
@@ -117,7 +117,7 @@ def _path(member: tarfile.TarInfo, archive: ChartFiles) -> str:
     if member.mode & 0o7000:
         raise ArchiveRefused("archive.mode", f"{shown} has a setuid, setgid or sticky bit.")
     if member.size > MAX_FILE:
-        raise ArchiveRefused("archive.file_too_large", f"{shown} is larger than 5 MB.")
+        raise ArchiveRefused("archive.file_too_large", f"{shown} is larger than 5 MiB.")
     if not archive.name:
         archive.name = parts[0]
     if parts[0] != archive.name or (len(parts) == 1 and not member.isdir()):

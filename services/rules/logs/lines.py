@@ -71,7 +71,7 @@ class Log:
         self.is_removed = False  # the node has no log of this run any more
         self._cleaner = Cleaner(secrets)
         self._level = ""
-        self._first_after_gap = ""  # the timestamp of the first line after the gap
+        self._first_new = ""  # the timestamp of the first line, or of the first one after a gap
         self._earlier_runs: Sequence[Log] = ()
         self.begin()
 
@@ -79,9 +79,9 @@ class Log:
         """Leave out the first lines of this run if they were already read as lines of an earlier run.
 
         A log is requested by container, not by run. Right after a restart, a request for the run that ended is answered
-        with this one; that looks like a gap, followed by this run's first line.
+        with this one: its first line then follows a gap, or nothing if that run printed nothing.
         """
-        self._earlier_runs = [log for log in earlier_runs if log._first_after_gap]
+        self._earlier_runs = list(earlier_runs)
 
     def begin(self, ended: str = "") -> None:
         """Start a new response, which may repeat lines that were already read.
@@ -112,6 +112,7 @@ class Log:
             if self._sought and self._is_known(time, self._sought):
                 continue
             shown = _shorten(cleaned, left_out) if left_out or len(cleaned) > LONGEST else cleaned
+            self._first_new = self._first_new or time
             self.position.add(time)
             self._level = level_of(shown, self._level)
             found.append(Line(self.position.latest, time, self.source, shown, self._level))
@@ -123,7 +124,7 @@ class Log:
 
     def _resume_from_earlier_run(self, first_time: str) -> None:
         for log in self._earlier_runs:
-            if log._first_after_gap == first_time:
+            if log._first_new == first_time:
                 self.position, self._sought = log.position.copy(), log.position.copy()
         self._earlier_runs = ()
 
@@ -135,7 +136,7 @@ class Log:
         if time == sought.last:
             self._met += 1
         elif time > sought.latest:
-            self._sought, self.has_gap, self._first_after_gap = None, True, time
+            self._sought, self.has_gap, self._first_new = None, True, time
             return False
         return True
 

@@ -214,6 +214,14 @@ def test_lines_of_a_new_run_sent_for_the_previous_one_are_not_duplicated(ended):
     assert not second.has_gap
 
 
+def test_a_run_that_was_sent_in_place_of_a_silent_one_is_not_repeated():
+    first, second = Log(SOURCE), Log(SOURCE._replace(run="ba9876543210"))
+    found = first.feed(f"{at(3)} one\n".encode())
+    second.succeed([first])
+    found += second.feed(f"{at(3)} one\n{at(4)} two\n".encode())
+    assert [one.text for one in found] == ["one", "two"]
+
+
 def test_a_run_after_one_with_a_real_gap_is_complete_even_if_the_clock_went_back():
     first, second = Log(SOURCE, position=Position(at(1), 1, at(1))), Log(SOURCE._replace(run="ba9876543210"))
     first.feed(f"{at(5)} after the gap\n{at(9)} last\n".encode())

@@ -16,7 +16,7 @@ from anywhere.clusters.operations import account, agent, failures, inventory
 from anywhere.clusters.rules import access as rules
 from anywhere.clusters.rules import tokens
 from anywhere.kubernetes.access import ClusterAccess
-from anywhere.kubernetes.errors import AgentAway, GatewayError, Unauthorized
+from anywhere.kubernetes.errors import AgentDisconnected, GatewayError, Unauthorized
 from anywhere.kubernetes.gateway import AccountToken, KubernetesGateway
 from anywhere.lib.times import parse_time
 from anywhere.operations.run import Run
@@ -31,7 +31,7 @@ STEPS = (
     ("create", "Create the account"),
     ("token", "Request a token"),
     ("verify", "Check the token"),
-    ("forget", "Discard the uploaded credential"),
+    ("forget", "Keep only the portal's credential"),
     ("inventory", "Read the cluster inventory"),
 )
 AGENT_SECONDS = 300.0  # the agent's image may have to be pulled first
@@ -133,7 +133,7 @@ def _make_account(run: Run, cluster: Cluster) -> None:
 
 
 def _wait_for_agent(run: Run, access: ClusterAccess) -> None:
-    """Wait for the agent, which kubectl may have just created, to connect; raise AgentAway on timeout."""
+    """Wait for the agent, which kubectl may have just created, to connect; raise AgentDisconnected on timeout."""
     run.extend_deadline(AGENT_SECONDS, "agent")
     ends = run.clock.now() + AGENT_SECONDS
     while True:
@@ -141,7 +141,7 @@ def _wait_for_agent(run: Run, access: ClusterAccess) -> None:
             with run.connect(access) as gateways:
                 gateways.kubernetes.version()
             return
-        except AgentAway:
+        except AgentDisconnected:
             if run.clock.now() > ends:
                 raise
         run.detail("connect", "Waiting for the agent to connect")
